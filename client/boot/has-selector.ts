@@ -20,7 +20,7 @@ export const withoutHas = (selector: string): string =>
   })
 
 /** Returns the encoded `:has()` arguments that the page's own style sheets use. */
-function asked(): Set<string> {
+function findEmulatedSelectors(): Set<string> {
   const twins = [...document.styleSheets]
     .filter(({ href }) => href === null || href.startsWith(location.origin))
     .flatMap(sheet => [...sheet.cssRules].map(rule => rule.cssText))
@@ -44,9 +44,9 @@ function mark(names: ReadonlySet<string>): void {
 
 /** Starts keeping the attributes up to date, including for style sheets that load later. */
 export function emulateHas(): void {
-  let names = asked()
+  let names = findEmulatedSelectors()
   mark(names)
-  document.head.addEventListener('load', () => mark((names = asked())), true)
+  document.head.addEventListener('load', () => mark((names = findEmulatedSelectors())), true)
   new MutationObserver(() => mark(names)).observe(document.body, {
     subtree: true,
     childList: true,

@@ -12,18 +12,18 @@ export const LENGTHS: readonly number[] = [2, 3, 5, 10]
 
 /** Parses a query string such as `?mission=heartbeat&seed=7`. Omits missing and invalid values. */
 export function choiceIn(search: string, missions: { readonly [id: string]: Mission }): Partial<SoloChoice> {
-  const asked = new URLSearchParams(search)
-  const id = asked.get('mission') ?? ''
+  const params = new URLSearchParams(search)
+  const id = params.get('mission') ?? ''
   const mission = Object.hasOwn(missions, id) ? missions[id] : undefined
-  const seed = Number(asked.get('seed'))
-  const nodes = Number(asked.get('nodes'))
-  const minutes = Number(asked.get('minutes'))
-  const role = Object.keys(mission?.lesson.roles ?? {}).find(one => one === asked.get('role'))
-  const position = asked.get('position') ?? ''
+  const seed = Number(params.get('seed'))
+  const nodes = Number(params.get('nodes'))
+  const minutes = Number(params.get('minutes'))
+  const role = Object.keys(mission?.lesson.roles ?? {}).find(one => one === params.get('role'))
+  const position = params.get('position') ?? ''
   const start = positionOf(mission, position)
-  const level = LEVELS.find(one => one === asked.get('level'))
+  const level = LEVELS.find(one => one === params.get('level'))
   const parseFlag = (name: 'chaos' | 'hidden'): Partial<SoloChoice> =>
-    asked.has(name) ? { [name]: asked.get(name) === 'yes' } : {}
+    params.has(name) ? { [name]: params.get(name) === 'yes' } : {}
   return {
     ...(mission === undefined ? {} : { mission }),
     ...(level === undefined ? {} : { level }),

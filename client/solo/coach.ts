@@ -30,7 +30,7 @@ export function advance(before: Progress, self: HelloSelf): { now: Progress; cue
   const stay = { now: before, cue: null }
   const to = (step: Step, cue: Cue = null): { now: Progress; cue: Cue } => ({ now: { ...before, step }, cue })
   const { first, slow } = before
-  const slowAskedMs = of(slow)?.askedAtMs ?? null
+  const slowHelloSentAtMs = of(slow)?.helloSentAtMs ?? null
   switch (before.step) {
     case 'send': {
       const greeted = self.peers.find(id => of(id)?.greeted === true) ?? null
@@ -44,7 +44,7 @@ export function advance(before: Progress, self: HelloSelf): { now: Progress; cue
     case 'other':
       return of(slow)?.greeted === true ? to('silence') : stay
     case 'silence':
-      return slowAskedMs !== null && self.clockMs - slowAskedMs >= PATIENCE_MS ? to('doubt') : stay
+      return slowHelloSentAtMs !== null && self.clockMs - slowHelloSentAtMs >= PATIENCE_MS ? to('doubt') : stay
     case 'doubt':
       return of(slow)?.belief === 'suspected' ? to('late', { do: 'wake' }) : stay
     case 'late':

@@ -27,7 +27,7 @@ export interface Hello {
 interface Known {
   belief: 'alive' | 'suspected'
   heardAtMs: ClockMs | null
-  askedAtMs: ClockMs | null
+  helloSentAtMs: ClockMs | null
   greeted: boolean
 }
 export type HelloSelf = AnySelf<Hello>
@@ -37,12 +37,12 @@ export const PATIENCE_MS = 8_000
 
 const t = texts.tutorial.mission
 const known = (self: HelloSelf, id: NodeId): Known =>
-  self.memory.of[id] ?? { belief: 'alive', heardAtMs: null, askedAtMs: null, greeted: false }
+  self.memory.of[id] ?? { belief: 'alive', heardAtMs: null, helloSentAtMs: null, greeted: false }
 /** Returns a peer that is believed alive although its reply is overdue, or null. */
 const overdue = (self: HelloSelf): NodeId | null =>
   self.peers.find(id => {
-    const { askedAtMs, belief } = known(self, id)
-    return askedAtMs !== null && belief === 'alive' && self.clockMs - askedAtMs >= PATIENCE_MS
+    const { helloSentAtMs, belief } = known(self, id)
+    return helloSentAtMs !== null && belief === 'alive' && self.clockMs - helloSentAtMs >= PATIENCE_MS
   }) ?? null
 /** Returns the first peer that has not been greeted, or null. */
 const next = (self: HelloSelf): NodeId | null => self.peers.find(id => !known(self, id).greeted) ?? null
@@ -67,8 +67,8 @@ function describeNextStep(self: HelloSelf): string | null {
 }
 
 function view(self: HelloSelf): StudentView {
-  const waits = self.peers.find(id => known(self, id).askedAtMs !== null && known(self, id).belief === 'alive')
-  const fromMs = waits === undefined ? null : known(self, waits).askedAtMs
+  const waits = self.peers.find(id => known(self, id).helloSentAtMs !== null && known(self, id).belief === 'alive')
+  const fromMs = waits === undefined ? null : known(self, waits).helloSentAtMs
   const heard = self.peers.filter(id => known(self, id).heardAtMs !== null)
   const doubted = self.peers.filter(id => known(self, id).belief === 'suspected')
   return {
@@ -91,15 +91,15 @@ function view(self: HelloSelf): StudentView {
         head: [t.peer, t.state],
         empty: '',
         rows: self.peers.map(id => {
-          const { belief, heardAtMs, askedAtMs } = known(self, id)
+          const { belief, heardAtMs, helloSentAtMs } = known(self, id)
           return {
             key: id,
             cells: [
               id,
               belief === 'suspected'
                 ? t.isDoubted
-                : askedAtMs !== null
-                  ? t.isAsked
+                : helloSentAtMs !== null
+                  ? t.awaitingReply
                   : heardAtMs === null
                     ? t.isUnknown
                     : t.isHeard,
@@ -125,7 +125,10 @@ export const tutorialMission: Mission<Hello> = {
     disk: {},
     memory: {
       of: Object.fromEntries(
-        peers.map((id): [NodeId, Known] => [id, { belief: 'alive', heardAtMs: null, askedAtMs: null, greeted: false }]),
+        peers.map((id): [NodeId, Known] => [
+          id,
+          { belief: 'alive', heardAtMs: null, helloSentAtMs: null, greeted: false },
+        ]),
       ),
     },
   }),
@@ -139,7 +142,7 @@ export const tutorialMission: Mission<Hello> = {
     const one = self.memory.of[from]
     if (one === undefined) return
     one.heardAtMs = self.clockMs
-    if (message.kind === 'reply') one.askedAtMs = null
+    if (message.kind === 'reply') one.helloSentAtMs = null
   },
   actions: {
     answer: {
@@ -160,8 +163,8 @@ export const tutorialMission: Mission<Hello> = {
       // A reply that arrived before the suspicion does not refute it.
       offered(self, on) {
         if (on === null || !('body' in on)) return false
-        const { belief, askedAtMs } = known(self, on.from)
-        return belief === 'suspected' && askedAtMs === null
+        const { belief, helloSentAtMs } = known(self, on.from)
+        return belief === 'suspected' && helloSentAtMs === null
       },
       perform(self, action) {
         const one = self.memory.of[senderOf(self, action.letter)]
@@ -176,7 +179,7 @@ export const tutorialMission: Mission<Hello> = {
       perform(self, action, out) {
         const one = self.memory.of[action.peer]
         if (one !== undefined) {
-          one.askedAtMs = self.clockMs
+          one.helloSentAtMs = self.clockMs
           one.greeted = true
         }
         out.send(action.peer, { kind: 'hello' })

@@ -7,11 +7,11 @@ import type { StageHandle, StageOptions } from './scene.ts'
  * and falls back to Canvas if it is too slow. Sizes are in CSS pixels, and the container may be resized at any time.
  */
 export function mountStage(container: HTMLElement, options: StageOptions): StageHandle {
-  const { renderer: asked = 'auto' } = options
-  let renderer = asked === 'auto' ? (hardwareDraws() ? 'webgl' : 'canvas') : asked
+  const { renderer: requested = 'auto' } = options
+  let renderer = requested === 'auto' ? (hardwareDraws() ? 'webgl' : 'canvas') : requested
   let cutDrawing = false
   const takeCanvas = (): void => {
-    if (asked !== 'auto' || renderer === 'canvas') return
+    if (requested !== 'auto' || renderer === 'canvas') return
     game.destroy()
     renderer = 'canvas'
     game = startGame(container, options, renderer, () => undefined)

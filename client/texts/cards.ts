@@ -13,7 +13,7 @@ export const english = {
   notes: {
     title: 'Notes for the lecturer',
     talkingPoint: 'Say',
-    ask: 'Ask, then count to ten',
+    question: 'Ask, then count to ten',
     answer: 'Answer',
     heard: 'If you hear',
     quoted: (remark: string) => `“${remark}”`,
@@ -38,7 +38,7 @@ export const english = {
     withNotes: 'The same with notes',
     how: 'One card a page. For a file of slides, choose “Save as PDF” as the printer.',
   },
-  unknown: (asked: string) => `There is no card “${asked}”. Here are all of them.`,
+  unknown: (query: string) => `There is no card “${query}”. Here are all of them.`,
   reading: {
     lead: 'Minutes are for a reader whose second language is English. After each text you can answer its question.',
     ofPart: (part: string) => `To read: ${part}`,
@@ -46,7 +46,7 @@ export const english = {
   terms: {
     search: 'Look up a term',
     found: (count: number) => (count === 1 ? '1 term' : `${count} terms`),
-    none: (asked: string) => `No term has “${asked}” in it. Try a shorter word.`,
+    none: (query: string) => `No term has “${query}” in it. Try a shorter word.`,
     inMissions: (names: string) => `In ${names}.`,
     loading: 'The terms of the missions are on their way.',
     failed: 'The terms of the missions did not load. Check your network, and load the page again.',

@@ -14,8 +14,8 @@ export const english = {
     degraded: (cost: number): string => `${cost} for poorer answers`,
     idle: (cost: number): string => `${cost} by bots`,
   },
-  pays: (isAsked: boolean, costs: number): string =>
-    `${isAsked ? 'Each customer served right earns 1' : 'Right beliefs earn up to 100'}. A severe mistake costs ${costs}. While a bot stands in for you, your share does not count.`,
+  pays: (hasClients: boolean, costs: number): string =>
+    `${hasClients ? 'Each customer served right earns 1' : 'Right beliefs earn up to 100'}. A severe mistake costs ${costs}. While a bot stands in for you, your share does not count.`,
   leaving: (cost: number): string => `A customer who leaves without an answer costs ${cost}.`,
   degraded: (cost: number): string => `Refused, marked or missing answers cost ${cost}.`,
   forfeited: (count: number): string => `Not counted: ${count} that bots earned for idle or absent students.`,

@@ -18,7 +18,7 @@ export const english = {
     now: (_clock: string): string => 'The plan does this now.',
     done: (clock: string): string => `Done at ${clock}.`,
   },
-  ask: {
+  poll: {
     button: 'Freeze and ask',
     title: 'Freeze and ask',
     description:
@@ -39,7 +39,7 @@ export const english = {
     needs: 'Write a question and at least two answers that differ.',
     open: 'The class is asked',
     closed: 'What the class thinks',
-    answered: (answered: number, asked: number): string => `${answered} of ${asked} have answered`,
+    answered: (answered: number, total: number): string => `${answered} of ${total} have answered`,
     show: 'Show the class',
     goOn: 'Go on with the round',
     keepStill: 'Take it off, stay still',

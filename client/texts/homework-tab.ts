@@ -10,7 +10,7 @@ export const english = {
   lastDay: 'Last day',
   moveDay: 'Move the last day',
   withdraw: {
-    ask: 'Withdraw this homework',
+    button: 'Withdraw this homework',
     sure: 'Its address will lead nowhere, and codes for it will be refused. Who has begun cannot hand in.',
     yes: 'Withdraw it',
     keep: 'Keep it',
@@ -64,8 +64,8 @@ export const english = {
     files: 'Choose files',
     none: 'There is no code in it. A code begins with NSPLIT and ends with TILPSN.',
     tooMuch: (max: number) => `That is too much at once. Put in at most ${max} codes at a time.`,
-    sum: (filed: number, refused: number, asking: number, waiting: number) =>
-      `Put in: ${filed}. Refused: ${refused}. For you to decide: ${asking}.${waiting > 0 ? ` Still to play: ${waiting}.` : ''}`,
+    sum: (filed: number, refused: number, undecided: number, waiting: number) =>
+      `Put in: ${filed}. Refused: ${refused}. For you to decide: ${undecided}.${waiting > 0 ? ` Still to play: ${waiting}.` : ''}`,
     nth: (n: number) => `Code ${n}`,
     waits: 'Playing it again …',
     holds: (mission: string, earned: number, sheets: number) =>

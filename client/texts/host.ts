@@ -129,7 +129,7 @@ export const english = {
       `Par is what bots that play well earn under the same faults; by luck ${low} to ${high}.`,
     watchIt: 'Watch it happen',
     questions: 'Questions',
-    ask: 'Ask the class',
+    askClass: 'Ask the class',
     cluster: 'Cluster',
     earned: 'Earned',
     safety: 'Safety',

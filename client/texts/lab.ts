@@ -35,7 +35,7 @@ export const english = {
     `${runs} runs of ${seconds} s each, the same beats for every timeout.`,
   calculus: (share: string): string => `Calculus says ${share}.`,
   timeoutHere: (value: string): string => `timeout ${value}`,
-  ask: 'A shorter timeout notices a crash sooner. What does it cost? Where would you set it?',
+  question: 'A shorter timeout notices a crash sooner. What does it cost? Where would you set it?',
 }
 
 export const texts: Translation<typeof english> = language === 'en' ? english : (await import('./es/lab.ts')).texts

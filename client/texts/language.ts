@@ -17,15 +17,15 @@ export function languageOf(wishes: readonly (string | null | undefined)[]): Lang
 
 function wishes(): (string | null | undefined)[] {
   if (typeof document === 'undefined') return []
-  const asked = new URLSearchParams(location.search).get('lang')
+  const fromUrl = new URLSearchParams(location.search).get('lang')
   let kept: string | null = null
   try {
-    if (isLanguage(asked)) localStorage.setItem(storageKey, asked)
+    if (isLanguage(fromUrl)) localStorage.setItem(storageKey, fromUrl)
     kept = localStorage.getItem(storageKey)
   } catch {
     /* Without storage, use the URL and the browser's preferences. */
   }
-  return [asked, kept, ...navigator.languages]
+  return [fromUrl, kept, ...navigator.languages]
 }
 
 export const language: Language = languageOf(wishes())

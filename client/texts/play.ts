@@ -16,7 +16,8 @@ export const english = {
     take: (name: string) => `Yes, I am ${name}`,
   },
   secondSeat: {
-    ask: 'Each student sees one node only. If two of you share this laptop, ask your instructor to allow “Shared laptops”, under “Students”.',
+    advice:
+      'Each student sees one node only. If two of you share this laptop, ask your instructor to allow “Shared laptops”, under “Students”.',
     back: 'Back to that seat',
     again: 'Try again',
   },

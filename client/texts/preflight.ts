@@ -36,35 +36,35 @@ export const english = {
     noLine: 'Joining needs the connection.',
     late: 'The test was over before this page had joined. Test again.',
     unreached: 'The server can be reached, but joining fails.',
-    askUnreached: 'Test again. If it fails again, send this result to whoever runs the server.',
+    unreachedAdvice: 'Test again. If it fails again, send this result to whoever runs the server.',
     keepsNothing: 'This browser can join, but it keeps nothing: a closed tab loses its seat or its class.',
-    askKeeps: 'Allow this site to keep data, or bookmark your page after you have joined.',
+    storageAdvice: 'Allow this site to keep data, or bookmark your page after you have joined.',
   },
   line: {
     opening: 'The connection is being opened.',
     metrics: (median: string, worst: string): string => `${median} ms there and back, ${worst} ms at worst`,
     silent: 'The server does not answer.',
-    askSilent: (hostname: string): string =>
+    silentAdvice: (hostname: string): string =>
       `Check that this laptop is on the right network and has no VPN on. If it is, ask your instructor whether the server runs at ${hostname}.`,
     shut: 'Pages arrive, but this network blocks the WebSocket connection that the game needs.',
-    askShut: (hostname: string): string =>
+    blockedAdvice: (hostname: string): string =>
       `Ask your network's administrator to allow WebSocket connections to ${hostname}. If this laptop uses a VPN, switch it off first.`,
     cut: (seconds: string): string => `The connection opened, and was cut after ${seconds} s.`,
-    askCut: (hostname: string): string =>
+    droppedAdvice: (hostname: string): string =>
       `Ask your network's administrator to let WebSocket connections to ${hostname} stay open for two hours.`,
     tryingAgain: (seconds: string): string =>
       `The connection was cut after ${seconds} s. It is being opened once more.`,
     back: (seconds: string): string =>
       `The connection was lost once, after ${seconds} s, and came back: the server restarted, or the network was away for a moment.`,
-    askBack: 'The game comes back by itself after this. If it happens again and again, tell your instructor.',
+    reconnectedAdvice: 'The game comes back by itself after this. If it happens again and again, tell your instructor.',
     mute: 'The connection opened, but nothing comes back through it.',
-    askMute: (hostname: string): string =>
+    muteAdvice: (hostname: string): string =>
       `Ask your network's administrator to let the messages of WebSocket connections to ${hostname} through, not only their beginning.`,
     busy: 'Too many laptops are being tested at this moment.',
-    askBusy: 'Wait a minute, then test again.',
+    busyAdvice: 'Wait a minute, then test again.',
     stalls: (seconds: string): string => `Answers stood still for up to ${seconds} s.`,
     slow: 'The network is slow.',
-    askBetter:
+    slowNetworkAdvice:
       "Sit nearer to the wireless access point, or take a cable. If others see this too, tell your network's administrator.",
     open: 'The connection is open. Does it stay open?',
     good: 'The connection opened and stayed open.',
@@ -75,11 +75,11 @@ export const english = {
     metrics: (frames: string, how: string): string => `${frames} frames a second, ${how}`,
     how: { webgl: 'by the graphics card (WebGL)', canvas: 'without the graphics card (Canvas)' },
     failed: 'The picture of the game cannot be drawn.',
-    askFailed: 'Take a current Chrome, Edge, Firefox or Safari. If this is one, reload the page.',
+    failedAdvice: 'Take a current Chrome, Edge, Firefox or Safari. If this is one, reload the page.',
     late: 'The picture was still being loaded when the test ended.',
-    askLate: 'Test again. If it takes as long, the network is slow.',
+    lateAdvice: 'Test again. If it takes as long, the network is slow.',
     slow: 'The picture jerks.',
-    askSlow: 'Close other programs and tabs, and plug the laptop in. Everything can still be played.',
+    slowAdvice: 'Close other programs and tabs, and plug the laptop in. Everything can still be played.',
     good: 'The picture moves smoothly.',
   },
   clock: {
@@ -87,13 +87,13 @@ export const english = {
     metrics: (seconds: string): string => `${seconds} s from the server's clock`,
     unknown: "not compared with the server's clock",
     away: 'This page was not in front all the time, so some of this may be wrong.',
-    askAway: 'Test again, and keep this page in front.',
+    awayAdvice: 'Test again, and keep this page in front.',
     heldUp: (seconds: string): string => `The browser held this page up for ${seconds} s.`,
-    askHeldUp: 'Close other programs and tabs, plug the laptop in, and switch its energy saver off.',
+    heldUpAdvice: 'Close other programs and tabs, plug the laptop in, and switch its energy saver off.',
     jumped: (seconds: string): string => `The clock jumped by ${seconds} s, or the laptop slept.`,
-    askJumped: 'Keep the laptop open and plugged in during class.',
+    jumpedAdvice: 'Keep the laptop open and plugged in during class.',
     wrong: 'The clock of this laptop is wrong.',
-    askWrong: 'Let the laptop set its clock by itself, in its settings. The game works all the same.',
+    wrongAdvice: 'Let the laptop set its clock by itself, in its settings. The game works all the same.',
     good: 'The clock is right and runs evenly.',
   },
 }

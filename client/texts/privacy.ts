@@ -39,7 +39,7 @@ export const english = {
     back: 'For a week whoever opened it can bring it back, and nobody else finds it. Then it is gone for good. A server whose date is in doubt, after long holidays say, waits some days longer.',
     instructor:
       'Whoever opened the class can delete it at once, take out the names alone, or keep it for longer. A class with homework stays until a week after its last day at least.',
-    ask: 'Do you want to have yours deleted sooner? Ask your instructor.',
+    earlyDeletion: 'Do you want to have yours deleted sooner? Ask your instructor.',
     copies:
       'Files that somebody has saved, and copies that the owner of the server makes of its disk, are not deleted with it.',
   },

@@ -46,7 +46,7 @@ export const english = {
     moments: 'Bookmarks and questions',
     mark: (clock: string, text: string): string =>
       text === '' ? `Bookmark at ${clock}` : `Bookmark at ${clock}: ${text}`,
-    asked: (clock: string, question: string): string => `Asked at ${clock}: ${question}`,
+    questionAsked: (clock: string, question: string): string => `Asked at ${clock}: ${question}`,
     overview: (violations: number): string =>
       `The whole round: how much happened, faults, and ${violations === 1 ? 'one breach' : `${violations} breaches`}`,
     broke: (invariant: string, clock: string): string => `${invariant} broke at ${clock}`,
@@ -181,8 +181,8 @@ export const english = {
     recorded: 'in the recording',
     remove: (clock: string): string => `Remove the bookmark at ${clock}`,
     toggle: (clock: string): string => `Mark ${clock}, or take the mark away`,
-    asked: 'What the class thought',
-    noneAsked: 'Nothing was asked in this round.',
+    questionAsked: 'What the class thought',
+    noQuestions: 'Nothing was asked in this round.',
     sure: (percent: number): string => `${percent}% sure`,
     foreseen: 'What students foresaw of their own crash',
     right: 'so it was',
@@ -303,7 +303,7 @@ export const english = {
   noViolation: 'No claim is broken.',
   untried: 'Nothing tried a claim.',
   noViolationHint: 'Step through the facts, or pick a node to see what it knew.',
-  ask: 'Ask the class',
+  askClass: 'Ask the class',
   pickNode: 'Pick a node to see what it knew at this moment.',
   crashed: 'Crashed. Its memory is gone.',
   save: {

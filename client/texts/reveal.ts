@@ -101,11 +101,11 @@ export const english = {
     broke: 'A guarantee broke',
     violationQuestion: 'How could this happen? Look at the marked nodes.',
     leaderless: (time: string): string => `${time} without a leader`,
-    askLeaderless: 'No guarantee broke. What did the wait cost?',
+    leaderlessQuestion: 'No guarantee broke. What did the wait cost?',
     waited: (since: string, unserved: number, sent: number): string =>
       `From ${since} on, customers who left: ${unserved}. Messages sent: ${sent}. A safe cluster may still stand still.`,
     blind: 'No guarantee broke',
-    askBlind: (node: string): string => `You are ${node}. What can you not know at this moment?`,
+    blindSpotQuestion: (node: string): string => `You are ${node}. What can you not know at this moment?`,
     against: (count: number): string => (count === 1 ? 'One cluster, against par' : `${count} clusters, against par`),
     luck: 'Par: what good bots get. Inside the dots, the difference is luck.',
     parComes: 'Bots are playing the same round, to find par. One moment.',

@@ -132,7 +132,7 @@ export const english = {
     notes: 'Notes',
     blank: 'Blank the wall',
     isBlanked: 'The wall is blank. Students still see this.',
-    ask: 'Ask on all screens',
+    askAll: 'Ask on all screens',
     oneScreen: 'One screen',
     oneScreenHint: 'With a projector as a second screen, open the wall there. With one screen only, press W.',
     notesAgain: 'Back to the notes',

@@ -44,7 +44,7 @@ export const english = {
   example: 'Example',
   exampleTitle: 'An example of a good sheet',
   anew: {
-    ask: 'Begin again',
+    button: 'Begin again',
     what: 'This empties the sheet, and fills its left half from your newest round. What you handed in stays until you hand in again.',
     do: 'Empty the sheet',
   },

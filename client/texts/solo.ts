@@ -94,7 +94,7 @@ export const english = {
       peer: 'Peer',
       state: 'State',
       isDoubted: 'in doubt',
-      isAsked: 'asked, no answer',
+      awaitingReply: 'asked, no answer',
       isUnknown: 'never heard',
       isHeard: 'heard',
       answer: 'Answer',

@@ -29,7 +29,7 @@ export const english = {
   debrief: 'Show the answer',
   unmarked: 'Mark the right answer first.',
   key: 'Ask',
-  keyAsked: 'Vote',
+  voteButton: 'Vote',
   kinds: { label: 'What to ask', one: 'One question', survey: 'Before and after' },
 }
 

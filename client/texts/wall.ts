@@ -31,7 +31,7 @@ export const english = {
   nothingBroke: 'No guarantee broke.',
   untried: 'Nothing tried a guarantee.',
   more: (count: number): string => `and ${count} more`,
-  asked: (answered: number, asked: number): string => `${answered} of ${asked} have answered`,
+  answeredOf: (answered: number, total: number): string => `${answered} of ${total} have answered`,
   talk: 'Talk to your neighbour. Then vote again.',
   voteOver: 'The vote has ended.',
   over: 'The class is over.',

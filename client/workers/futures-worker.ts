@@ -40,11 +40,11 @@ async function readyFor(plan: ForkPlan): Promise<(n: number) => string[]> {
   return made
 }
 
-async function answer(asked: Extract<ToWorker, { kind: 'run' }>): Promise<FromWorker> {
+async function answer(request: Extract<ToWorker, { kind: 'run' }>): Promise<FromWorker> {
   try {
-    return { id: asked.id, broken: asked.futures.map(await readyFor(asked.plan)), error: null }
+    return { id: request.id, broken: request.futures.map(await readyFor(request.plan)), error: null }
   } catch (error) {
-    return { id: asked.id, broken: null, error: error instanceof Error ? error.message : String(error) }
+    return { id: request.id, broken: null, error: error instanceof Error ? error.message : String(error) }
   }
 }
 

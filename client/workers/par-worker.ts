@@ -3,7 +3,7 @@ import type { Par } from '#shared/report/par.ts'
 
 /** A worker that computes par from a recording's text, which takes about a second per cluster. */
 
-export interface ParAsked {
+export interface ParRequest {
   id: string
   text: string
 }
@@ -14,7 +14,7 @@ export interface ParResponse {
 }
 
 // Import lazily: the missions load with top-level await, and messages that arrive before this listener exists are lost.
-addEventListener('message', ({ data: { id, text } }: MessageEvent<ParAsked>) => {
+addEventListener('message', ({ data: { id, text } }: MessageEvent<ParRequest>) => {
   void import('#shared/report/par.ts')
     .then(({ parOfText }) => parOfText(text))
     .catch((error: unknown) => {

@@ -8,7 +8,7 @@ import type { Range } from '#shared/report/par.ts'
 // The Content-Security-Policy forbids the code generation that Zod uses by default.
 config({ jitless: true })
 
-export interface TermAsked {
+export interface TermRequest {
   want: 'figures' | 'par'
   text: string
   keptFacts?: string
@@ -20,7 +20,7 @@ export interface TermResponse {
   par: Range | null
 }
 
-async function answer({ want, text, keptFacts }: TermAsked): Promise<TermResponse> {
+async function answer({ want, text, keptFacts }: TermRequest): Promise<TermResponse> {
   // Import lazily: the missions load with top-level await, and messages that arrive before the listener exists are
   // lost.
   const { clusterPar, computeRoundMetrics } = await import('#shared/lesson/term/figures.ts')
@@ -29,7 +29,7 @@ async function answer({ want, text, keptFacts }: TermAsked): Promise<TermRespons
     : { metrics: computeRoundMetrics(text, keptFacts), par: null }
 }
 
-addEventListener('message', ({ data }: MessageEvent<TermAsked>) => {
+addEventListener('message', ({ data }: MessageEvent<TermRequest>) => {
   void answer(data)
     .catch((error: unknown): TermResponse => {
       console.error(error)

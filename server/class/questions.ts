@@ -1,7 +1,7 @@
 import { foreseen } from '#shared/seat/prediction.ts'
 import {
   answerAfter,
-  ask,
+  openQuestion,
   closeQuestion,
   dismissQuestion,
   markAnswer,
@@ -11,12 +11,12 @@ import { seatOf } from '#shared/classroom/seats.ts'
 import type { Commanded } from '#shared/classroom/class-record.ts'
 import { disclosureOf } from '#shared/classroom/asking/question.ts'
 import type { Answer, Answers, Disclosure, Question, RightAnswer } from '#shared/classroom/asking/question.ts'
-import type { AskedQuestion, Votes } from '#shared/wire/question.ts'
+import type { QuestionView, Votes } from '#shared/wire/question.ts'
 import { change, changeUnseen } from './commands/apply-change.ts'
 import type { ClassContext } from './context.ts'
 import type { Kept } from './record-store.ts'
 import type { Page } from '../round/page.ts'
-import type { Asked, Logged } from '../round/round-log.ts'
+import type { IdempotencyKey, Logged } from '../round/round-log.ts'
 
 /** Minimum interval between tally updates to instructors, in wall-clock ms. */
 const TALLY_WALL_MS = 500
@@ -57,7 +57,7 @@ export class Questions {
     const context = this.#context
     const { round, record } = context
     const wanted = { text, options, ...(right === undefined ? {} : { right }) }
-    const wrong = ask(record, { n: (record.questions ?? 0) + 1, ...wanted })
+    const wrong = openQuestion(record, { n: (record.questions ?? 0) + 1, ...wanted })
     if (!wrong.ok) return wrong.reason
     // The pause must not carry the command's sequence number. Otherwise a crash before the question is persisted would
     // leave the command recorded as done and lose the question.
@@ -65,7 +65,7 @@ export class Questions {
     const refusal = await change(
       context,
       by,
-      before => ask(before, { n: (before.questions ?? 0) + 1, ...wanted }),
+      before => openQuestion(before, { n: (before.questions ?? 0) + 1, ...wanted }),
       () => {
         this.#answers.clear()
       },
@@ -123,13 +123,13 @@ export class Questions {
    */
   async answer(
     id: string,
-    asked: NonNullable<Asked>,
+    requestId: NonNullable<IdempotencyKey>,
     given: { question: number | null; option: number; confidence: number },
   ): Promise<string | null> {
     const context = this.#context
-    const before = context.log.sent(asked.author, asked.seq)
+    const before = context.log.sent(requestId.author, requestId.seq)
     if (before !== undefined) return before.then(() => null)
-    if (given.question === null) return this.#foresee(id, asked, given)
+    if (given.question === null) return this.#foresee(id, requestId, given)
     if (context.record.question?.answers !== undefined)
       return this.#answerAfter(id, { ...given, question: given.question })
     const { question } = context.record
@@ -151,7 +151,7 @@ export class Questions {
         answer,
         confidence: given.confidence,
       }),
-      asked,
+      requestId,
     )
     if (context.record.question?.n !== question.n) return null
     this.#answers.set(`${at.cluster}.${at.seat}`, { option: given.option, confidence: given.confidence })
@@ -190,7 +190,7 @@ export class Questions {
    */
   async #foresee(
     id: string,
-    asked: NonNullable<Asked>,
+    requestId: NonNullable<IdempotencyKey>,
     given: { option: number; confidence: number },
   ): Promise<string | null> {
     const { round, record } = this.#context
@@ -201,7 +201,7 @@ export class Questions {
     const nodeState = round.seatPages.lastSentState(at.cluster, at.seat)
     const input = nodeState === null ? null : foreseen(cluster, at.seat, nodeState, given)
     if (input === null) return 'This question is closed.'
-    await round.enter([cluster], atMs => ({ ...input, atMs }), asked)
+    await round.enter([cluster], atMs => ({ ...input, atMs }), requestId)
     return null
   }
 
@@ -223,7 +223,7 @@ export class Questions {
    * Returns the current question as `viewer` may see it, or null if there is none. Only instructors see the tally and
    * the right answer before they are disclosed.
    */
-  seenBy(viewer: Viewer): AskedQuestion | null {
+  seenBy(viewer: Viewer): QuestionView | null {
     const { record, here } = this.#context
     const { question } = record
     if (question === undefined) return null
@@ -231,7 +231,7 @@ export class Questions {
     const shows = disclosureOf(question)
     const sees = viewer.role === 'host' ? 'answer' : shows
     const at = viewer.role === 'student' ? seatOf(record, viewer.id) : null
-    const vote = (answers: Answers): Pick<AskedQuestion, 'tally' | 'own'> => ({
+    const vote = (answers: Answers): Pick<QuestionView, 'tally' | 'own'> => ({
       tally: sees === 'nothing' ? null : votesOf(answers, options),
       own:
         (viewer.role === 'student' ? answers[viewer.id] : undefined) ??
@@ -256,7 +256,7 @@ export class Questions {
       first: first === undefined ? null : vote(first),
       right: sees === 'answer' ? right : null,
       // Includes students who answered and then disconnected.
-      asked: Math.max(present, answered),
+      participantCount: Math.max(present, answered),
       answered: viewer.role === 'student' && open ? (own === null ? 0 : 1) : answered,
     }
   }

@@ -156,7 +156,7 @@ export class RoundLifecycle {
   async #over(): Promise<void> {
     this.#class.connections.expectNobody()
     logger.info({ class: this.#class.id, round: this.current?.number ?? 0 }, 'A round is over.')
-    const wasAsked = this.#class.record.question !== undefined
+    const hadQuestion = this.#class.record.question !== undefined
     await createRecordings(this.#class, this.#class.record.playing)
     await this.#class.recordStore.change(debrief)
     // Update the lobby first: storing the facts of a large class takes seconds.
@@ -165,7 +165,7 @@ export class RoundLifecycle {
     if (this.current !== null) await runInSlices(this.#class.scores.foldAhead(this.current))
     this.sendRecordings()
     this.#class.scores.sendToAll()
-    if (wasAsked) this.#class.questions.sendToAll()
+    if (hadQuestion) this.#class.questions.sendToAll()
     this.#class.changed()
   }
 

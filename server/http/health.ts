@@ -32,7 +32,7 @@ export function operationRoutes(
     response.setHeader('Cache-Control', 'no-store').json({ ok: true })
   })
 
-  const answers = askedSeldom(() =>
+  const answers = cachedBriefly(() =>
     store.readClass('').then(
       () => true,
       (error: unknown) => {
@@ -56,7 +56,7 @@ export function operationRoutes(
   })
 
   const now = createGauges(classes)
-  const renderMetrics = askedSeldom(async () => `${await now.metrics()}\n${await counted.metrics()}`)
+  const renderMetrics = cachedBriefly(async () => `${await now.metrics()}\n${await counted.metrics()}`)
   const failures = new WindowCounter()
   const tokenHash = hashOf(metricsToken)
   web.get('/metrics', async (request, response) => {
@@ -81,12 +81,12 @@ export function operationRoutes(
 }
 
 /** Wraps `load` so that concurrent calls share one result, which is then cached for `CACHE_MS`. */
-function askedSeldom<T>(ask: () => Promise<T>): () => Promise<T> {
-  let asked: Promise<T> | null = null
+function cachedBriefly<T>(load: () => Promise<T>): () => Promise<T> {
+  let cached: Promise<T> | null = null
   return () =>
-    (asked ??= ask().finally(() => {
+    (cached ??= load().finally(() => {
       setTimeout(() => {
-        asked = null
+        cached = null
       }, ANSWER_KEPT_MS).unref()
     }))
 }

@@ -25,7 +25,7 @@ export const ROOM = 'class'
 /** Maximum number of classes in memory. Further open classes are dormant: they stay on disk until requested. */
 const CLASSES_MAX = 200
 /** How long a request for a class counts as recent. By then the browser has connected or given up. */
-const ASKED_FOR_MS = 20_000
+const RECENT_REQUEST_MS = 20_000
 /** Maximum number of attempts to generate an unused class code. */
 const DRAWS_MAX = 20
 /** Minimum age at which an empty class is closed automatically. */
@@ -41,7 +41,7 @@ interface Open {
   session: ClassSession
   createdAtMs: number
   /** When the class was loaded or last requested, on the clock of `performance.now()`. */
-  askedAtMs: number
+  requestedAtMs: number
 }
 
 export type Opened = { ok: true; opened: OpenedClass } | { ok: false; status: number; reason: string }
@@ -173,7 +173,7 @@ export class Classes {
    */
   async wake(code: string, network: string): Promise<string | null> {
     const open = this.#open.get(code)
-    if (open !== undefined) open.askedAtMs = performance.now()
+    if (open !== undefined) open.requestedAtMs = performance.now()
     if (!this.isDormant(code)) return null
     const waking = this.#waking.get(code) ?? this.#wake(code, network).finally(() => this.#waking.delete(code))
     this.#waking.set(code, waking)
@@ -208,7 +208,7 @@ export class Classes {
   async #serve(session: ClassSession, createdAtMs: number, network: string): Promise<void> {
     await matchMaker.createRoom(ROOM, { session })
     session.network = network
-    this.#open.set(session.id, { session, createdAtMs, askedAtMs: performance.now() })
+    this.#open.set(session.id, { session, createdAtMs, requestedAtMs: performance.now() })
     this.#coming.delete(session.id)
     const { gone } = session.events
     session.events.gone = () => {
@@ -268,11 +268,11 @@ export class Classes {
    */
   #makeRoom(network: string): boolean {
     if (!this.#isFull) return true
-    const occupants = [...this.#open.values()].map(({ session, askedAtMs }) => ({
+    const occupants = [...this.#open.values()].map(({ session, requestedAtMs }) => ({
       session,
       network: session.network,
       isIdle: session.isEmpty && session.round === null,
-      isAskedFor: performance.now() - askedAtMs < ASKED_FOR_MS,
+      isRecentlyRequested: performance.now() - requestedAtMs < RECENT_REQUEST_MS,
       hasPlayed: session.record.round > 0,
       students: session.connections.students.size,
     }))

@@ -36,7 +36,7 @@ export async function shareClasses(classes: Classes, store: Store, lease: Lease,
   }
 
   await lease.begin(address, {
-    asked: () => {
+    renewing: () => {
       const before = classes.sessions
       if (lease.untilMs > 0 && !lease.runs) now.patientUntilMs = performance.now() + PATIENCE_MS
       return owned => {

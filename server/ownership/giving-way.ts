@@ -8,7 +8,7 @@ export interface Occupant {
   /**
    * Whether the class was requested recently: by a browser that has yet to connect, or by the polling projector view.
    */
-  readonly isAskedFor: boolean
+  readonly isRecentlyRequested: boolean
   readonly hasPlayed: boolean
   /** The number of connected students. */
   readonly students: number
@@ -26,7 +26,7 @@ export function whoGivesWay<T extends Occupant>(occupants: readonly T[], network
   const minUsedFirst = occupants.toSorted(
     (one, other) => one.students - other.students || Number(one.hasPlayed) - Number(other.hasPlayed),
   )
-  const idle = minUsedFirst.find(({ isIdle, isAskedFor }) => isIdle && !isAskedFor)
+  const idle = minUsedFirst.find(({ isIdle, isRecentlyRequested }) => isIdle && !isRecentlyRequested)
   if (idle !== undefined) return idle
   const largest = ofHeaviestNetwork(minUsedFirst, () => 1)
   const isUnfair = largest.length > occupants.filter(one => one.network === network).length + 1

@@ -18,7 +18,7 @@ export interface LeaseEvents {
    * Called before each renewal. The function that it returns receives the result: the epoch of each open class that
    * this server owns, by class id.
    */
-  asked(): (owned: ReadonlyMap<string, number>) => void
+  renewing(): (owned: ReadonlyMap<string, number>) => void
   failed(error: unknown): void
 }
 
@@ -27,7 +27,7 @@ export class Lease {
   readonly #store: Store
   #untilMs = 0
   #timer: NodeJS.Timeout | null = null
-  #asking: Promise<void> = Promise.resolve()
+  #renewal: Promise<void> = Promise.resolve()
   #ended = false
 
   constructor(store: Store, serverId: string) {
@@ -55,14 +55,14 @@ export class Lease {
   #goOn(address: string, events: LeaseEvents): void {
     if (this.#ended) return
     this.#timer = setTimeout(() => {
-      this.#asking = this.#renew(address, events)
+      this.#renewal = this.#renew(address, events)
         .catch(events.failed)
         .then(() => this.#goOn(address, events))
     }, RENEW_MS)
   }
 
   async #renew(address: string, events: LeaseEvents): Promise<void> {
-    const answered = events.asked()
+    const answered = events.renewing()
     const sentMs = performance.now()
     const owned = await this.#store.renewLease({ serverId: this.serverId, address }, LEASE_MS)
     this.#untilMs = sentMs + LEASE_MS - MARGIN_MS
@@ -86,7 +86,7 @@ export class Lease {
   async stop(): Promise<void> {
     this.#ended = true
     if (this.#timer !== null) clearTimeout(this.#timer)
-    await this.#asking
+    await this.#renewal
   }
 
   /**

@@ -4,7 +4,7 @@ import { NotStored } from './class-log.ts'
 import type { Cluster } from './cluster/cluster.ts'
 import type { ClusterPump } from './cluster-pump.ts'
 import { ignoreNotStored } from './round-log.ts'
-import type { Asked, RoundLog } from './round-log.ts'
+import type { IdempotencyKey, RoundLog } from './round-log.ts'
 
 /** Delay before a planned input that could not be persisted is retried. */
 const RETRY_WALL_MS = 250
@@ -26,7 +26,7 @@ export class RoundInputs {
    * Atomically submits one input to each of the clusters that has not ended. Resolves once the inputs are durable.
    * Rejects with `NotStored`.
    */
-  async enter(clusters: readonly Cluster[], make: Make, asked: Asked, wallMs: number): Promise<void> {
+  async enter(clusters: readonly Cluster[], make: Make, requestId: IdempotencyKey, wallMs: number): Promise<void> {
     const prepared = clusters
       .filter(cluster => !cluster.ended)
       .map(cluster => {
@@ -38,7 +38,7 @@ export class RoundInputs {
     try {
       await this.#log.append(
         prepared.map(({ cluster, input }) => ({ cluster: cluster.index, entry: { t: 'input', input } })),
-        asked,
+        requestId,
       )
       durable = true
     } finally {

@@ -8,7 +8,7 @@ export interface Logged {
   entries: readonly Entry[]
 }
 /** The idempotency key of a request: its author and sequence number. Null for inputs that are never resent. */
-export type Asked = { author: string; seq: number } | null
+export type IdempotencyKey = { author: string; seq: number } | null
 /** A log entry for the cluster with the given index, or for all clusters if `cluster` is null. */
 export interface ClusterEntry {
   readonly cluster: number | null
@@ -26,11 +26,11 @@ export class RoundLog {
   }
 
   /** Appends the entries atomically. Resolves once they are durable, or rejects with `NotStored` if none was stored. */
-  append(entries: readonly ClusterEntry[], asked: Asked = null): Promise<void> {
+  append(entries: readonly ClusterEntry[], requestId: IdempotencyKey = null): Promise<void> {
     return this.#log.append(
       entries.map(({ cluster, entry }, index) => {
         // Only the first record carries the idempotency key. That suffices because the append is atomic.
-        const by = index === 0 ? asked : null
+        const by = index === 0 ? requestId : null
         return { round: this.#round, cluster, author: by?.author ?? null, clientSeq: by?.seq ?? null, body: entry }
       }),
     )

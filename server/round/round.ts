@@ -13,7 +13,7 @@ import type { Page } from './page.ts'
 import { RoundInputs } from './round-inputs.ts'
 import type { Make } from './round-inputs.ts'
 import { ignoreNotStored, RoundLog } from './round-log.ts'
-import type { Asked, Logged } from './round-log.ts'
+import type { IdempotencyKey, Logged } from './round-log.ts'
 import * as state from './round-state.ts'
 import type { RoundState } from './round-state.ts'
 import { SeatPages } from './seat-pages.ts'
@@ -165,22 +165,27 @@ export class Round {
   // Inputs.
 
   /** Atomically submits one input to each cluster. Resolves once they are durable, or rejects with `NotStored`. */
-  async enter(clusters: readonly Cluster[], make: Make, asked: Asked): Promise<void> {
-    await this.#inputs.enter(clusters, make, asked, this.#ports.now())
+  async enter(clusters: readonly Cluster[], make: Make, requestId: IdempotencyKey): Promise<void> {
+    await this.#inputs.enter(clusters, make, requestId, this.#ports.now())
   }
 
   /**
    * Submits a student's action. Resolves to null once it is durable, or to the reason why it cannot be submitted. The
    * simulation decides later whether the node can actually perform it.
    */
-  async act(cluster: number, seat: number, action: SentAction, asked: Asked): Promise<string | Refused | null> {
+  async act(
+    cluster: number,
+    seat: number,
+    action: SentAction,
+    requestId: IdempotencyKey,
+  ): Promise<string | Refused | null> {
     const one = this.clusters[cluster]
     if (one === undefined || one.ended) return 'The round is over.'
     if (one.isFullFor(seat))
       return 'The replay is nearly full, and you have made very many moves. Wait a while: the round goes on.'
     const read = actionOf(one, seat, action)
     if (!read.ok) return read.refusal
-    await this.enter([one], atMs => ({ kind: 'act', atMs, seat, action: read.action }), asked)
+    await this.enter([one], atMs => ({ kind: 'act', atMs, seat, action: read.action }), requestId)
     return null
   }
 
@@ -199,23 +204,23 @@ export class Round {
     }
   }
 
-  async halt(clusters: readonly Cluster[], asked: Asked): Promise<void> {
-    await this.enter(clusters, atMs => ({ kind: 'halt', atMs }), asked)
+  async halt(clusters: readonly Cluster[], requestId: IdempotencyKey): Promise<void> {
+    await this.enter(clusters, atMs => ({ kind: 'halt', atMs }), requestId)
   }
 
   /** Ends the round now. `RoundPorts.over` is called afterwards. */
-  async end(asked: Asked): Promise<void> {
-    await this.enter(this.clusters, atMs => ({ kind: 'end', atMs }), asked)
+  async end(requestId: IdempotencyKey): Promise<void> {
+    await this.enter(this.clusters, atMs => ({ kind: 'end', atMs }), requestId)
     if (this.#state.is === 'broken') this.#ports.over()
   }
 
   // Time.
 
-  async run(asked: Asked): Promise<void> {
+  async run(requestId: IdempotencyKey): Promise<void> {
     const standstill = this.#state
     if (standstill.is === 'broken')
       throw new NotStored('A cluster of this round has failed. End the round and start another one.')
-    await this.enter(this.clusters, atMs => ({ kind: 'phase', atMs, phase: 'running' }), asked)
+    await this.enter(this.clusters, atMs => ({ kind: 'phase', atMs, phase: 'running' }), requestId)
     // A pause that was requested during the write is newer and takes precedence.
     if (standstill !== this.#state || standstill.is !== 'still') return
     this.#state = state.running(standstill)
@@ -224,9 +229,9 @@ export class Round {
   }
 
   /** Pauses immediately, even if the pause cannot be persisted. */
-  async pause(asked: Asked): Promise<void> {
+  async pause(requestId: IdempotencyKey): Promise<void> {
     this.freeze('')
-    await this.enter(this.clusters, atMs => ({ kind: 'phase', atMs, phase: 'paused' }), asked)
+    await this.enter(this.clusters, atMs => ({ kind: 'phase', atMs, phase: 'paused' }), requestId)
   }
 
   /**
@@ -244,8 +249,8 @@ export class Round {
     state.explain(this.#state, why)
   }
 
-  async changeSpeed(speed: number, asked: Asked): Promise<void> {
-    await this.enter(this.clusters, atMs => ({ kind: 'speed', atMs, speed }), asked)
+  async changeSpeed(speed: number, requestId: IdempotencyKey): Promise<void> {
+    await this.enter(this.clusters, atMs => ({ kind: 'speed', atMs, speed }), requestId)
     this.#speed = speed
     for (const cluster of this.clusters) cluster.pace.change(speed, this.#ports.now())
     this.#watch()
@@ -255,7 +260,7 @@ export class Round {
    * Advances a paused round to the next event in any of the given clusters. All clusters advance to that time, because
    * the class shares one round timer.
    */
-  async step(clusters: readonly Cluster[], asked: Asked): Promise<void> {
+  async step(clusters: readonly Cluster[], requestId: IdempotencyKey): Promise<void> {
     const nextMs = clusters.flatMap(cluster => cluster.stepMs() ?? [])
     if (nextMs.length === 0) throw new NotStored('The round is over.')
     const firstMs = Math.min(...nextMs)
@@ -265,7 +270,7 @@ export class Round {
       .map(cluster => ({ cluster, toMs: Math.max(firstMs, cluster.shownMs(wallMs)) }))
     await this.#log.append(
       steps.map(({ cluster, toMs }) => ({ cluster: cluster.index, entry: { t: 'watermark', toMs } })),
-      asked,
+      requestId,
     )
     for (const { cluster, toMs } of steps) {
       cluster.durableMs = Math.max(cluster.durableMs, toMs)

@@ -22,7 +22,7 @@ export class Watermarks {
   readonly #clusters: readonly Cluster[]
   readonly #append: (watermarks: readonly Watermark[]) => Promise<void>
   readonly #settled: (cluster: Cluster) => void
-  readonly #asked = new Set<Cluster>()
+  readonly #inFlight = new Set<Cluster>()
 
   /** `append` resolves once the watermarks are durable. `settled` is then called for each cluster that may advance. */
   constructor(
@@ -43,7 +43,7 @@ export class Watermarks {
     })
     const first = due[0]
     if (first === undefined) return
-    for (const { cluster } of due) this.#asked.add(cluster)
+    for (const { cluster } of due) this.#inFlight.add(cluster)
     const inStep = due.length === this.#clusters.length && due.every(({ toMs }) => toMs === first.toMs)
     const watermarks = inStep
       ? [{ cluster: null, toMs: first.toMs }]
@@ -51,21 +51,21 @@ export class Watermarks {
     this.#append(watermarks).then(
       () => {
         for (const { cluster, toMs } of due) {
-          this.#asked.delete(cluster)
+          this.#inFlight.delete(cluster)
           cluster.durableMs = Math.max(cluster.durableMs, toMs)
           this.#settled(cluster)
         }
       },
       () => {
         // Not stored. The simulation waits at the previous watermark, and the next call retries.
-        for (const { cluster } of due) this.#asked.delete(cluster)
+        for (const { cluster } of due) this.#inFlight.delete(cluster)
       },
     )
   }
 
   /** Returns the time of a cluster's next watermark, or null if none is needed now. */
   #wanted(cluster: Cluster, wallMs: number): SimMs | null {
-    if (!cluster.pace.running || cluster.ended || this.#asked.has(cluster)) return null
+    if (!cluster.pace.running || cluster.ended || this.#inFlight.has(cluster)) return null
     const { durableMs, durationMs, pace } = cluster
     const now = cluster.dueMs(wallMs)
     if (durableMs >= durationMs || durableMs - now >= LEAD_WALL_MS_MIN * pace.speed) return null

@@ -66,15 +66,15 @@ export class PulsedTransport extends WebSocketTransport {
       if (answered < 0) count()
       else unanswered = unanswered.slice(answered + 1)
     })
-    const ask = (): void => {
+    const sendPing = (): void => {
       if (unanswered.length >= UNANSWERED_MAX) return cut('silent')
       const word = randomUUID().slice(0, WORD_LENGTH)
       unanswered.push(word)
       line.ping(word)
-      timer = setTimeout(ask, PING_MS)
+      timer = setTimeout(sendPing, PING_MS)
     }
     // Stagger the first ping, so that pings are spread out even if all browsers reconnect at once after a restart.
-    let timer = setTimeout(ask, PING_MS * ((++this.#lines * GOLDEN) % 1))
+    let timer = setTimeout(sendPing, PING_MS * ((++this.#lines * GOLDEN) % 1))
     line.once('close', () => {
       lines.dec()
       clearTimeout(timer)

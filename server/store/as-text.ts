@@ -24,7 +24,7 @@ const toText = ({ round, cluster, author, clientSeq, body }: NewRecord): RecordT
 function passThrough(groups: Groups): Pick<Store, PassThroughName> {
   const methods = Object.keys(sqlCalls).map(name => [
     name,
-    async (...args: unknown[]) => groups.ask({ name, args } as Call),
+    async (...args: unknown[]) => groups.submit({ name, args } as Call),
   ])
   return Object.fromEntries(methods) as Pick<Store, PassThroughName>
 }
@@ -39,61 +39,64 @@ export function storeOver(groups: Groups, release: () => void = () => {}): Store
     ...passThrough(groups),
     // These two convert nothing, but their size counts towards the limit on pending bytes.
     saveFacts: async (recordingId, facts) =>
-      groups.ask({ name: 'saveFacts', args: [recordingId, facts] }, facts.byteLength),
-    putWork: async (...args) => groups.ask({ name: 'putWork', args }, args[2].bytes),
+      groups.submit({ name: 'saveFacts', args: [recordingId, facts] }, facts.byteLength),
+    putWork: async (...args) => groups.submit({ name: 'putWork', args }, args[2].bytes),
 
     createClass: async ({ classId, createdAtMs, instructorSecretHash, body }, serverId) =>
-      groups.ask({
+      groups.submit({
         name: 'createClass',
         args: [{ classId, createdAtMs, instructorSecretHash, body: JSON.stringify(body) }, serverId ?? null],
       }),
-    claim: async (classId, serverId) => groups.ask({ name: 'claim', args: [classId, serverId ?? null] }),
-    openClasses: async () => (await groups.ask({ name: 'openClasses', args: [] })).map(toRow),
+    claim: async (classId, serverId) => groups.submit({ name: 'claim', args: [classId, serverId ?? null] }),
+    openClasses: async () => (await groups.submit({ name: 'openClasses', args: [] })).map(toRow),
     async readClass(classId) {
-      const row = await groups.ask({ name: 'readClass', args: [classId] })
+      const row = await groups.submit({ name: 'readClass', args: [classId] })
       return row === null ? null : toRow(row)
     },
     async updateBody(classId, ownerEpoch, body, usedAtMs) {
       const text = JSON.stringify(body)
-      await groups.ask({ name: 'updateBody', args: [classId, ownerEpoch, text, usedAtMs ?? null] }, text.length)
+      await groups.submit({ name: 'updateBody', args: [classId, ownerEpoch, text, usedAtMs ?? null] }, text.length)
     },
     async rewrite(classId, ownerEpoch, body, records) {
       const text = JSON.stringify(body)
       const texts = records.map(one => ({ seq: one.seq, body: JSON.stringify(one.body) }))
-      await groups.ask(
+      await groups.submit(
         { name: 'rewrite', args: [classId, ownerEpoch, text, texts] },
         texts.reduce((sum, one) => sum + one.body.length, text.length),
       )
     },
     async readBinned(classId) {
-      const row = await groups.ask({ name: 'readBinned', args: [classId] })
+      const row = await groups.submit({ name: 'readBinned', args: [classId] })
       return row === null ? null : toRow(row)
     },
     async append(classId, ownerEpoch, firstSeq, records) {
       const texts = records.map(toText)
       const bytes = texts.reduce((sum, { body }) => sum + body.length, 0)
-      return groups.ask({ name: 'append', args: [classId, ownerEpoch, firstSeq, texts] }, bytes)
+      return groups.submit({ name: 'append', args: [classId, ownerEpoch, firstSeq, texts] }, bytes)
     },
-    read: async (classId, filter = {}) => (await groups.ask({ name: 'read', args: [classId, filter] })).map(toRecord),
-    lastSeq: async (classId, ownerEpoch) => groups.ask({ name: 'lastSeq', args: [classId, ownerEpoch ?? null] }),
+    read: async (classId, filter = {}) =>
+      (await groups.submit({ name: 'read', args: [classId, filter] })).map(toRecord),
+    lastSeq: async (classId, ownerEpoch) => groups.submit({ name: 'lastSeq', args: [classId, ownerEpoch ?? null] }),
     async createRecording({ recordingId, classId, round, cluster, header }, ownerEpoch) {
       const text = JSON.stringify(header)
-      await groups.ask(
+      await groups.submit(
         { name: 'createRecording', args: [{ recordingId, classId, round, cluster, header: text }, ownerEpoch] },
         text.length,
       )
     },
     async readRecording(recordingId) {
-      const row = await groups.ask({ name: 'readRecording', args: [recordingId] })
+      const row = await groups.submit({ name: 'readRecording', args: [recordingId] })
       return row === null ? null : toRecording(row)
     },
-    listRecordings: async classId => (await groups.ask({ name: 'listRecordings', args: [classId] })).map(toRecording),
-    createShare: async share => groups.ask({ name: 'createShare', args: [{ ...share, names: share.names ? 1 : 0 }] }),
+    listRecordings: async classId =>
+      (await groups.submit({ name: 'listRecordings', args: [classId] })).map(toRecording),
+    createShare: async share =>
+      groups.submit({ name: 'createShare', args: [{ ...share, names: share.names ? 1 : 0 }] }),
     async readShare(shareId) {
-      const row = await groups.ask({ name: 'readShare', args: [shareId] })
+      const row = await groups.submit({ name: 'readShare', args: [shareId] })
       return row === null ? null : toShare(row)
     },
-    listShares: async recordingId => (await groups.ask({ name: 'listShares', args: [recordingId] })).map(toShare),
+    listShares: async recordingId => (await groups.submit({ name: 'listShares', args: [recordingId] })).map(toShare),
     counts: () => groups.counts(),
     close: () => (closing ??= groups.close().then(release)),
   }

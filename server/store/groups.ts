@@ -23,7 +23,7 @@ export interface Counts {
 
 export interface Groups {
   /** Queues a call and resolves with its result. `bytes` counts towards the limit on pending bytes. */
-  ask<K extends CallName>(call: Call & { name: K }, bytes?: number): Promise<ReturnType<Calls[K]>>
+  submit<K extends CallName>(call: Call & { name: K }, bytes?: number): Promise<ReturnType<Calls[K]>>
   counts(): Counts
   /** Finishes the pending calls, then closes the engine. */
   close(): Promise<void>
@@ -89,7 +89,7 @@ export function groupCommit(engine: Engine): Groups {
   }
 
   return {
-    ask: (call, bytes = 0) =>
+    submit: (call, bytes = 0) =>
       new Promise((resolve, reject) => {
         if (closed) return reject(refusals.storeClosed())
         const isFull = out.length + waiting.length >= PENDING_CALLS_MAX || bytesHeld + bytes > PENDING_BYTES_MAX

@@ -67,7 +67,7 @@ export async function openPostgresStore({ url }: PostgresOptions): Promise<Store
   }
   const groups = groupCommit(connectionEngine(url))
   try {
-    await groups.ask({ name: 'openClasses', args: [] })
+    await groups.submit({ name: 'openClasses', args: [] })
   } catch (error) {
     await groups.close()
     throw error

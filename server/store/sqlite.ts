@@ -46,7 +46,7 @@ export async function openSqliteStore({
   }
   const groups = groupCommit(workerEngine({ file: join(path, 'netsplit.sqlite'), databaseBytesMax }))
   try {
-    await groups.ask({ name: 'openClasses', args: [] })
+    await groups.submit({ name: 'openClasses', args: [] })
   } catch (error) {
     await groups.close()
     unlock()
@@ -58,7 +58,7 @@ export async function openSqliteStore({
 /** Runs groups in a worker thread. If the worker dies, the current group fails and the next group starts a new one. */
 function workerEngine(options: WorkerOptions): Engine {
   let worker: Worker | null = null
-  let asked: { answer(outcomes: readonly Outcome[]): void; lose(why: Error): void } | null = null
+  let pending: { answer(outcomes: readonly Outcome[]): void; lose(why: Error): void } | null = null
 
   function start(): Worker {
     const started = new Worker(new URL('./sqlite-worker.ts', import.meta.url), { workerData: options, execArgv: [] })
@@ -70,12 +70,12 @@ function workerEngine(options: WorkerOptions): Engine {
       // Under `node --watch`, Node uses this port to report the files that the thread has loaded.
       if (outcomes === undefined) return
       started.unref() // an idle store must not keep the process alive
-      asked?.answer(outcomes)
+      pending?.answer(outcomes)
     })
     started.on('exit', () => {
       if (worker !== started) return
       worker = null
-      asked?.lose(why)
+      pending?.lose(why)
     })
     return started
   }
@@ -83,7 +83,7 @@ function workerEngine(options: WorkerOptions): Engine {
   return {
     run: calls =>
       new Promise((answer, lose) => {
-        asked = { answer, lose }
+        pending = { answer, lose }
         worker ??= start()
         worker.ref()
         worker.postMessage({ kind: 'group', calls } satisfies ToWorker)

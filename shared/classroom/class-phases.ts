@@ -55,7 +55,7 @@ export function brief(record: ClassRecord, here: readonly string[]): Change {
     return no(
       `${here.length} students do not fit into ${CLUSTERS_MAX} clusters of ${clusterSize}. Choose larger clusters.`,
     )
-  const { question: _asked, shown: _shown, ...rest } = record
+  const { question: _question, shown: _shown, ...rest } = record
   const best = positionOf(scenarios[missionId], position)?.seats ?? []
   return yes({ ...rest, phase: 'briefing', clusters: clusters.map(one => atBestSeats(one, best)) })
 }
@@ -97,13 +97,13 @@ export function startRound(
       }
     }),
   }
-  const { question: _asked, shown: _shown, ...rest } = record
+  const { question: _question, shown: _shown, ...rest } = record
   return yes(noteSeats({ ...rest, phase: 'round', round, playing }, turns))
 }
 
 /** Moves from the round to the debrief. Call it once every cluster has ended. */
 export function debrief(record: ClassRecord): Change {
-  const { question: _asked, ...rest } = record
+  const { question: _question, ...rest } = record
   return record.phase === 'round' ? yes({ ...rest, phase: 'debrief' }) : no('No round is being played.')
 }
 

@@ -1,5 +1,5 @@
 import { seeCall } from '../invariants/replication/calls.ts'
-import type { Asked, CallEvent, OpenCalls } from '../invariants/replication/calls.ts'
+import type { InvocationFact, CallEvent, OpenCalls } from '../invariants/replication/calls.ts'
 import type { Fact } from '../sim/model/facts.ts'
 
 /** Returns the start or end of a client operation that `fact` represents, or null. Updates `open`. */
@@ -17,10 +17,10 @@ export function callEventOf(open: OpenCalls, fact: Fact): CallEvent | null {
 }
 
 /** Yields the fact that began each client operation, in order. */
-export function* asksIn(facts: Iterable<Fact>): Generator<Asked, void, void> {
+export function* asksIn(facts: Iterable<Fact>): Generator<InvocationFact, void, void> {
   const open: OpenCalls = {}
   for (const fact of facts) {
     const event = callEventOf(open, fact)
-    if (event?.kind === 'called') yield event.asked
+    if (event?.kind === 'called') yield event.invocation
   }
 }

@@ -4,7 +4,7 @@
 // Each nemesis operation is logged twice, as its invocation and its completion.
 
 import type { Fact, FactOf } from '../sim/model/facts.ts'
-import type { Asked, OpenCalls } from '../invariants/replication/calls.ts'
+import type { InvocationFact, OpenCalls } from '../invariants/replication/calls.ts'
 import { callEventOf } from './calls.ts'
 import { edn, ednFields, ednMap, keyword } from './edn.ts'
 import { faultEventOf } from './fault-events.ts'
@@ -26,8 +26,8 @@ export interface EdnReading {
   /** Operations that establish the initial state. An extra client performs them before all others. */
   setUp: readonly EdnCall[]
   /** Returns null to omit the operation. */
-  call(asked: Asked): EdnCall | null
-  answer(asked: Asked, replied: FactOf<'replied'>): EdnAnswer
+  call(invocation: InvocationFact): EdnCall | null
+  answer(invocation: InvocationFact, replied: FactOf<'replied'>): EdnAnswer
 }
 
 /** Yields the lines of a round's history. Operations that are still open when the round ends complete with `:info`. */
@@ -46,9 +46,9 @@ export function* ednLines(round: Round, reading: EdnReading): Generator<string, 
   ): string =>
     ednMap({ index: String(index++), type: keyword(type), process, f, value, time: String(atMs * NS_PER_MS), ...more })
   const given = (fact: FactOf<'expired' | 'unreached'>): string => (fact.kind === 'expired' ? ':timeout' : ':unreached')
-  const unknown = (asked: Asked, call: EdnCall, atMs: number, error: string): string => {
-    const written = line('info', processOf(asked.customer), call, atMs, { error })
-    processes[asked.customer] = (processes[asked.customer] ?? asked.customer) + clients
+  const unknown = (invocation: InvocationFact, call: EdnCall, atMs: number, error: string): string => {
+    const written = line('info', processOf(invocation.customer), call, atMs, { error })
+    processes[invocation.customer] = (processes[invocation.customer] ?? invocation.customer) + clients
     return written
   }
 
@@ -60,28 +60,28 @@ export function* ednLines(round: Round, reading: EdnReading): Generator<string, 
   for (const fact of round.facts) {
     for (const done of nemesisCalls(fact)) yield line('info', ':nemesis', done, fact.atMs)
     const event = callEventOf(open, fact)
-    const call = event === null ? null : reading.call(event.asked)
+    const call = event === null ? null : reading.call(event.invocation)
     if (event === null || call === null) continue
     switch (event.kind) {
       case 'called':
-        yield line('invoke', processOf(event.asked.customer), call, fact.atMs, {
-          node: edn(event.asked.kind === 'asked' ? event.asked.to : event.asked.node),
+        yield line('invoke', processOf(event.invocation.customer), call, fact.atMs, {
+          node: edn(event.invocation.kind === 'asked' ? event.invocation.to : event.invocation.node),
         })
         break
       case 'given-up':
         yield event.taken
-          ? unknown(event.asked, call, fact.atMs, given(event.fact))
-          : line('fail', processOf(event.asked.customer), call, fact.atMs, { error: given(event.fact) })
+          ? unknown(event.invocation, call, fact.atMs, given(event.fact))
+          : line('fail', processOf(event.invocation.customer), call, fact.atMs, { error: given(event.fact) })
         break
       case 'answered': {
-        const answer = reading.answer(event.asked, event.fact)
+        const answer = reading.answer(event.invocation, event.fact)
         if (answer.type === 'info') {
-          yield unknown(event.asked, call, fact.atMs, ':unknown')
+          yield unknown(event.invocation, call, fact.atMs, ':unknown')
           break
         }
         yield line(
           answer.type,
-          processOf(event.asked.customer),
+          processOf(event.invocation.customer),
           { f: call.f, value: answer.type === 'ok' ? answer.value : call.value },
           fact.atMs,
           { node: edn(event.fact.node), ...(answer.type === 'ok' ? answer.more : {}) },
@@ -90,9 +90,9 @@ export function* ednLines(round: Round, reading: EdnReading): Generator<string, 
       }
     }
   }
-  for (const { asked } of Object.values(open)) {
-    const call = reading.call(asked)
-    if (call !== null) yield unknown(asked, call, round.endMs, ':round-ended')
+  for (const { invocation } of Object.values(open)) {
+    const call = reading.call(invocation)
+    if (call !== null) yield unknown(invocation, call, round.endMs, ':round-ended')
   }
 }
 
@@ -110,9 +110,9 @@ function nemesisCalls(fact: Fact): EdnCall[] {
       { f, value: event.fact.healed ? ':healed' : ':over' },
     ]
   const { params, nodes, links } = event.fact
-  const asked = typeof params === 'object' && params !== null ? ednFields(params) : edn(params)
+  const paramsEdn = typeof params === 'object' && params !== null ? ednFields(params) : edn(params)
   return [
-    { f, value: asked },
+    { f, value: paramsEdn },
     { f, value: ednFields({ nodes, links }) },
   ]
 }

@@ -18,24 +18,24 @@ export function historyOf(facts: Iterable<Fact>, spec: HistorySpec<Shape>): Hist
   for (const fact of facts) {
     const event = callEventOf(open, fact)
     if (event?.kind === 'called') {
-      const { asked } = event
-      const { f, key, arg } = spec.call(asked.operation)
-      places.set(asked.request, operations.length)
+      const { invocation } = event
+      const { f, key, arg } = spec.call(invocation.operation)
+      places.set(invocation.request, operations.length)
       operations.push({
         id: operations.length,
-        client: asked.customer,
+        client: invocation.customer,
         f,
         key,
         arg,
         status: 'info',
-        call: asked.n,
+        call: invocation.n,
         ret: null,
         result: undefined,
-        atMs: [asked.atMs, null],
+        atMs: [invocation.atMs, null],
       })
     } else if (event !== null) {
-      const { asked, fact } = event
-      const place = places.get(asked.request) ?? -1
+      const { invocation, fact } = event
+      const place = places.get(invocation.request) ?? -1
       const operation = operations[place]
       const { status, result } = endOf(spec, event)
       if (operation === undefined || status === 'info') continue
@@ -44,7 +44,7 @@ export function historyOf(facts: Iterable<Fact>, spec: HistorySpec<Shape>): Hist
         status,
         ret: fact.n,
         result: status === 'ok' ? result : undefined,
-        atMs: [asked.atMs, fact.atMs],
+        atMs: [invocation.atMs, fact.atMs],
       }
     }
   }

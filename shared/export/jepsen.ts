@@ -52,7 +52,7 @@ const plainReading: EdnReading = {
   call({ operation: { kind, ...fields } }) {
     return { f: keyword(kind), value: ednFields(fields) }
   },
-  answer(_asked, { reply: { kind, ...fields } }) {
+  answer(_invocation, { reply: { kind, ...fields } }) {
     return { type: 'ok', value: ednFields(fields), more: { reply: keyword(kind) } }
   },
 }

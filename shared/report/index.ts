@@ -54,7 +54,7 @@ export function* reportSteps(
     if (at % FACTS_PER_SLICE === 0) yield
   }
   const quality = fromCache ? [] : yield* qualitySteps(recording, mission, endMs)
-  const asked = requests.result(endMs)
+  const requestMetrics = requests.result(endMs)
   const burden = burdens.result(endMs)
   const powers = power.result(endMs)
   const clocks = skew.result(endMs)
@@ -84,7 +84,7 @@ export function* reportSteps(
     metrics: {
       clients:
         settings.customers && mission.workload.clientCount(settings.nodes, settings.level) > 0
-          ? { ...asked.all, missed, excused, inTimeShare: inTimeShare(scored.served, missed) }
+          ? { ...requestMetrics.all, missed, excused, inTimeShare: inTimeShare(scored.served, missed) }
           : null,
       earned: earned.result(endMs),
       score: scored,
@@ -106,7 +106,7 @@ export function* reportSteps(
     })),
     seats: nodes.flatMap((node, seat): SeatReport[] => {
       const did = doings[node]
-      const at = asked.at[node]
+      const at = requestMetrics.at[node]
       const load = burden.at[node]
       const ran = powers.at[node]
       const own = quality.find(one => one.seat === seat)

@@ -44,7 +44,7 @@ export function metricGroups(reports: readonly Report[], t: ReportText): LineGro
     classOf(reports)
   const quality = qualityTogether(reports)
   const { lines: names, why } = t
-  const asked = clients === null ? why.noClients : why.nobodyAnswered
+  const noLatencyReason = clients === null ? why.noClients : why.nobodyAnswered
   const line = (
     key: keyof ReportText['lines'],
     value: number | null,
@@ -73,10 +73,10 @@ export function metricGroups(reports: readonly Report[], t: ReportText): LineGro
       ),
       line('excused', clients?.excused ?? null),
       line('open', clients?.open ?? null),
-      line('p50', clients?.latencyMs['50'] ?? null, 'ms', asked),
-      line('p95', clients?.latencyMs['95'] ?? null, 'ms', asked),
-      line('p99', clients?.latencyMs['99'] ?? null, 'ms', asked),
-      line('p999', clients?.latencyMs['99.9'] ?? null, 'ms', asked),
+      line('p50', clients?.latencyMs['50'] ?? null, 'ms', noLatencyReason),
+      line('p95', clients?.latencyMs['95'] ?? null, 'ms', noLatencyReason),
+      line('p99', clients?.latencyMs['99'] ?? null, 'ms', noLatencyReason),
+      line('p999', clients?.latencyMs['99.9'] ?? null, 'ms', noLatencyReason),
     ]),
     group(
       'errors',
@@ -118,7 +118,7 @@ export function metricGroups(reports: readonly Report[], t: ReportText): LineGro
 export function seatLines(seat: SeatReport, report: Report, t: ReportText): Line[] {
   const { seats: names, why } = t
   const { quality, behind } = seat
-  const asked = report.metrics.clients !== null
+  const hasClients = report.metrics.clients !== null
   const line = (
     key: keyof ReportText['seats'],
     value: number | null,
@@ -128,8 +128,8 @@ export function seatLines(seat: SeatReport, report: Report, t: ReportText): Line
   const unit = report.metrics.behind?.unit
   const copies = (one: Line): Line => (unit === undefined ? one : { ...one, label: t.counted(one.label, unit) })
   const unjudged = seat.playedBy === 'bot' ? why.noStudents : why.factsOnly
-  const ifHasClients = (value: number): number | null => (asked ? value : null)
-  const unanswered = asked ? why.answeredNobody : why.noClients
+  const ifHasClients = (value: number): number | null => (hasClients ? value : null)
+  const unanswered = hasClients ? why.answeredNobody : why.noClients
   return [
     line('decided', seat.decided),
     line('byRule', seat.byRule),

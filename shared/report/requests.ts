@@ -16,7 +16,7 @@ export function watchRequests(
   nodes: readonly NodeId[],
   mission: Pick<Mission, 'outcome'>,
 ): Watch<{ all: Omit<RequestMetrics, 'missed' | 'excused' | 'inTimeShare'>; at: { [node: NodeId]: AtNode } }> {
-  const asked = new Set<RequestId>()
+  const requestIds = new Set<RequestId>()
   const tookMs: number[] = []
   let gaveUp = 0
   let refused = 0
@@ -37,10 +37,10 @@ export function watchRequests(
     take(fact) {
       switch (fact.kind) {
         case 'asked':
-          asked.add(fact.request)
+          requestIds.add(fact.request)
           return
         case 'requested':
-          asked.add(fact.request)
+          requestIds.add(fact.request)
           count(fact.node, 'received')
           return
         case 'replied':
@@ -62,7 +62,7 @@ export function watchRequests(
           return
         // A request that reached no node may have no earlier fact.
         case 'unreached':
-          asked.add(fact.request)
+          requestIds.add(fact.request)
           gaveUp++
           count(fact.to, 'unreachable')
           return
@@ -80,10 +80,10 @@ export function watchRequests(
           ]),
         ),
         all: {
-          asked: asked.size,
+          asked: requestIds.size,
           answered,
           refused,
-          open: asked.size - answered - refused - gaveUp,
+          open: requestIds.size - answered - refused - gaveUp,
           latencyMs: latenciesOf(all),
           tookMs: all,
         },

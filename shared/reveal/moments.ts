@@ -207,8 +207,8 @@ export function watchMoments(mission: Mission, round: RoundStart, seat: number):
           broke: null,
         })
     }
-    const asked = askedBy(mission, level, self, fact)
-    if (asked !== null) prompts.set(fact.n, asked)
+    const prompt = promptOf(mission, level, self, fact)
+    if (prompt !== null) prompts.set(fact.n, prompt)
   }
   return {
     look: left.look,
@@ -228,10 +228,10 @@ export function watchMoments(mission: Mission, round: RoundStart, seat: number):
     result() {
       for (const { fact, atMs, choice } of doubtful()) {
         const moment = decided.get(fact)
-        const asked = prompts.get(fact)
+        const prompt = prompts.get(fact)
         if (moment !== undefined) moment.verdict = moment.broke === null ? verdictOf(false, moment.review) : 'mistake'
-        else if (choice === 'nothing' && asked !== undefined && !isAlreadyReported(others, asked.what, atMs))
-          others.push({ kind: 'passed', atMs, verdict: 'mistake', cost: 0, ...asked })
+        else if (choice === 'nothing' && prompt !== undefined && !isAlreadyReported(others, prompt.what, atMs))
+          others.push({ kind: 'passed', atMs, verdict: 'mistake', cost: 0, ...prompt })
       }
       return [...decided.values(), ...restraint.result(doubtful()), ...others].toSorted((a, b) => a.atMs - b.atMs)
     },
@@ -241,7 +241,7 @@ export function watchMoments(mission: Mission, round: RoundStart, seat: number):
 /**
  * Returns the on-screen text of a fact that calls for an action, and the label of that action's button. Otherwise null.
  */
-function askedBy(mission: Mission, level: Level, self: Self, fact: Fact): { what: string; key: string } | null {
+function promptOf(mission: Mission, level: Level, self: Self, fact: Fact): { what: string; key: string } | null {
   const event = eventOf(self, fact)
   if (event === null) return null
   const action = waitingActs(mission, level, self, event).find(({ kind }) => mission.actions[kind]?.key !== undefined)

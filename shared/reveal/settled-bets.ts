@@ -6,7 +6,7 @@ import { betOf } from '../seat/bet.ts'
 import { truthOf } from './truth.ts'
 
 export interface SettledBet {
-  askedMs: SimMs
+  promptedAtMs: SimMs
   question: string
   answer: string
   /** Null if the round ended before the time that the bet was about. */
@@ -26,15 +26,15 @@ export function watchSettled(
   const placed = inputs.slice(from + 1).flatMap(input => {
     if (input.kind !== 'bet' || input.seat !== seat) return []
     const bet = betOf(mission, input)
-    const askedMs = Math.max(0, input.atMs - input.agoMs)
+    const promptedAtMs = Math.max(0, input.atMs - input.agoMs)
     if (bet === null) return []
     const settled: SettledBet = {
-      askedMs,
+      promptedAtMs,
       question: bet.question(input.values),
       answer: bet.answers[input.answer] ?? '',
       outcome: null,
     }
-    return [{ input, bet, settled, dueMs: Math.max(0, askedMs + (bet.offsetMs?.(input.values) ?? 0)) }]
+    return [{ input, bet, settled, dueMs: Math.max(0, promptedAtMs + (bet.offsetMs?.(input.values) ?? 0)) }]
   })
   return {
     alsoAtMs: placed.map(({ dueMs }) => dueMs),

@@ -46,14 +46,14 @@ export function foreseen(
 ): Omit<Extract<Input, { kind: 'prediction' }>, 'atMs'> | null {
   const node = sim.world.nodes[seat]
   if (node === undefined || node.up) return null
-  const asked = predictionOf(mission.view(lastState).plate)
-  const answer = asked?.options[option]
-  if (asked === null || answer === undefined) return null
+  const crashQuestion = predictionOf(mission.view(lastState).plate)
+  const answer = crashQuestion?.options[option]
+  if (crashQuestion === null || answer === undefined) return null
   return {
     kind: 'prediction',
     seat,
     n: CRASH_QUESTIONS_FROM + node.boots * NODES_MAX + seat,
-    question: `${lastState.id} has crashed. Which of these will be ${asked.asks}?`,
+    question: `${lastState.id} has crashed. Which of these will be ${crashQuestion.asks}?`,
     answer,
     confidence,
   }

@@ -6,7 +6,7 @@ import { catchMessage } from './network/caught-messages.ts'
 import { assert, fail, unreachable } from './model/assert.ts'
 import { refusalOf } from './node/student-action.ts'
 import { clockAt } from './engine/clock.ts'
-import { arriveRequest, ask, expire } from './node/clients.ts'
+import { arriveRequest, startRequest, expire } from './node/clients.ts'
 import { digestHex } from './engine/digest.ts'
 import type { Seed, Json, NodeId, Self, Settings, SimMs } from './model/types.ts'
 import type { Input, RecordedAction } from './model/inputs.ts'
@@ -161,7 +161,7 @@ function dispatch(run: Run, event: ScheduledEvent): void {
       return
     }
     case 'ask':
-      ask(run, event.client)
+      startRequest(run, event.client)
       return
     case 'arrive':
       arriveRequest(run, event.client, event.n, event.seat)

@@ -9,7 +9,7 @@ import type { Badge } from '../sim/model/shown/screen.ts'
 import type { PlanStep } from '../sim/model/plan.ts'
 import type { Disclosure, RightAnswer } from '../classroom/asking/question.ts'
 import type { SurveyTime } from '../classroom/asking/sittings.ts'
-import type { AskedQuestion } from './question.ts'
+import type { QuestionView } from './question.ts'
 import type { SurveySummaries, StudentSurveyView } from './survey.ts'
 import type { Shown } from '../classroom/session/shown.ts'
 import type { SessionCommand, SessionUpdate } from './session/messages.ts'
@@ -202,7 +202,7 @@ export interface ToClient extends ToSeat {
     recordings: { cluster: number; name: string; id: string }[]
   }
   /** To everyone, on joining and on change: the current question, or null. */
-  question: { question: AskedQuestion | null }
+  question: { question: QuestionView | null }
   /** To a student, on joining and on change, once a survey has been opened. */
   survey: { survey: StudentSurveyView | null }
   /** To instructors, at the same times as `survey`. */
@@ -311,7 +311,7 @@ export interface ProjectorView {
   /** Whether scores are shown during the round. They are always shown after it. */
   live: boolean
   clusters: readonly ProjectorCluster[]
-  question: AskedQuestion | null
+  question: QuestionView | null
   /** The current slide, how long it has been shown and, for a worksheet, the number of submissions. */
   shown: (Shown & { forMs: number; handedIn: number | null }) | null
 }

@@ -4,7 +4,7 @@ import type { Answer, Disclosure, RightAnswer } from '../classroom/asking/questi
 export type Votes = readonly { count: number; confidence: number | null }[]
 
 /** A question to the class, limited to what the receiving page may see. It can be answered while it is open. */
-export interface AskedQuestion {
+export interface QuestionView {
   /** The vote's number, which increases with each vote in the class. */
   n: number
   text: string
@@ -15,12 +15,12 @@ export interface AskedQuestion {
   /** The results of the latest vote. Null until the votes are disclosed. */
   tally: Votes | null
   /** The number of students who were asked, and the number who have answered. */
-  asked: number
+  participantCount: number
   answered: number
   /** The receiving student's own answer, if any. */
   own: Answer | null
   /** The results and own answer of the first vote. Null unless there is a second vote. */
-  first: Pick<AskedQuestion, 'tally' | 'own'> | null
+  first: Pick<QuestionView, 'tally' | 'own'> | null
   /** The correct answer. Null if there is none or it has not been disclosed. */
   right: RightAnswer | null
 }

@@ -4,7 +4,7 @@ import { request } from 'node:http'
 export function openFrom(url: string, localAddress: string): Promise<{ code: string; secret: string } | null> {
   return new Promise((resolve, reject) => {
     const { hostname, port } = new URL(url)
-    const asked = request(
+    const httpRequest = request(
       {
         hostname,
         port,
@@ -25,6 +25,6 @@ export function openFrom(url: string, localAddress: string): Promise<{ code: str
           )
       },
     )
-    asked.on('error', reject).end('{"title":"Full"}')
+    httpRequest.on('error', reject).end('{"title":"Full"}')
   })
 }

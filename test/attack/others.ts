@@ -12,14 +12,14 @@ import { nextMessage } from '../bench/served.ts'
 
 /** Statistics since the last collection. The latencies include pings that are still unanswered. */
 export interface BystanderStats {
-  asked: number
+  pingCount: number
   waitedMs: number
   p99Ms: number
   lost: number
 }
 
 const STUDENTS = 5
-const ASK_EVERY_MS = 100
+const PING_INTERVAL_MS = 100
 const PLAY = '--play'
 
 export class Others {
@@ -57,29 +57,29 @@ async function play(url: string): Promise<void> {
   await done(instructor.command({ kind: 'brief' }))
   await done(instructor.command({ kind: 'start', chaos: true }))
   let waits: number[] = []
-  const asked = new Map<string, number>()
+  const pendingPings = new Map<string, number>()
   for (const [index, page] of pages.entries()) {
     page.room.onMessage('pong', ({ n }: { n: number }) => {
       const key = `${index} ${n}`
-      const atMs = asked.get(key)
-      asked.delete(key)
+      const atMs = pendingPings.get(key)
+      pendingPings.delete(key)
       if (atMs !== undefined) waits.push(performance.now() - atMs)
     })
     let n = 0
     setInterval(() => {
       page.forget()
       if (page.closed !== null) return
-      asked.set(`${index} ${++n}`, performance.now())
+      pendingPings.set(`${index} ${++n}`, performance.now())
       page.room.send('ping', { n })
-    }, ASK_EVERY_MS)
+    }, PING_INTERVAL_MS)
   }
   process.on('disconnect', () => process.exit())
   process.on('message', () => {
     const nowMs = performance.now()
-    const all = [...waits, ...[...asked.values()].map(atMs => nowMs - atMs)].sort((a, b) => a - b)
+    const all = [...waits, ...[...pendingPings.values()].map(atMs => nowMs - atMs)].sort((a, b) => a - b)
     waits = []
     process.send?.({
-      asked: all.length,
+      pingCount: all.length,
       waitedMs: all.at(-1) ?? 0,
       p99Ms: all[Math.ceil(all.length * 0.99) - 1] ?? 0,
       lost: pages.filter(({ closed }) => closed !== null).length,

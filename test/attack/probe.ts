@@ -14,8 +14,8 @@ export interface Health {
 const BYTES_PER_MB = 1_000_000
 const natural = new Set(Reflect.ownKeys(Object.prototype))
 
-process.on('message', asked => {
-  if (asked === 'lift rate limits') {
+process.on('message', message => {
+  if (message === 'lift rate limits') {
     TokenBucket.prototype.take = () => true
     return
   }

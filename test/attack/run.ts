@@ -19,7 +19,7 @@ function fail(sentence: string): never {
   process.exit(2)
 }
 
-function asked(args: readonly string[]): { names: string[]; frames: number } {
+function parseArgs(args: readonly string[]): { names: string[]; frames: number } {
   const at = args.indexOf('--frames')
   const frames = at < 0 ? FRAMES : Number(args[at + 1])
   if (!Number.isInteger(frames) || frames < 1 || frames > FRAMES_MAX)
@@ -30,7 +30,7 @@ function asked(args: readonly string[]): { names: string[]; frames: number } {
   return { names: names.length > 0 ? names : Object.keys(attacks), frames }
 }
 
-const { names, frames } = asked(process.argv.slice(2))
+const { names, frames } = parseArgs(process.argv.slice(2))
 process.env[browsers.chromium.variable] = ensureBrowser(browsers.chromium) ?? ''
 ensureBuilt()
 const arena = await Arena.open()

@@ -6,7 +6,7 @@ import { REFERENCE, refer, startReference } from './delay/reference.ts'
 import { School } from './delay/school.ts'
 import type { Plan, PlannedFault } from './delay/school.ts'
 import { otherSide, pause, percentile, serve, SERVE, nextMessage, usage, watchLoop } from './served.ts'
-import { jsonAsked, print } from './table.ts'
+import { parseJsonFlag, print } from './table.ts'
 
 /**
  * Measures how accurately the server delays messages, with 500 students connected and playing.
@@ -66,7 +66,7 @@ else if (process.argv.includes(REFERENCE)) refer()
 else await measure()
 
 async function measure(): Promise<void> {
-  const json = jsonAsked(process.argv.slice(2))
+  const json = parseJsonFlag(process.argv.slice(2))
   const child = otherSide(import.meta.url)
   try {
     const url = `http://127.0.0.1:${await nextMessage<number>(child)}`

@@ -1,7 +1,7 @@
 import { knownHistories, slowestAlone } from './judge/alone.ts'
 import { measureOnline, onlineSorts } from './judge/online.ts'
 import { decideAll, fromOutside, judgeAll, largest, madeKeyValue, million } from './judge/whole.ts'
-import { hashLoop, inTurn, jsonAsked, median, print, rateOf, short, timed } from './table.ts'
+import { hashLoop, inTurn, parseJsonFlag, median, print, rateOf, short, timed } from './table.ts'
 
 /**
  * Benchmarks the linearizability checker on externally recorded histories, on large generated ones, and incrementally,
@@ -18,7 +18,7 @@ const MILLION_MS_MAX = 1_500
 const FIXTURE_MS_MAX = 50
 const EVENT_P99_US_MAX = 100
 
-const json = jsonAsked(process.argv.slice(2))
+const json = parseJsonFlag(process.argv.slice(2))
 const outside = fromOutside()
 const isOutside = outside.length > 0
 const known = isOutside ? outside : knownHistories()

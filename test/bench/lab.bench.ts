@@ -1,6 +1,6 @@
 import { labOf } from '#client/pages/lab/experiment.ts'
 import { LESSON } from '#shared/lab/heartbeat.ts'
-import { hashLoop, inTurn, jsonAsked, median, print } from './table.ts'
+import { hashLoop, inTurn, parseJsonFlag, median, print } from './table.ts'
 
 /**
  * Measures how long the lab takes to compute all charts after one slider change, relative to a plain hash loop. The
@@ -10,7 +10,7 @@ const MS_MAX = 100
 const HASH_ITERATIONS = 20_000_000
 const WARM_UPS = 3
 const RUNS = 11
-const json = jsonAsked(process.argv.slice(2))
+const json = parseJsonFlag(process.argv.slice(2))
 let moved = 0
 const runs = inTurn(
   {

@@ -1,4 +1,4 @@
-import { missionsAsked } from './sim/missions-asked.ts'
+import { parseMissionArgs } from './sim/missions-asked.ts'
 import { clusterOf } from '#shared/sim/create.ts'
 import type { Thing } from '../shared/reveal/students.ts'
 import { median, print } from './table.ts'
@@ -11,7 +11,7 @@ import { gapsOf, sit } from '../shared/reveal/students.ts'
  * one correct button are not counted.
  */
 
-const { json, missions, rounds: ROUNDS } = missionsAsked(200)
+const { json, missions, rounds: ROUNDS } = parseMissionArgs(200)
 const ROUND_MS = 300_000
 const SEATS = [0, 1, 2, 3, 4]
 const LIMITS_MS = { first: 20_000, median: 20_000, longest: 40_000 }

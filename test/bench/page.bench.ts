@@ -19,7 +19,7 @@ const USAGE = 'Usage: npm run bench -- page [--json] [--memory MINUTES]\n'
 if (process.argv.includes(SERVE)) await serve()
 else await measure(process.argv.slice(2))
 
-function minutesAsked(args: readonly string[]): number | null {
+function parseMemoryMinutes(args: readonly string[]): number | null {
   const at = args.indexOf('--memory')
   if (at < 0) return null
   const minutes = Number(args[at + 1])
@@ -29,7 +29,7 @@ function minutesAsked(args: readonly string[]): number | null {
 }
 
 async function measure(args: readonly string[]): Promise<void> {
-  const minutes = minutesAsked(args)
+  const minutes = parseMemoryMinutes(args)
   const rest = args.filter((arg, at) => arg !== '--json' && arg !== '--memory' && args[at - 1] !== '--memory')
   if (rest.length > 0) {
     process.stderr.write(USAGE)

@@ -1,4 +1,4 @@
-import { missionsAsked } from './sim/missions-asked.ts'
+import { parseMissionArgs } from './sim/missions-asked.ts'
 import { meanOf, playersOf } from '../shared/analysis/nights.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { print } from './table.ts'
@@ -9,7 +9,7 @@ import { print } from './table.ts'
  * missions with roles, each role also idles, refuses and agrees alone while the others play correctly.
  */
 
-const { json, missions, rounds: NIGHTS } = missionsAsked(300)
+const { json, missions, rounds: NIGHTS } = parseMissionArgs(300)
 
 /**
  * Lists the strategies, each with the role that follows it. A misconception belongs to the role whose rules it

@@ -6,7 +6,7 @@ import { diagram } from './page/diagram.ts'
 import type { Moved } from './page/diagram.ts'
 import { futures, longRound } from './page/replaying.ts'
 import { otherSide, serve, SERVE, nextMessage } from './served.ts'
-import { hashLoop, jsonAsked, print, timed } from './table.ts'
+import { hashLoop, parseJsonFlag, print, timed } from './table.ts'
 
 /**
  * Benchmarks the replay page with software rendering: an hour of each mission, 100 futures of five minutes, and the
@@ -32,7 +32,7 @@ const RULES: { readonly [id: string]: string } = {
 }
 
 if (process.argv.includes(SERVE)) await serve()
-else await measure(jsonAsked(process.argv.slice(2)))
+else await measure(parseJsonFlag(process.argv.slice(2)))
 
 async function measure(json: boolean): Promise<void> {
   ensureBuilt()

@@ -1,4 +1,4 @@
-import { missionsAsked } from './sim/missions-asked.ts'
+import { parseMissionArgs } from './sim/missions-asked.ts'
 import { median, print, timed } from './table.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { captionOf, headlineOf, describeMoment } from '#client/localized/reveal-words.ts'
@@ -16,7 +16,7 @@ import { liftingTimes } from './page/lifting.ts'
  * moments, how many texts are distinct, and the time relative to a plain replay. Prints some texts for manual review.
  */
 
-const { json, missions, rounds: ROUNDS } = missionsAsked(50)
+const { json, missions, rounds: ROUNDS } = parseMissionArgs(50)
 const PRINTED = 8
 
 function measureDebrief(mission: Mission, seed: number, slips: number) {

@@ -3,7 +3,7 @@ import type { RoundPlan } from '#shared/recording/play-headless.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { judgeMemory, memoryLines, playHour, RSS_MB_MAX } from './sim/memory.ts'
-import { hashLoop, inTurn, jsonAsked, print, rateOf, short } from './table.ts'
+import { hashLoop, inTurn, parseJsonFlag, print, rateOf, short } from './table.ts'
 
 /**
  * Measures how fast a five-node cluster is simulated on one core, with invariant checks, causality and digests enabled,
@@ -22,7 +22,7 @@ const TIMES_REAL_MIN = 100_000
 /** Below this share of a CPU, the results mostly reflect other load on the machine. */
 const PROCESSOR_SHARE_MIN = 0.85
 
-const json = jsonAsked(process.argv.slice(2))
+const json = parseJsonFlag(process.argv.slice(2))
 const { election } = scenarios
 if (election === undefined) throw new Error('the mission election is gone')
 const mission = election

@@ -1,14 +1,14 @@
 import { playSeeds } from '#server/cli/swarm/play-seeds.ts'
 import { Crew } from '#server/cli/swarm/worker-pool.ts'
 import type { RoundPlan } from '#shared/recording/play-headless.ts'
-import { missionsAsked } from './sim/missions-asked.ts'
+import { parseMissionArgs } from './sim/missions-asked.ts'
 import { hashLoop, inTurn, print, rateOf, short } from './table.ts'
 
 /**
  * Measures how long `netsplit sim` takes for 10,000 rounds with random faults on two threads. A plain hash loop before
  * each mission serves as a machine-independent reference.
  */
-const { json, missions, rounds: SEEDS } = missionsAsked(10_000)
+const { json, missions, rounds: SEEDS } = parseMissionArgs(10_000)
 const ROUND_MS = 300_000
 const THREADS = 2
 const HASH_ITERATIONS = 20_000_000

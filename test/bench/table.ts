@@ -80,7 +80,7 @@ export function short(value: number): string {
 }
 
 /** Returns whether `--json` was given. Exits with status 2 on any other argument. */
-export function jsonAsked(args: readonly string[]): boolean {
+export function parseJsonFlag(args: readonly string[]): boolean {
   if (args.every(arg => arg === '--json')) return args.length > 0
   process.stderr.write('Usage: npm run bench -- NAME [--json]\n')
   process.exit(2)

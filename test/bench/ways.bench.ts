@@ -1,6 +1,6 @@
 import { watchEarned } from '#shared/analysis/earned.ts'
 import { replay } from '#shared/recording/replay.ts'
-import { missionsAsked } from './sim/missions-asked.ts'
+import { parseMissionArgs } from './sim/missions-asked.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { play } from '../shared/analysis/decisions.ts'
 import { playersOf } from '../shared/analysis/nights.ts'
@@ -16,7 +16,7 @@ import { runThrough } from '#shared/recording/run-steps.ts'
  * roles, each role also follows the strategy alone while the others play correctly.
  */
 
-const { json, missions, rounds: ROUNDS } = missionsAsked(10)
+const { json, missions, rounds: ROUNDS } = parseMissionArgs(10)
 const WAYS = ['idle', 'refusing', 'agreeing', 'good'] as const
 
 /** Returns the means over rounds in which the students follow one strategy. */

@@ -45,7 +45,7 @@ function drawSeldom(beatMs: number): void {
     onBeat.delete(id)
     stop(id)
   }) as typeof clearInterval
-  const ask = requestAnimationFrame.bind(window)
+  const nativeRequestFrame = requestAnimationFrame.bind(window)
   const forget = cancelAnimationFrame.bind(window)
   const waiting = new Map<number, () => void>()
   let ids = 0
@@ -58,7 +58,7 @@ function drawSeldom(beatMs: number): void {
     const id = ++ids
     const before = inRow
     const next = (): void => {
-      const frame = ask(atMs => {
+      const frame = nativeRequestFrame(atMs => {
         waiting.delete(id)
         inRow = before + 1
         try {

@@ -39,12 +39,12 @@ describe.skipIf(needs('chromium'))('the preflight page', () => {
   test.each([
     ['refused', 'allow WebSocket connections to'],
     ['swallowed', 'allow WebSocket connections to'],
-  ] as const)('says what to ask the administrator when the WebSocket is %s', async (lines, ask) => {
+  ] as const)('says what to ask the administrator when the WebSocket is %s', async (lines, advice) => {
     proxy = await BlockingProxy.before(at.served.url, lines)
     const page = await visit(at.browser, `${proxy.url}/preflight`)
     await page.getByRole('heading', { name: 'The game does not work here yet.' }).waitFor()
     expect(await part(page, 'Connection').innerText()).toContain(
-      `Ask your network's administrator to ${ask} ${proxy.instructor}.`,
+      `Ask your network's administrator to ${advice} ${proxy.instructor}.`,
     )
     expect(await result(page)).toContain('Connection: does not work.')
     await page.context().close()

@@ -4,7 +4,7 @@ import { addressOfSeat } from '#client/link/storage/seats.ts'
 import { english } from '#client/texts/privacy.ts'
 import { texts as spanish } from '#client/texts/es/privacy.ts'
 import { done, joinAt, openAt, until } from '../server/harness/classroom.ts'
-import { about, ask, namesIn, playedClass } from '../server/harness/shared-class.ts'
+import { about, httpRequest, namesIn, playedClass } from '../server/harness/shared-class.ts'
 import { needs } from '../needs.ts'
 import { memoryStore } from '../server/store/memory.ts'
 import { barriers } from '../shots/axe.ts'
@@ -127,7 +127,7 @@ describe.skipIf(needs('chromium'))('data retention and deletion', () => {
     await student.getByText('The round is over.').waitFor()
     await instructor.getByRole('heading', { name: /^Round 1/ }).waitFor()
     expect(
-      (await ask(at.served.url, `/api/classes/${code}`, { keys: [secret], method: 'DELETE' })).status,
+      (await httpRequest(at.served.url, `/api/classes/${code}`, { keys: [secret], method: 'DELETE' })).status,
     ).toBeLessThan(300)
     for (const page of [projector, student, instructor]) {
       await page.getByText('This class and its rounds were deleted.').waitFor()
@@ -147,7 +147,7 @@ describe.skipIf(needs('chromium'))('data retention and deletion', () => {
     await projector.locator('.wall-reveal').waitFor()
     await done(instructor.command({ kind: 'close' }))
     await projector.getByText('Replays stay where they are.').waitFor()
-    await ask(at.served.url, `/api/classes/${code}`, { keys: [secret], method: 'DELETE' })
+    await httpRequest(at.served.url, `/api/classes/${code}`, { keys: [secret], method: 'DELETE' })
     await projector.getByText('This class and its rounds were deleted.').waitFor()
   })
 })

@@ -15,7 +15,7 @@ import type { Bundle } from './bundle.ts'
 import { differences } from './compare.ts'
 import type { Expected } from './compare.ts'
 import { openFirefox } from './firefox.ts'
-import { askBrowser } from './loopback.ts'
+import { runInBrowser } from './loopback.ts'
 import type { Opened } from './loopback.ts'
 import { CHAOS, MINUTES, record, ROUNDS, rounds } from './recordings.ts'
 
@@ -39,7 +39,7 @@ afterAll(() => {
 })
 
 /** Runs a program in a command-line engine. `args` precede the program's path. */
-async function askShell(
+async function runInShell(
   engine: string,
   args: readonly string[],
   program: string,
@@ -106,7 +106,7 @@ describe(`every engine replays ${some.length} recordings identically`, () => {
   test(
     'Node, from the sources',
     async () => {
-      check('Node from the sources', /^Node\.js\//, await askShell(process.execPath, [], sources.shell, work))
+      check('Node from the sources', /^Node\.js\//, await runInShell(process.execPath, [], sources.shell, work))
     },
     ENGINE_MS_MAX,
   )
@@ -114,7 +114,7 @@ describe(`every engine replays ${some.length} recordings identically`, () => {
   test(
     'Node (V8)',
     async () => {
-      check('Node', /^Node\.js\//, await askShell(process.execPath, [], bundled.shell, work))
+      check('Node', /^Node\.js\//, await runInShell(process.execPath, [], bundled.shell, work))
     },
     ENGINE_MS_MAX,
   )
@@ -122,7 +122,7 @@ describe(`every engine replays ${some.length} recordings identically`, () => {
   test.skipIf(needs('bun'))(
     'Bun (JavaScriptCore)',
     async () => {
-      check('Bun', /^Bun\//, await askShell(bunPath(), [], bundled.shell, work))
+      check('Bun', /^Bun\//, await runInShell(bunPath(), [], bundled.shell, work))
     },
     ENGINE_MS_MAX,
   )
@@ -130,7 +130,7 @@ describe(`every engine replays ${some.length} recordings identically`, () => {
   test.skipIf(needs('chromium'))(
     'Chromium (V8)',
     async () => {
-      check('Chromium', / (Headless)?Chrome\//, await askBrowser(bundled, work, openChromium))
+      check('Chromium', / (Headless)?Chrome\//, await runInBrowser(bundled, work, openChromium))
     },
     ENGINE_MS_MAX,
   )
@@ -138,7 +138,7 @@ describe(`every engine replays ${some.length} recordings identically`, () => {
   test.skipIf(needs('firefox'))(
     'Firefox (SpiderMonkey)',
     async () => {
-      check('Firefox', / Gecko\/\S+ Firefox\//, await askBrowser(bundled, work, openFirefox))
+      check('Firefox', / Gecko\/\S+ Firefox\//, await runInBrowser(bundled, work, openFirefox))
     },
     ENGINE_MS_MAX,
   )
@@ -152,7 +152,7 @@ test(
     const found = differences(
       'Node bent',
       first,
-      await askShell(process.execPath, ['--import', bent], bundled.shell, work.slice(0, 20)),
+      await runInShell(process.execPath, ['--import', bent], bundled.shell, work.slice(0, 20)),
     )
     expect(found).toContainEqual(
       expect.stringMatching(/^Node bent: the table [\w -]+ has the digest [0-9a-f]{16}, elsewhere [0-9a-f]{16}$/),

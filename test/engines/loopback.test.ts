@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Answer } from './answer.ts'
-import { askBrowser } from './loopback.ts'
+import { runInBrowser } from './loopback.ts'
 import type { Open } from './loopback.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'netsplit-loopback-'))
@@ -47,7 +47,7 @@ test('serves the page, program and jobs to a browser and returns its result', as
     expect((await fetch(`${url}else`)).status).toBe(404)
     await post(`${url}answer`, JSON.stringify(result))
   })
-  expect(await askBrowser(bundle, [{ seed: 3, text: 'a' }], browser.open)).toEqual(result)
+  expect(await runInBrowser(bundle, [{ seed: 3, text: 'a' }], browser.open)).toEqual(result)
   expect(browser.closed()).toBe(1)
 })
 
@@ -61,6 +61,6 @@ test.each<[string, ReturnType<typeof pretend>, string]>([
   ],
   ['nothing comes', pretend(async () => {}), 'no answer within 0.2 s'],
 ])('rejects with the reason and closes the browser when %s', async (_, browser, reason) => {
-  await expect(askBrowser(bundle, [], browser.open, 200)).rejects.toThrow(reason)
+  await expect(runInBrowser(bundle, [], browser.open, 200)).rejects.toThrow(reason)
   expect(browser.closed()).toBe(1)
 })

@@ -47,7 +47,7 @@ function serve(bundle: Bundle, work: string, request: IncomingMessage, response:
  * Runs the bundle in a browser and returns its result. Throws if the browser exits, the page fails, or `timeoutMs`
  * passes.
  */
-export async function askBrowser(
+export async function runInBrowser(
   bundle: Bundle,
   work: readonly Given[],
   open: Open,

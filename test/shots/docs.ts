@@ -19,7 +19,7 @@ import { launch } from '../e2e/browser.ts'
 import { drawing, newLaptop } from '../e2e/laptops.ts'
 import { done, factsOf, joinAt, openAt, serve, until } from '../server/harness/classroom.ts'
 import type { TestPage } from '../server/harness/classroom.ts'
-import { ask } from '../server/harness/shared-class.ts'
+import { httpRequest } from '../server/harness/shared-class.ts'
 
 const FOLDER = join(import.meta.dirname, '..', '..', 'docs', 'images')
 const PICTURE_BYTES_MAX = 300_000
@@ -158,7 +158,11 @@ async function gradeSheets({ code, classmates, instructor }: Classroom, recordin
   for (const author of authors) {
     const { token } = await author.first('welcome')
     const body = { base: 0, writer: 'docs', count: 1, handIn: true, content }
-    await ask(served.url, `/api/classes/${code}/work/own/sheet.${sheet.id}.r1`, { keys: [token], method: 'PUT', body })
+    await httpRequest(served.url, `/api/classes/${code}/work/own/sheet.${sheet.id}.r1`, {
+      keys: [token],
+      method: 'PUT',
+      body,
+    })
   }
   await instructor.goto(`${served.url}/marks?class=${code}`)
   await instructor.getByText(`Handed in: ${authors.length} of`).waitFor()

@@ -46,7 +46,7 @@ const MOCKS: { readonly [stop: string]: string } = {
   styleguide: 'sheet',
 }
 
-interface Asked {
+interface Options {
   walk: boolean
   only: string
   /** `--part NAME` runs only that part of the tour. */
@@ -55,7 +55,7 @@ interface Asked {
   mock: string | null
 }
 
-function asked(args: readonly string[]): Asked {
+function parseArgs(args: readonly string[]): Options {
   const value = (name: string): string | null => {
     const at = args.indexOf(name)
     return at < 0 ? null : (args[at + 1] ?? null)
@@ -70,7 +70,7 @@ function asked(args: readonly string[]): Asked {
   }
 }
 
-const { walk, only, part, to, mock } = asked(process.argv.slice(2))
+const { walk, only, part, to, mock } = parseArgs(process.argv.slice(2))
 ensureBuilt()
 mkdirSync(to, { recursive: true })
 const served = await serve()

@@ -39,8 +39,8 @@ function moments(mission: Mission, level: Level & keyof typeof FROM_MS): Map<str
       level,
       seats: [mission.practiceSeat ?? 0],
     })
-    const asked = things[0]?.find(({ what, atMs }) => what === 'decision' && atMs >= FROM_MS[level])
-    found.set(role, { recording, atMs: (asked?.atMs ?? FROM_MS[level]) + 1_000 })
+    const decision = things[0]?.find(({ what, atMs }) => what === 'decision' && atMs >= FROM_MS[level])
+    found.set(role, { recording, atMs: (decision?.atMs ?? FROM_MS[level]) + 1_000 })
   }
   return found
 }

@@ -74,7 +74,7 @@ export async function studentDown({ student, instructor, look }: Class): Promise
 }
 
 /** The instructor sends a message and asks a question. */
-export async function studentAsked({
+export async function tourStudentQuestions({
   student,
   instructorView,
   projector,

@@ -4,7 +4,7 @@ import { done, joinAt, openAt, until } from '../server/harness/classroom.ts'
 import type { TestPage } from '../server/harness/classroom.ts'
 import { aside } from './tour-aside.ts'
 import { cards } from './lesson/tour-cards.ts'
-import { asking } from './lesson/tour-asking.ts'
+import { tourQuestions } from './lesson/tour-asking.ts'
 import { course } from './tour-course.ts'
 import { homework } from '../e2e/homework/tour.ts'
 import { tourInstructorRound, tourInstructorDialogs } from './tour-host.ts'
@@ -13,7 +13,7 @@ import { missions } from './tour-missions.ts'
 import { others } from './tour-other.ts'
 import { sheets } from './lesson/tour-sheets.ts'
 import { solo } from './tour-solo.ts'
-import { studentAsked, studentDown, studentVotes } from './tour-student.ts'
+import { tourStudentQuestions, studentDown, studentVotes } from './tour-student.ts'
 import { term } from '../e2e/marks/tour-term.ts'
 import { session } from '../e2e/lesson/tour-session.ts'
 import { newContext } from '../e2e/laptops.ts'
@@ -34,7 +34,7 @@ export type Look = (stop: Stop) => Promise<void>
 const PARTS = {
   session,
   aside,
-  asking,
+  asking: tourQuestions,
   solo,
   lesson,
   others,
@@ -148,7 +148,7 @@ async function lesson(walk: Walk): Promise<void> {
   await studentVotes(on)
   await tourInstructorRound(on)
   await studentDown(on)
-  await studentAsked(on)
+  await tourStudentQuestions(on)
   await tourInstructorDialogs(on)
   await done(instructor.command({ kind: 'end' }))
   await until('the debrief', () => instructor.lobby.phase === 'debrief')

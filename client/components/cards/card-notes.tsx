@@ -8,7 +8,7 @@ import './card-notes.css'
 
 /** The instructor's notes for a card: talking point, question, answer, replies to common remarks, and sources. */
 export function CardNotes({ id }: { id: CardId }) {
-  const { speakerNotes, ask, answer, heard, sources } = cardOf(id)
+  const { speakerNotes, question, answer, heard, sources } = cardOf(id)
   return (
     <div class="card-notes" key={id}>
       <section>
@@ -16,8 +16,8 @@ export function CardNotes({ id }: { id: CardId }) {
         <p class="card-notes-aloud">{speakerNotes}</p>
       </section>
       <section>
-        <h3>{texts.notes.ask}</h3>
-        <p class="card-notes-aloud">{ask}</p>
+        <h3>{texts.notes.question}</h3>
+        <p class="card-notes-aloud">{question}</p>
         <div class="card-notes-answer">
           <Icon name="check" label={texts.notes.answer} />
           <p>{answer}</p>

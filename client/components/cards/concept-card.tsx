@@ -12,7 +12,7 @@ import './concept-card.css'
  * theme. Wrap it in `data-theme="light"` to match the projector view.
  */
 export function ConceptCard({ id }: { id: CardId }) {
-  const { idea, ask, summary, table } = cardOf(id)
+  const { idea, question, summary, table } = cardOf(id)
   return (
     <div class={table === undefined ? 'concept-card' : 'concept-card has-table'} data-card={id}>
       <h2 class="concept-idea">
@@ -30,7 +30,7 @@ export function ConceptCard({ id }: { id: CardId }) {
         ))}
       </svg>
       {table !== undefined && <ComparingTable {...table} />}
-      <p class="concept-ask">{ask}</p>
+      <p class="concept-ask">{question}</p>
     </div>
   )
 }

@@ -2,8 +2,8 @@ import type { ComponentChildren } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { KEEPS } from '#shared/wire/keeping.ts'
 import type { ClassKeeping as Keeping } from '#shared/wire/keeping.ts'
-import type { Asked } from '../../link/api/http.ts'
-import { askKeeping, bringBack, chooseKeeping, eraseClass, eraseNames } from '../../link/api/retention.ts'
+import type { ApiResult } from '../../link/api/http.ts'
+import { fetchClassRetention, bringBack, chooseKeeping, eraseClass, eraseNames } from '../../link/api/retention.ts'
 import { forgetTerm } from '../../link/storage/held-classes.ts'
 import { language } from '../../texts/language.ts'
 import { texts as all } from '../../texts/privacy.ts'
@@ -31,7 +31,7 @@ export interface ClassKeepingProps {
 export function ClassKeeping({ code, secret, onDeleted, onBack, children }: ClassKeepingProps) {
   const [keeping, setKeeping] = useState<Keeping | null>(null)
   const [refused, setRefused] = useState('')
-  const [asking, setAsking] = useState<'sureNames' | 'sureAll' | null>(null)
+  const [pendingDeletion, setPendingDeletion] = useState<'sureNames' | 'sureAll' | null>(null)
   const [busy, setBusy] = useState(false)
   const [gone, setGone] = useState(false)
   const status = useRef<HTMLParagraphElement>(null)
@@ -39,13 +39,13 @@ export function ClassKeeping({ code, secret, onDeleted, onBack, children }: Clas
     setRefused(reason)
     setGone(isGone)
   }
-  const take = (result: Asked<Keeping>): void => {
+  const take = (result: ApiResult<Keeping>): void => {
     if (!result.ok) return refuse(result)
     setKeeping(result.value)
     setRefused('')
   }
   useEffect(() => {
-    void askKeeping(code, secret).then(take)
+    void fetchClassRetention(code, secret).then(take)
   }, [code, secret])
 
   const erase = async (what: 'sureNames' | 'sureAll'): Promise<void> => {
@@ -56,7 +56,7 @@ export function ClassKeeping({ code, secret, onDeleted, onBack, children }: Clas
     if (!done.ok) return refuse(done)
     if (what === 'sureAll') return onDeleted()
     forgetTerm(code)
-    take(await askKeeping(code, secret))
+    take(await fetchClassRetention(code, secret))
     leave()
   }
   const back = async (): Promise<void> => {
@@ -71,7 +71,7 @@ export function ClassKeeping({ code, secret, onDeleted, onBack, children }: Clas
   }
   // The focused button disappears, so move the focus to the status text.
   const leave = (): void => {
-    setAsking(null)
+    setPendingDeletion(null)
     status.current?.focus()
   }
 
@@ -82,7 +82,7 @@ export function ClassKeeping({ code, secret, onDeleted, onBack, children }: Clas
       <p ref={status} tabIndex={-1} role="status">
         {keeping !== null && describeRetention(keeping)}
       </p>
-      {keeping !== null && keeping.backUntilMs !== null && asking === null && (
+      {keeping !== null && keeping.backUntilMs !== null && pendingDeletion === null && (
         <div class="class-keeping-row">
           <Button
             kind="primary"
@@ -92,10 +92,10 @@ export function ClassKeeping({ code, secret, onDeleted, onBack, children }: Clas
           >
             {texts.bringBack}
           </Button>
-          <Button onClick={() => setAsking('sureAll')}>{texts.all}</Button>
+          <Button onClick={() => setPendingDeletion('sureAll')}>{texts.all}</Button>
         </div>
       )}
-      {keeping !== null && keeping.backUntilMs === null && asking === null && (
+      {keeping !== null && keeping.backUntilMs === null && pendingDeletion === null && (
         <>
           <div class="class-keeping-row">
             <span>{texts.keep}</span>
@@ -112,17 +112,17 @@ export function ClassKeeping({ code, secret, onDeleted, onBack, children }: Clas
             />
           </div>
           <div class="class-keeping-row">
-            {keeping.named && <Button onClick={() => setAsking('sureNames')}>{texts.names}</Button>}
-            <Button onClick={() => setAsking('sureAll')}>{texts.all}</Button>
+            {keeping.named && <Button onClick={() => setPendingDeletion('sureNames')}>{texts.names}</Button>}
+            <Button onClick={() => setPendingDeletion('sureAll')}>{texts.all}</Button>
           </div>
         </>
       )}
-      {keeping !== null && asking !== null && (
+      {keeping !== null && pendingDeletion !== null && (
         <Sure
-          what={asking}
+          what={pendingDeletion}
           open={keeping.open}
           onYes={() => {
-            void erase(asking)
+            void erase(pendingDeletion)
           }}
           onNo={() => {
             setRefused('')

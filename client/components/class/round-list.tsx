@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks'
 import type { ComponentChildren } from 'preact'
 import type { PlayedRound } from '#shared/wire/rounds.ts'
-import { askRounds } from '../../link/api/rounds.ts'
+import { fetchRounds } from '../../link/api/rounds.ts'
 import { texts as common } from '../../texts/common.ts'
 import { Button } from '../controls.tsx'
 import { pathTo } from '../../link/page/paths.ts'
@@ -28,7 +28,7 @@ export function RoundList({ code, secret, missionTitle, before = Infinity, head,
   const [tries, setTries] = useState(0)
   useEffect(() => {
     let gone = false
-    void askRounds(code, secret).then(result => {
+    void fetchRounds(code, secret).then(result => {
       if (!gone) setRounds(result)
     })
     return () => {

@@ -1,10 +1,10 @@
-import type { AskedQuestion, Votes } from '#shared/wire/question.ts'
+import type { QuestionView, Votes } from '#shared/wire/question.ts'
 import { texts } from '../../texts/vote.ts'
 import { Icon } from '../icon.tsx'
 import './vote-result.css'
 
 export interface VoteResultProps {
-  question: AskedQuestion
+  question: QuestionView
   /** Shows, for each option, the confidence of the students who chose it. */
   withConfidence?: boolean
   /** Omits the explanation of the correct answer. */

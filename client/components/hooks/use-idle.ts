@@ -3,8 +3,8 @@ import { useEffect, useState } from 'preact/hooks'
 /** Runs a callback when the browser is idle, so that it does not delay typing. Returns a function that cancels it. */
 export function idly(run: () => void): () => void {
   if ('requestIdleCallback' in window) {
-    const asked = requestIdleCallback(run, { timeout: 1_000 })
-    return () => cancelIdleCallback(asked)
+    const handle = requestIdleCallback(run, { timeout: 1_000 })
+    return () => cancelIdleCallback(handle)
   }
   const timer = setTimeout(run, 100)
   return () => clearTimeout(timer)

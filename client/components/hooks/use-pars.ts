@@ -1,13 +1,13 @@
 import { useEffect, useState } from 'preact/hooks'
 import type { Par } from '#shared/report/par.ts'
-import type { ParAsked, ParResponse } from '../../workers/par-worker.ts'
+import type { ParRequest, ParResponse } from '../../workers/par-worker.ts'
 import { recordingText } from '../../link/api/recording-text.ts'
 import { watchWorker } from '../../link/page/updates.ts'
 
 /** Computes the par of each recording in a worker, one at a time. Returns the results so far, by recording id. */
 export function usePars(ids: readonly string[]): ReadonlyMap<string, Par> {
   const [pars, setPars] = useState<ReadonlyMap<string, Par>>(new Map())
-  const asked = ids.join()
+  const idsKey = ids.join()
   useEffect(() => {
     if (ids.length === 0) return
     const mine = new AbortController()
@@ -22,7 +22,7 @@ export function usePars(ids: readonly string[]): ReadonlyMap<string, Par> {
       const text = await recordingText(id, mine.signal)
       if (mine.signal.aborted) return
       if (text === null) void next()
-      else worker.postMessage({ id, text } satisfies ParAsked)
+      else worker.postMessage({ id, text } satisfies ParRequest)
     }
     worker.addEventListener('message', ({ data: { id, par } }: MessageEvent<ParResponse>) => {
       if (par !== null) setPars(before => new Map([...before, [id, par]]))
@@ -33,6 +33,6 @@ export function usePars(ids: readonly string[]): ReadonlyMap<string, Par> {
       mine.abort()
       worker.terminate()
     }
-  }, [asked])
+  }, [idsKey])
   return pars
 }

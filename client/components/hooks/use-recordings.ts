@@ -5,8 +5,8 @@ import { recordingText } from '../../link/api/recording-text.ts'
 
 /** Fetches recordings by id. Returns null until all have arrived, and omits those that cannot be replayed exactly. */
 export function useRecordings(ids: readonly string[]): readonly Recording[] | null {
-  const asked = ids.join()
-  const [got, setGot] = useState<{ asked: string; recordings: Recording[] } | null>(null)
+  const idsKey = ids.join()
+  const [got, setGot] = useState<{ idsKey: string; recordings: Recording[] } | null>(null)
   useLayoutEffect(() => {
     const mine = new AbortController()
     const load = async (): Promise<void> => {
@@ -15,10 +15,10 @@ export function useRecordings(ids: readonly string[]): readonly Recording[] | nu
         const recording = playableIn((await recordingText(id, mine.signal)) ?? '')
         if (recording !== null) recordings.push(recording)
       }
-      if (!mine.signal.aborted) setGot({ asked, recordings })
+      if (!mine.signal.aborted) setGot({ idsKey, recordings })
     }
     void load()
     return () => mine.abort()
-  }, [asked])
-  return got?.asked === asked ? got.recordings : null
+  }, [idsKey])
+  return got?.idsKey === idsKey ? got.recordings : null
 }

@@ -1,10 +1,10 @@
-import { askRounds } from '../../link/api/rounds.ts'
+import { fetchRounds } from '../../link/api/rounds.ts'
 import { keptSeat, seatInAddress } from '../../link/storage/seats.ts'
 import { useLoaded } from '../hooks/use-loaded.ts'
 
 /** Returns the mission of a seat's latest round, or null if there is none or the request fails. */
 async function lastPlayed(code: string, token: string | null): Promise<string | null> {
-  const rounds = token === null ? [] : await askRounds(code, token)
+  const rounds = token === null ? [] : await fetchRounds(code, token)
   return typeof rounds === 'string' ? null : (rounds[0]?.mission ?? null)
 }
 

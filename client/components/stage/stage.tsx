@@ -34,8 +34,8 @@ function describeNode(node: StageNode): string {
 }
 
 const rendererOf = (search: string): NonNullable<StageOptions['renderer']> => {
-  const asked = new URLSearchParams(search).get('renderer')
-  return asked === 'canvas' || asked === 'webgl' ? asked : 'auto'
+  const requested = new URLSearchParams(search).get('renderer')
+  return requested === 'canvas' || requested === 'webgl' ? requested : 'auto'
 }
 
 /**

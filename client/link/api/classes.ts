@@ -1,5 +1,5 @@
 import type { ClassGlance, OpenedClass } from '#shared/wire/messages.ts'
-import { askServer } from './http.ts'
+import { fetchJson } from './http.ts'
 import { texts } from '../../texts/common.ts'
 import { PHASES } from '#shared/classroom/phase.ts'
 
@@ -11,7 +11,7 @@ const answerMsMax = 10_000
 
 /** Creates a class. Throws an error whose message can be shown to the user. */
 export async function openClass(title: string): Promise<OpenedClass> {
-  const result = await askServer<OpenedClass>('/api/classes', { method: 'POST', body: { title }, answerMsMax })
+  const result = await fetchJson<OpenedClass>('/api/classes', { method: 'POST', body: { title }, answerMsMax })
   if (!result.ok) throw new Error(result.reason)
   if (typeof result.value.secret !== 'string') throw new Error(texts.link.noAnswerTry)
   return result.value
@@ -21,7 +21,7 @@ export async function openClass(title: string): Promise<OpenedClass> {
  * Returns a class's summary, or null if it does not exist. Other failures throw an error that can be shown to the user.
  */
 export async function glance(code: string): Promise<ClassGlance | null> {
-  const result = await askServer<ClassGlance>(`/api/classes/${encodeURIComponent(code)}`, { answerMsMax })
+  const result = await fetchJson<ClassGlance>(`/api/classes/${encodeURIComponent(code)}`, { answerMsMax })
   if (!result.ok && !result.gone) throw new Error(result.reason)
   if (result.ok && !PHASES.includes(result.value.phase)) throw new Error(texts.link.noAnswerTry)
   return result.ok ? result.value : null

@@ -8,7 +8,7 @@ import { proxyFault } from './proxy-fault.ts'
  * A response's value, or an error sentence. `isNotFound`: the resource does not exist, or no longer does.
  * `isTransient`: the server is unreachable or busy, so a retry may succeed.
  */
-export type Asked<T> = { ok: true; value: T } | { ok: false; reason: string; gone: boolean; passing?: true }
+export type ApiResult<T> = { ok: true; value: T } | { ok: false; reason: string; gone: boolean; passing?: true }
 
 export interface Question {
   method?: 'GET' | 'POST' | 'PUT' | 'DELETE'
@@ -20,10 +20,10 @@ export interface Question {
 }
 
 /** Sends a JSON request to the page's own server. Never rejects. */
-export async function askServer<T>(
+export async function fetchJson<T>(
   path: string,
   { method = 'GET', body, headers = {}, answerMsMax }: Question,
-): Promise<Asked<T>> {
+): Promise<ApiResult<T>> {
   try {
     const answer = await fetch(pathTo(path), {
       method,

@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals'
 import { basePath } from '../page/paths.ts'
-import { askServer } from './http.ts'
+import { fetchJson } from './http.ts'
 
 /** The URLs at which students can reach this server, most likely first. Empty if only the page's own URL is known. */
 export const origins = signal<readonly string[]>([])
@@ -12,7 +12,7 @@ export const ownAddress = (): string => origins.value[0] ?? location.origin + ba
 export const isLocal = (hostname: string): boolean =>
   /^(?:(?:.+\.)?localhost|\[::1?\]|127(?:\.\d+){3}|0\.0\.0\.0)$/.test(hostname)
 
-const askEveryMs = 3_000
+const POLL_INTERVAL_MS = 3_000
 let isFollowing = false
 
 /**
@@ -23,15 +23,15 @@ export function followOrigins(): void {
   if (isFollowing || !isLocal(location.hostname)) return
   isFollowing = true
   const port = location.port === '' ? '' : `:${location.port}`
-  const ask = async (): Promise<void> => {
-    const result = await askServer<{ addresses: string[] }>('/api/addresses', { answerMsMax: askEveryMs })
+  const pollOnce = async (): Promise<void> => {
+    const result = await fetchJson<{ addresses: string[] }>('/api/addresses', { answerMsMax: POLL_INTERVAL_MS })
     const found = result.ok
       ? result.value.addresses.map(hostname => `http://${hostname}${port}${basePath}`)
       : origins.value
     if (found.join() !== origins.value.join()) origins.value = found
-    setTimeout(() => void ask(), askEveryMs)
+    setTimeout(() => void pollOnce(), POLL_INTERVAL_MS)
   }
-  void ask()
+  void pollOnce()
 }
 
 export const bare = (origin: string): string => origin.replace(/^https?:\/\//, '')

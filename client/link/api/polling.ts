@@ -1,4 +1,4 @@
-import type { Asked } from './http.ts'
+import type { ApiResult } from './http.ts'
 
 /**
  * `value` is the latest response, and stays the same object while it is unchanged. It is null before the first response
@@ -20,14 +20,18 @@ export interface Polling {
  * Polls immediately, every `intervalMs` while the page is visible, and when it becomes visible again. Calls `onChange`
  * when the state changes. Pauses after a refusal, because the server counts wrong keys.
  */
-export function poll<T>(ask: () => Promise<Asked<T>>, everyMs: number, onChange: (polled: Polled<T>) => void): Polling {
+export function poll<T>(
+  fetchValue: () => Promise<ApiResult<T>>,
+  everyMs: number,
+  onChange: (polled: Polled<T>) => void,
+): Polling {
   let known: Polled<T> = { value: null, trouble: null }
   let begun = 0
   let shown = 0
   let isRefused = false
   async function refresh(): Promise<void> {
     const mine = ++begun
-    const result = await ask()
+    const result = await fetchValue()
     // Ignore a response that a later one has overtaken.
     if (mine < shown) return
     shown = mine

@@ -16,8 +16,8 @@ const holdsMore = (batches: number): boolean => keysHeld(batches)[KEYS_HEADER] !
  * Fetches a recording's metadata by its id or a share id. Returns null on failure. If the server refuses the keys,
  * because of too many wrong guesses from this network, retries without them.
  */
-export async function askAbout(id: string): Promise<RecordingAbout | null> {
-  const ask = (headers: { [KEYS_HEADER]?: string }): Promise<Response> =>
+export async function fetchRecordingInfo(id: string): Promise<RecordingAbout | null> {
+  const request = (headers: { [KEYS_HEADER]?: string }): Promise<Response> =>
     fetch(pathTo(`/api/recordings/${encodeURIComponent(id)}/about`), {
       headers: { ...headers },
       signal: AbortSignal.timeout(answerMsMax),
@@ -27,8 +27,8 @@ export async function askAbout(id: string): Promise<RecordingAbout | null> {
   while (holdsMore(batches.length)) batches.push(keysHeld(batches.length))
   try {
     for (let batch = 0; ; batch++) {
-      const shown = await ask(batches[batch] ?? {})
-      const answer = shown.status === WAIT ? await ask({}) : shown
+      const shown = await request(batches[batch] ?? {})
+      const answer = shown.status === WAIT ? await request({}) : shown
       if (!answer.ok) return null
       // The response comes from our own server, so its type is trusted.
       const about = (await answer.json()) as RecordingAbout
@@ -47,6 +47,6 @@ export async function askAbout(id: string): Promise<RecordingAbout | null> {
  * recording's class to the front.
  */
 export async function keysFor(id: string): Promise<{ [KEYS_HEADER]?: string }> {
-  if (holdsMore(1)) await askAbout(id)
+  if (holdsMore(1)) await fetchRecordingInfo(id)
   return keysHeld()
 }

@@ -13,9 +13,9 @@ import type {
   Write,
   Written,
 } from '#shared/wire/work.ts'
-import { askClass } from './access.ts'
+import { fetchClassJson } from './access.ts'
 import type { Access } from './access.ts'
-import type { Asked, Question } from './http.ts'
+import type { ApiResult, Question } from './http.ts'
 
 /** The HTTP API for student work and grades, in open and closed classes. No function here rejects. */
 
@@ -26,17 +26,17 @@ const WAIT_MS_MIN = 250
 const WAIT_MS_MAX = 4_000
 
 /** Sends one request to a path under the class's `/work`. */
-export const askWork = <T>(
+export const fetchWorkJson = <T>(
   access: Access,
   path: string,
   sent: Pick<Question, 'method' | 'body'> = {},
-): Promise<Asked<T>> => askClass(access, `/work${path}`, sent)
+): Promise<ApiResult<T>> => fetchClassJson(access, `/work${path}`, sent)
 
 /** Retries transient failures until `windowMs` has passed. Only for idempotent requests. */
-export async function insist<T>(asking: () => Promise<Asked<T>>, forMs = TRYING_MS): Promise<Asked<T>> {
+export async function insist<T>(request: () => Promise<ApiResult<T>>, forMs = TRYING_MS): Promise<ApiResult<T>> {
   const untilMs = performance.now() + forMs
   for (let waitMs = WAIT_MS_MIN; ; waitMs = Math.min(2 * waitMs, WAIT_MS_MAX)) {
-    const result = await asking()
+    const result = await request()
     if (result.ok || result.passing !== true || performance.now() + waitMs > untilMs) return result
     // Add jitter, so that pages that lost the server together do not retry together.
     await new Promise(wake => {
@@ -48,18 +48,18 @@ export async function insist<T>(asking: () => Promise<Asked<T>>, forMs = TRYING_
 // Requests of a student.
 
 /** Adds a student who has no seat to the roster. The caller must store the returned token. */
-export const enrol = (code: string, name: string): Promise<Asked<GivenSeat>> =>
-  askWork({ code, key: '' }, '/students', { method: 'POST', body: { name } })
+export const enrol = (code: string, name: string): Promise<ApiResult<GivenSeat>> =>
+  fetchWorkJson({ code, key: '' }, '/students', { method: 'POST', body: { name } })
 
 /** Fetches the student's work on an item. If there is none yet, it has revision 0 and no content. */
-export const askOwnPiece = (access: Access, item: Item): Promise<Asked<OwnPiece>> =>
-  askWork(access, `/own/${itemKey(item)}`)
+export const fetchOwnPiece = (access: Access, item: Item): Promise<ApiResult<OwnPiece>> =>
+  fetchWorkJson(access, `/own/${itemKey(item)}`)
 
 export interface PieceWriter {
   /** Saves a draft. Not retried, because the next save supersedes it. */
-  save(content: Json): Promise<Asked<Written>>
+  save(content: Json): Promise<ApiResult<Written>>
   /** Submits the work. Retries for a minute while the server is unreachable. */
-  handIn(content: Json): Promise<Asked<Written>>
+  handIn(content: Json): Promise<ApiResult<Written>>
 }
 
 /**
@@ -73,11 +73,11 @@ export function pieceWriter(access: Access, item: Item, revision: number): Piece
   let count = 0
   let last: Promise<unknown> = Promise.resolve()
 
-  function write(what: Pick<Write, 'content' | 'handIn'>, forMs: number): Promise<Asked<Written>> {
+  function write(what: Pick<Write, 'content' | 'handIn'>, forMs: number): Promise<ApiResult<Written>> {
     const done = last.then(async () => {
       const body: Write = { ...what, base, writer, count: ++count }
       const result = await insist(
-        () => askWork<Written>(access, `/own/${itemKey(item)}`, { method: 'PUT', body }),
+        () => fetchWorkJson<Written>(access, `/own/${itemKey(item)}`, { method: 'PUT', body }),
         forMs,
       )
       if (result.ok && result.value.outcome === 'kept') base = result.value.piece.revision
@@ -98,26 +98,28 @@ export function pieceWriter(access: Access, item: Item, revision: number): Piece
 const pathOf = ({ student, item }: Pick<HandedPiece, 'student' | 'item'>): string =>
   `/handed/${itemKey(item)}/${encodeURIComponent(student)}`
 
-export const askClassWork = (access: Access): Promise<Asked<ClassWork>> => askWork(access, '')
+export const fetchClassWork = (access: Access): Promise<ApiResult<ClassWork>> => fetchWorkJson(access, '')
 
-export const askPiece = (access: Access, piece: Pick<HandedPiece, 'student' | 'item'>): Promise<Asked<ReadPiece>> =>
-  askWork(access, pathOf(piece))
+export const fetchSubmission = (
+  access: Access,
+  piece: Pick<HandedPiece, 'student' | 'item'>,
+): Promise<ApiResult<ReadPiece>> => fetchWorkJson(access, pathOf(piece))
 
 /** Grades a submission. Retries for a minute while the server is unreachable. */
 export const markPiece = (
   access: Access,
   piece: Pick<HandedPiece, 'student' | 'item'>,
   body: WantedMark,
-): Promise<Asked<Marked>> => insist(() => askWork(access, `${pathOf(piece)}/mark`, { method: 'PUT', body }))
+): Promise<ApiResult<Marked>> => insist(() => fetchWorkJson(access, `${pathOf(piece)}/mark`, { method: 'PUT', body }))
 
 /** Submits work on a student's behalf, from a file or a code. The server validates it like any other submission. */
-export const putIn = (access: Access, item: Item, body: PutIn): Promise<Asked<HandedPiece>> =>
-  insist(() => askWork(access, `/handed/${itemKey(item)}`, { method: 'POST', body }))
+export const putIn = (access: Access, item: Item, body: PutIn): Promise<ApiResult<HandedPiece>> =>
+  insist(() => fetchWorkJson(access, `/handed/${itemKey(item)}`, { method: 'POST', body }))
 
 /** Issues a new token to a student who lost theirs, and invalidates the old one. */
-export const renewSeat = (access: Access, student: string): Promise<Asked<GivenSeat>> =>
-  askWork(access, `/students/${encodeURIComponent(student)}/seat`, { method: 'POST' })
+export const renewSeat = (access: Access, student: string): Promise<ApiResult<GivenSeat>> =>
+  fetchWorkJson(access, `/students/${encodeURIComponent(student)}/seat`, { method: 'POST' })
 
 /** Removes students from the roster, with all their work. Ignores students who are already gone. */
-export const takeOff = (access: Access, students: readonly string[]): Promise<Asked<object>> =>
-  askWork(access, '/students', { method: 'DELETE', body: { students } })
+export const takeOff = (access: Access, students: readonly string[]): Promise<ApiResult<object>> =>
+  fetchWorkJson(access, '/students', { method: 'DELETE', body: { students } })

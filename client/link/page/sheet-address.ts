@@ -19,7 +19,7 @@ export interface SheetAddress {
 }
 
 export function sheetPath({ code, sheet, occasion, isHanded = false, question, untilMs }: SheetAddress): string {
-  const asked = Object.entries({
+  const params = Object.entries({
     class: code,
     sheet,
     ...occasion,
@@ -28,7 +28,7 @@ export function sheetPath({ code, sheet, occasion, isHanded = false, question, u
     handed: isHanded ? '' : undefined,
   })
   const search = new URLSearchParams(
-    asked.flatMap(([name, value]) => (value === undefined ? [] : [[name, String(value)]])),
+    params.flatMap(([name, value]) => (value === undefined ? [] : [[name, String(value)]])),
   )
   return pathTo(`/sheet?${search.toString()}`.replace(/\?$/, ''))
 }

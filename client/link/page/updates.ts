@@ -7,7 +7,7 @@ import { pathTo } from './paths.ts'
 
 /** Prevents a reload loop when servers of different versions answer in turn, or a file stays missing. */
 const reloadEveryMsMin = 30_000
-const askEveryMs = 3_000
+const POLL_INTERVAL_MS = 3_000
 
 /** The page's build id. Undefined in development. */
 const build =
@@ -50,12 +50,14 @@ export async function loadAhead(load: () => Promise<unknown>): Promise<void> {
 export function reloadForMissingFile(): void {
   if (isWaiting || loadingAhead > 0) return
   isWaiting = true
-  const ask = async (): Promise<void> => {
-    const answer = await fetch(pathTo('/api/addresses'), { signal: AbortSignal.timeout(askEveryMs) }).catch(() => null)
-    if (answer === null || (await proxyFault(answer)) !== null) setTimeout(() => void ask(), askEveryMs)
+  const pollServer = async (): Promise<void> => {
+    const answer = await fetch(pathTo('/api/addresses'), { signal: AbortSignal.timeout(POLL_INTERVAL_MS) }).catch(
+      () => null,
+    )
+    if (answer === null || (await proxyFault(answer)) !== null) setTimeout(() => void pollServer(), POLL_INTERVAL_MS)
     else isWaiting = reload()
   }
-  void ask()
+  void pollServer()
 }
 
 /**

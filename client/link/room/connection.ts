@@ -9,7 +9,7 @@ import type { LobbyView } from './lobby-view.ts'
 import { refusalOf } from './refusals.ts'
 import type { RefusedBy } from './refusals.ts'
 import { makeRequests } from './requests.ts'
-import type { Answer, Asking, Bodies } from './requests.ts'
+import type { Answer, RequestType, Bodies } from './requests.ts'
 import { texts } from '../../texts/common.ts'
 import { translateServerText } from '../../texts/said.ts'
 import { onWake } from './wake-events.ts'
@@ -36,14 +36,14 @@ export interface Link {
   readonly rttMs: ReadonlySignal<number | null>
   readonly lobby: ReadonlySignal<LobbyView | null>
   /** Sends a numbered request, and resends it after each reconnect until the room responds. Never rejects. */
-  request<K extends Asking>(type: K, body: Bodies[K]): Promise<Answer>
+  request<K extends RequestType>(type: K, body: Bodies[K]): Promise<Answer>
   resync(): void
   /**
    * Requests a node's state for an instructor. The room responds with `looked`. Not resent, because the caller polls.
    */
   look(cluster: number, seat: number): void
   /** Asks, for an instructor, how many names resemble a student's. The room responds with `alike`. */
-  askAlike(student: string): void
+  requestSimilarNames(student: string): void
   close(): void
 }
 
@@ -158,15 +158,15 @@ export function connect(
 
   function open(): void {
     const mine = ++generation
-    const asked = options()
+    const requested = options()
     const join = (joining = {
       sinceMs: performance.now(),
-      isNew: asked.role === 'student' && asked.token === undefined,
+      isNew: requested.role === 'student' && requested.token === undefined,
       giveUp: new AbortController(),
     })
     const current = (): boolean => mine === generation && !closed
     const early: (() => void)[] = []
-    role = asked.role
+    role = requested.role
     // Queue messages that arrive before the join resolves, so that their handlers can send replies.
     const inOrder = (act: () => void): void => {
       if (!current()) return
@@ -175,7 +175,7 @@ export function connect(
     }
     dial(
       code,
-      asked.role === 'host' ? asked : { ...asked, load, ...(met ? { returns: true } : {}) },
+      requested.role === 'host' ? requested : { ...requested, load, ...(met ? { returns: true } : {}) },
       {
         message: (type, message) => inOrder(() => receive(type, message)),
         lobby: live => {
@@ -271,11 +271,11 @@ export function connect(
     const before = generation
     const limitMs = Math.max(wakeAnswerMsMax, 2 * (rttMs.value ?? 0))
     measure()
-    const asked = pingsSent
+    const requested = pingsSent
     clearTimeout(wakeTimer)
     if (generation === before)
       wakeTimer = setTimeout(() => {
-        if (unanswered.has(asked)) again(null, '')
+        if (unanswered.has(requested)) again(null, '')
       }, limitMs)
   }
   const noMoreWakes = onWake(woke)
@@ -293,7 +293,7 @@ export function connect(
     request: (type, body) => requests.add(type, body),
     resync: () => wire?.send('resync', {}),
     look: (cluster, seat) => wire?.send('look', { cluster, seat }),
-    askAlike: student => wire?.send('alike', { student }),
+    requestSimilarNames: student => wire?.send('alike', { student }),
     close() {
       closed = true
       clearInterval(pinging)

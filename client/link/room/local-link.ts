@@ -20,7 +20,7 @@ import type { Simulation } from '#shared/sim/simulation.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { ToClient } from '#shared/wire/messages.ts'
 import type { Link, LobbyView } from './connection.ts'
-import type { Answer, Asking, Bodies } from './requests.ts'
+import type { Answer, RequestType, Bodies } from './requests.ts'
 import { sleptMs } from './wake-events.ts'
 
 /** A round that runs in the page, without a server. */
@@ -232,7 +232,7 @@ export function localLink(
     return { ok: true }
   }
 
-  function receive(body: Bodies[Asking]): Answer {
+  function receive(body: Bodies[RequestType]): Answer {
     if ('action' in body) return act(body.action as SentAction)
     if ('option' in body) return answer(body)
     if (!('bet' in body)) return { ok: false, reason: '' }
@@ -277,7 +277,7 @@ export function localLink(
     request: (_type, body) => Promise.resolve(receive(body)),
     resync: () => view.sendSnapshot(page),
     look: () => undefined,
-    askAlike: () => undefined,
+    requestSimilarNames: () => undefined,
     submit,
     pause(stand) {
       if (stand) {

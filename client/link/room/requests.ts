@@ -2,25 +2,25 @@ import type { ToServer } from '#shared/wire/messages.ts'
 import type { Refused } from '#shared/wire/refused.ts'
 import { texts } from '../../texts/common.ts'
 
-export type Asking = 'act' | 'play' | 'answer' | 'survey' | 'bet' | 'command'
+export type RequestType = 'act' | 'play' | 'answer' | 'survey' | 'bet' | 'command'
 /** `reason` is localised text, or the simulation's structured refusal. */
 export type Answer = { ok: true } | { ok: false; reason: string | Refused }
 /** Limits the requests that can pile up on a dead connection. */
 export const OPEN_REQUESTS_MAX = 64
 
 /** Request bodies by type, without the sequence number. */
-export type Bodies = { [K in Asking]: Omit<ToServer[K], 'seq'> }
+export type Bodies = { [K in RequestType]: Omit<ToServer[K], 'seq'> }
 
 interface Open {
-  type: Asking
+  type: RequestType
   seq: number | null
-  body: Bodies[Asking]
+  body: Bodies[RequestType]
   resolve(answer: Answer): void
 }
 
 export interface Requests {
   /** Queues a request until it gets a response, and sends it now if connected. */
-  add(type: Asking, body: Bodies[Asking]): Promise<Answer>
+  add(type: RequestType, body: Bodies[RequestType]): Promise<Answer>
   /**
    * Takes the room's next free sequence number and resends all pending requests, in order and with their original
    * numbers.
@@ -37,12 +37,12 @@ export interface Requests {
  * Creates a queue of numbered requests. A request keeps its sequence number when resent, so the room applies it once. A
  * duplicate response is ignored.
  */
-export function makeRequests(send: (type: Asking, message: ToServer[Asking]) => void): Requests {
+export function makeRequests(send: (type: RequestType, message: ToServer[RequestType]) => void): Requests {
   let open: Open[] = []
   let next = 1
   let live = false
   let over: string | null = null
-  const numbered = (one: Open): ToServer[Asking] => {
+  const numbered = (one: Open): ToServer[RequestType] => {
     const seq = one.seq ?? next++
     one.seq = seq
     return { ...one.body, seq }

@@ -37,10 +37,10 @@ function readProjectorHash(hash: string): ProjectorKey | null {
  * reload, reads it from there.
  */
 export function takeProjectorKey(): ProjectorKey | null {
-  const asked = readProjectorHash(location.hash)
-  if (asked !== null && keepInTab('wall', `${asked.code}.${asked.key}`))
+  const fromUrl = readProjectorHash(location.hash)
+  if (fromUrl !== null && keepInTab('wall', `${fromUrl.code}.${fromUrl.key}`))
     showAddress(location.pathname + location.search)
-  return asked ?? readProjectorHash(keptInTab('wall') ?? '')
+  return fromUrl ?? readProjectorHash(keptInTab('wall') ?? '')
 }
 
 export interface ProjectorConnection {
@@ -65,7 +65,7 @@ export function connectProjector({ code, key }: ProjectorKey): ProjectorConnecti
   let closed = false
   // The endpoint gives the same response for a closed class and a deleted one.
   const howGone = async (): Promise<ProjectorState> => ((await isDeleted(code)) ? 'deleted' : 'gone')
-  const ask = async (): Promise<ProjectorState> => {
+  const fetchView = async (): Promise<ProjectorState> => {
     try {
       const answer = await fetch(pathTo(`/api/wall/${code}`), {
         headers: { [KEYS_HEADER]: `Bearer ${key}` },
@@ -84,7 +84,7 @@ export function connectProjector({ code, key }: ProjectorKey): ProjectorConnecti
     }
   }
   const turn = (): void => {
-    void (state.value === 'gone' ? howGone() : ask()).then(now => {
+    void (state.value === 'gone' ? howGone() : fetchView()).then(now => {
       if (closed) return
       state.value = now
       if (now === 'wrong' || now === 'deleted') return

@@ -84,7 +84,7 @@ export function keepTheme(theme: Theme): void {
 /** Extracts a class code from `?code=ABC234`, `#ABC234` or `/ABC234`. Returns '' if there is none. */
 export function codeInAddress(address: { search: string; hash: string; pathname: string }): string {
   const decoded = (part: string): string => attempt(() => decodeURIComponent(part), '')
-  const asked = new URLSearchParams(address.search).get('code') ?? decoded(address.hash.slice(1))
+  const requested = new URLSearchParams(address.search).get('code') ?? decoded(address.hash.slice(1))
   const last = decoded(address.pathname.replace(/\/$/, '').split('/').pop() ?? '')
-  return cleanCode(asked !== '' ? asked : looksLikeCode(last) ? last : '')
+  return cleanCode(requested !== '' ? requested : looksLikeCode(last) ? last : '')
 }

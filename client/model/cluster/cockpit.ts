@@ -26,7 +26,7 @@ import { above } from './observer.ts'
 import type { Above, ObservedViolation } from './observer.ts'
 import { createClusterClock } from './cockpit-clock.ts'
 import type { ClusterClock } from './cockpit-clock.ts'
-import { isAsked } from './has-clients.ts'
+import { missionHasClients } from './has-clients.ts'
 import type { Earned } from '#shared/analysis/earned.ts'
 
 /** How long packets are retained. The instructor view shows only the present. */
@@ -68,7 +68,7 @@ export interface ClusterSeen {
   readonly clock: ClusterClock
   readonly ended: boolean
   /** Whether the mission has clients. */
-  readonly asked: boolean
+  readonly hasClients: boolean
   readonly led: boolean
   /** Returns the current leaders. The fault target `leader` resolves to the first. */
   leaders(): readonly NodeId[]
@@ -231,7 +231,7 @@ function foldCluster(start: InstructorCluster, mission: Mission, level: Level, w
       awaitedMilestone(folded.plans, nowMs, name => milestones?.[name]?.isReached(disks) ?? true),
     marks: start.marks,
     ended: false,
-    asked: isAsked(mission, nodes.length),
+    hasClients: missionHasClients(mission, nodes.length),
     led: mission.leading !== undefined,
     leaders: () => leaders.now(),
     leaderless: nowMs => leaderless.longest(nowMs),

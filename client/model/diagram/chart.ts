@@ -99,15 +99,15 @@ export function chartOf(round: Round, kind: AxisKind, lines: readonly Line[] = l
     placed.map(one => one.to),
   )
   const lives = nodes.map((): FactNo[] => [])
-  const asked = nodes.map((): FactNo[] => [])
+  const clientFactsBySeat = nodes.map((): FactNo[] => [])
   for (const fact of facts) {
     if (fact.node === null) continue
     lives[seatOf(fact.node)]?.push(fact.n)
-    if (isFlag(fact)) asked[seatOf(fact.node)]?.push(fact.n)
+    if (isFlag(fact)) clientFactsBySeat[seatOf(fact.node)]?.push(fact.n)
   }
   const placesOf = (life: readonly FactNo[]): Float64Array => Float64Array.from(life, n => axis.of(n))
   const places = lives.map(placesOf)
-  const askedPlaces = asked.map(placesOf)
+  const clientPositionsBySeat = clientFactsBySeat.map(placesOf)
   const slice = (list: readonly FactNo[][], at: readonly Float64Array[], { from, to }: View): Placed[] =>
     list.flatMap((life, seat) => {
       const where = at[seat] as Float64Array
@@ -139,7 +139,7 @@ export function chartOf(round: Round, kind: AxisKind, lines: readonly Line[] = l
       const count = places.reduce((sum, where) => sum + countUpTo(where, view.to) - countBelow(where, view.from), 0)
       return count > limit ? null : slice(lives, places, view)
     },
-    flags: view => slice(asked, askedPlaces, view),
+    flags: view => slice(clientFactsBySeat, clientPositionsBySeat, view),
     density(view, bins) {
       const width = (view.to - view.from) / bins
       return places.map(where => {

@@ -131,8 +131,8 @@ export function choicesFor(
       ),
     })
     // The menu targets the node's outgoing messages. Only a one-way partition also has an entry for incoming ones.
-    const asked = places.filter(([, field], at) => at === 0 || (type === 'one-way' && field.type === 'nodes'))
-    return asked.map(([name, field]) => ({
+    const offeredFields = places.filter(([, field], at) => at === 0 || (type === 'one-way' && field.type === 'nodes'))
+    return offeredFields.map(([name, field]) => ({
       type,
       field: name,
       key: `${type} ${name}`,

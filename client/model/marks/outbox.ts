@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals'
 import { itemKey } from '#shared/wire/work.ts'
 import type { HandedPiece, Marked, WantedMark } from '#shared/wire/work.ts'
-import type { Asked } from '../../link/api/http.ts'
+import type { ApiResult } from '../../link/api/http.ts'
 
 export const pieceKey = ({ student, item }: HandedPiece): string => `${itemKey(item)} ${student}`
 
@@ -13,7 +13,7 @@ export interface Unkept {
 
 /** `send` retries transient failures. `refresh` reloads the list of submissions. */
 export interface Post {
-  send(piece: HandedPiece, wanted: WantedMark): Promise<Asked<Marked>>
+  send(piece: HandedPiece, wanted: WantedMark): Promise<ApiResult<Marked>>
   refresh(): Promise<void>
 }
 

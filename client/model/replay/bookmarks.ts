@@ -11,7 +11,7 @@ export interface Bookmark {
   own: boolean
 }
 /** A question put to the class during a pause, with this cluster's answers and their mean confidence. */
-export interface Asked {
+export interface RecordedQuestion {
   n: number
   atMs: SimMs
   question: string
@@ -31,20 +31,20 @@ export const recordedBookmarks = (recording: Pick<Recording, 'entries'>): Bookma
   )
 
 /** Returns a recording's questions in time order, with anonymous answer counts. Only a student's last answer counts. */
-export function askedIn(recording: Recording): Asked[] {
+export function recordedQuestions(recording: Recording): RecordedQuestion[] {
   const questions = new Map<
     number,
     { atMs: SimMs; question: string; given: Map<number, { answer: string; confidence: number }> }
   >()
   for (const input of inputsOf(recording)) {
     if (input.kind !== 'prediction' || input.n >= CRASH_QUESTIONS_FROM) continue
-    const asked = questions.get(input.n) ?? {
+    const entry = questions.get(input.n) ?? {
       atMs: input.atMs,
       question: input.question,
       given: new Map<number, { answer: string; confidence: number }>(),
     }
-    asked.given.set(input.seat, { answer: input.answer, confidence: input.confidence })
-    questions.set(input.n, asked)
+    entry.given.set(input.seat, { answer: input.answer, confidence: input.confidence })
+    questions.set(input.n, entry)
   }
   return [...questions]
     .map(([n, { atMs, question, given }]) => {

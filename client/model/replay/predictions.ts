@@ -34,15 +34,15 @@ export function foreseenIn({ replayed, mission, cursor }: Pick<Round, 'replayed'
       const node = header.nodes[seat] ?? ''
       const crash = replayed.facts.findLast(fact => fact.kind === 'crashed' && fact.node === node && fact.atMs <= atMs)
       const self = crash === undefined ? undefined : cursor.at(crash.atMs - 1).selves[seat]
-      const [asked, own] =
+      const [recordedQuestion, own] =
         self === undefined ? [] : [missionOf(header), mission].map(mission => predictionOf(mission.view(self).plate))
-      const at = asked?.options.indexOf(answer) ?? -1
+      const at = recordedQuestion?.options.indexOf(answer) ?? -1
       return {
         atMs,
         node,
-        asks: asked?.asks ?? null,
+        asks: recordedQuestion?.asks ?? null,
         answer: own?.options[at] ?? answer,
-        right: at < 0 ? null : answer === asked?.answer,
+        right: at < 0 ? null : answer === recordedQuestion?.answer,
         surePercent: confidence,
       }
     })

@@ -120,7 +120,7 @@ function deafLink(lobby: Link['lobby']): Link {
     request: async () => ({ ok: false, reason: '' }),
     resync: () => undefined,
     look: () => undefined,
-    askAlike: () => undefined,
+    requestSimilarNames: () => undefined,
     close: () => undefined,
   }
 }

@@ -2,7 +2,7 @@ import { batch, computed, signal } from '@preact/signals'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import type { OwnHead, OwnPiece, Written } from '#shared/wire/work.ts'
-import type { Asked } from '../../link/api/http.ts'
+import type { ApiResult } from '../../link/api/http.ts'
 import type { PieceWriter } from '../../link/api/work.ts'
 import type { DraftSlot } from '../../link/storage/drafts.ts'
 import { draftIn, fingerprint, UNANSWERED_MAX, workIn } from './draft.ts'
@@ -14,7 +14,7 @@ export const RETRY_EVERY_MS = 5_000
 
 /** A worksheet on the class's server. */
 export interface Remote {
-  ask(): Promise<Asked<OwnPiece>>
+  fetch(): Promise<ApiResult<OwnPiece>>
   writerFrom(revision: number): PieceWriter
 }
 
@@ -107,7 +107,7 @@ export class SheetKeeper {
   /** Fetches the grade and any edits from other devices. Never rejects. */
   refresh(): Promise<void> {
     return this.inTurn(async () => {
-      const result = await this.remote?.ask()
+      const result = await this.remote?.fetch()
       if (result?.ok === true) this.meet(result.value)
     })
   }
@@ -184,7 +184,7 @@ export class SheetKeeper {
   }
 
   /** Returns whether the server stored the work. */
-  private async send(write: (writer: PieceWriter, work: SheetWork) => Promise<Asked<Written>>): Promise<boolean> {
+  private async send(write: (writer: PieceWriter, work: SheetWork) => Promise<ApiResult<Written>>): Promise<boolean> {
     if (this.remote === null || this.rival.value !== null) return false
     const work = this.work.value
     const print = fingerprint(work)

@@ -1,4 +1,4 @@
-import type { Action, Asked, Choice, Picked, Desk, MessageCard, Ticket } from './desk.ts'
+import type { Action, OpenField, Choice, Picked, Desk, MessageCard, Ticket } from './desk.ts'
 import type { Field } from '#shared/sim/model/fields.ts'
 import type { ActionSpec, Mission } from '#shared/sim/model/scenario.ts'
 import type { StudentView, MessageCardText } from '#shared/sim/model/shown/screen.ts'
@@ -45,7 +45,7 @@ function choicesOf(
 ): Choice[] {
   const filled = level === 'L0' ? {} : (spec.fill?.(self, on) ?? {})
   const action: Action = { kind, ...filled }
-  const asks: Asked[] = []
+  const asks: OpenField[] = []
   let aimed = false
   for (const [name, field] of Object.entries(spec.fields)) {
     switch (field.type) {

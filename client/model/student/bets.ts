@@ -14,57 +14,57 @@ const WAKING_MS = 6_000
 /** A bet older than this is dismissed by the next decision. */
 const STALE_MS = 8_000
 
-interface AskedBet {
+interface BetPrompt {
   bet: string
   values: readonly number[]
-  askedMs: SimMs
+  promptedAtMs: SimMs
   /** The time that the bet refers to. It follows the current time until the question no longer applies (`isPast`). */
   aboutMs: SimMs
   isPast: boolean
 }
 
 /** Updates a prompt's values from the node's current state, so that it never contradicts the screen. */
-function followed({ bets }: Mission, asked: AskedBet, self: Self, nowMs: SimMs): AskedBet {
-  const spec = bets?.[asked.bet]
-  const values = asked.isPast ? null : (spec?.values(self) ?? null)
-  return values === null || (spec?.isAboutPeer === true && values[0] !== asked.values[0])
-    ? { ...asked, isPast: true }
-    : { ...asked, values, aboutMs: nowMs }
+function followed({ bets }: Mission, prompt: BetPrompt, self: Self, nowMs: SimMs): BetPrompt {
+  const spec = bets?.[prompt.bet]
+  const values = prompt.isPast ? null : (spec?.values(self) ?? null)
+  return values === null || (spec?.isAboutPeer === true && values[0] !== prompt.values[0])
+    ? { ...prompt, isPast: true }
+    : { ...prompt, values, aboutMs: nowMs }
 }
 
 export interface BetWatch {
   /** Call a few times a second, with null for `self` while the node is down. Returns what has newly appeared. */
   see(level: Level, self: Self | null, nowMs: SimMs): 'decision' | 'bet' | null
   /** Returns the latest bet. It has no deadline, and remains until another prompt replaces it or the node stops. */
-  asked(): AskedBet | null
+  currentPrompt(): BetPrompt | null
 }
 
 /** Schedules bets for one seat from `fromMs` on. Skips bets that could not be settled before `endMs()`. */
 export function watchBets(mission: Mission, fromMs: SimMs, endMs: () => SimMs): BetWatch {
-  let asked: AskedBet | null = null
+  let prompt: BetPrompt | null = null
   let lastBet = ''
   let open: readonly string[] = []
   let thingsMs: SimMs[] = []
   let stoppedMs = -Infinity
   /** Picks a bet, avoiding the previous one if there is another. */
-  const nextBet = (self: Self, askedMs: SimMs): AskedBet | null => {
+  const nextBet = (self: Self, promptedAtMs: SimMs): BetPrompt | null => {
     const possible = Object.entries(mission.bets ?? {}).flatMap(([bet, spec]) => {
       const values = spec.values(self)
-      return values === null || askedMs + (spec.offsetMs?.(values) ?? 0) > endMs()
+      return values === null || promptedAtMs + (spec.offsetMs?.(values) ?? 0) > endMs()
         ? []
-        : [{ bet, values, askedMs, aboutMs: askedMs, isPast: false }]
+        : [{ bet, values, promptedAtMs, aboutMs: promptedAtMs, isPast: false }]
     })
     return possible.find(({ bet }) => bet !== lastBet) ?? possible[0] ?? null
   }
   return {
-    asked: () => asked,
+    currentPrompt: () => prompt,
     see(level, self, nowMs) {
       if (self === null || level === 'L3') {
-        asked = null
+        prompt = null
         stoppedMs = nowMs
         return null
       }
-      asked &&= followed(mission, asked, self, nowMs)
+      prompt &&= followed(mission, prompt, self, nowMs)
       const questions = openQuestions(mission, level, self).filter(({ isHandWork }) => !isHandWork)
       const isNew = questions.some(({ key }) => !open.includes(key))
       const recentMs = thingsMs.filter(ms => nowMs - ms < 60_000)
@@ -74,7 +74,7 @@ export function watchBets(mission: Mission, fromMs: SimMs, endMs: () => SimMs): 
       const bet = !isNew && isQuiet && nowMs - stoppedMs >= WAKING_MS ? nextBet(self, nowMs) : null
       if (!isNew && bet === null) return null
       thingsMs = [...recentMs, nowMs]
-      asked = bet ?? (asked !== null && nowMs - asked.askedMs < STALE_MS ? asked : null)
+      prompt = bet ?? (prompt !== null && nowMs - prompt.promptedAtMs < STALE_MS ? prompt : null)
       lastBet = bet?.bet ?? lastBet
       return isNew ? 'decision' : 'bet'
     },

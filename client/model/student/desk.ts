@@ -68,7 +68,7 @@ export interface Hands {
 }
 
 /** A field of an action that the student must fill in. */
-export type Asked = { name: string; field: Extract<Field, { type: 'integer' | 'choice' | 'peer' | 'stamp' }> }
+export type OpenField = { name: string; field: Extract<Field, { type: 'integer' | 'choice' | 'peer' | 'stamp' }> }
 
 export type Action = Shape['action'] & { [field: string]: Json }
 
@@ -85,7 +85,7 @@ export interface Choice {
    */
   fills: readonly string[]
   /** Fields that the student must fill in first. */
-  asks: Asked[]
+  asks: OpenField[]
   now: { readonly [field: string]: number }
   refusal: string | null
   warning: string | null

@@ -3,7 +3,7 @@ import { computed, effect, signal } from '@preact/signals'
 import type { ReadonlySignal, Signal } from '@preact/signals'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { ToClient } from '#shared/wire/messages.ts'
-import { askOwnWork } from '../../link/api/own-work.ts'
+import { fetchOwnWork } from '../../link/api/own-work.ts'
 import { connect } from '../../link/room/connection.ts'
 import type { Link } from '../../link/room/connection.ts'
 import { addressOfSeat, forgetSeat, keepSeat, keepTheme, keptSeat, keptTheme } from '../../link/storage/seats.ts'
@@ -166,7 +166,7 @@ async function keepEndedSeat(code: string, seat: KeptSeat): Promise<void> {
   if (seat.token === null) return
   showAddress(addressOfSeat(code, seat))
   if (seat.token === keptSeat(code)?.token) return
-  if ((await askOwnWork({ code, key: seat.token })).ok) keepSeat(code, seat)
+  if ((await fetchOwnWork({ code, key: seat.token })).ok) keepSeat(code, seat)
 }
 
 /** Joins a class with a stored seat, or with just a name to get a new one. */

@@ -4,7 +4,7 @@ import type { Moment } from '#shared/recording/seat-replay.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { ClockMs, Level, Self, Shape } from '#shared/sim/model/types.ts'
 import type { MetricsUpdate, ToClient } from '#shared/wire/messages.ts'
-import type { AskedQuestion } from '#shared/wire/question.ts'
+import type { QuestionView } from '#shared/wire/question.ts'
 import type { StagePacket } from '../../stage/scene.ts'
 
 /** The node's state as of its last step. */
@@ -54,7 +54,7 @@ export interface Student {
   readonly notice: ReadonlySignal<StudentNotice | null>
   /** The instructor's announcement, until it is dismissed. */
   readonly announcement: Signal<{ key: number; text: string } | null>
-  readonly question: ReadonlySignal<AskedQuestion | null>
+  readonly question: ReadonlySignal<QuestionView | null>
   /** The pre- or post-course survey, if there is one to answer or view. */
   readonly survey: ReadonlySignal<ToClient['survey']['survey']>
   /** The cluster's score, if the student may see it. */

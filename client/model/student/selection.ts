@@ -44,7 +44,7 @@ export function makeHands({ now, live, frozen, act, warn }: Tools): Hands {
   const sending = signal<ReadonlySet<string>>(new Set())
   const underWay = signal<ReadonlySet<string>>(new Set())
   /** Actions sent to the node, in the order in which it will perform them. */
-  let asked: { id: string; action: Action }[] = []
+  let queue: { id: string; action: Action }[] = []
   let warnedAtMs = 0
   let warnedOf = ''
   let performedAtMs = -Infinity
@@ -57,9 +57,9 @@ export function makeHands({ now, live, frozen, act, warn }: Tools): Hands {
     return false
   }
 
-  const setAsked = (next: typeof asked): void => {
-    asked = next
-    underWay.value = new Set(asked.map(one => one.id))
+  const setQueue = (next: typeof queue): void => {
+    queue = next
+    underWay.value = new Set(queue.map(one => one.id))
   }
 
   const perform = (id: string, action: Action): void => {
@@ -67,16 +67,16 @@ export function makeHands({ now, live, frozen, act, warn }: Tools): Hands {
     performedAtMs = now()
     const one = { id, action }
     sending.value = new Set([...sending.value, id])
-    setAsked([...asked, one])
+    setQueue([...queue, one])
     void act(action).then(answer => {
       sending.value = new Set([...sending.value].filter(one => one !== id))
       if (answer.ok) return
-      setAsked(asked.filter(each => each !== one))
+      setQueue(queue.filter(each => each !== one))
       warn(describeRefusal(answer.reason, null))
     })
   }
 
-  const isDown = (choice: Choice): boolean => frozen() && asked.some(({ action }) => covers(action, sentOf(choice)))
+  const isDown = (choice: Choice): boolean => frozen() && queue.some(({ action }) => covers(action, sentOf(choice)))
 
   const press = (choice: Choice, isDoubleClick = false): void => {
     if (isDoubleClick && now() - performedAtMs < STEADY_MS) return
@@ -110,7 +110,7 @@ export function makeHands({ now, live, frozen, act, warn }: Tools): Hands {
     press,
     isSteady,
     isDown,
-    waiting: () => asked.map(({ action }) => action),
+    waiting: () => queue.map(({ action }) => action),
     take(column, n) {
       picked.value = {
         ...picked.value,
@@ -138,27 +138,27 @@ export function makeHands({ now, live, frozen, act, warn }: Tools): Hands {
       warned.value = editing.value = null
     },
     did(what) {
-      if (what === 'nothing left') return setAsked([])
+      if (what === 'nothing left') return setQueue([])
       if (what !== 'refused' && !('kind' in what)) {
         // A press that is still being resent is not known to the server yet.
         const known = what.waiting.map(action => ({ id: '', action: action as Action }))
-        const resent = asked.filter(
+        const resent = queue.filter(
           one => sending.value.has(one.id) && !known.some(({ action }) => covers(action, one.action)),
         )
         // After a reload, reselect the card and ticket whose buttons are held down.
         for (const { letter: message = picked.value.letter, request = picked.value.request } of what.waiting)
           picked.value = { ...picked.value, letter: message, request }
-        return setAsked([...known, ...resent])
+        return setQueue([...known, ...resent])
       }
       const at =
         what === 'refused'
           ? 0
-          : asked.findIndex(
+          : queue.findIndex(
               ({ action }) =>
                 action.kind === what.kind && action['letter'] === what.letter && action['request'] === what.request,
             )
       // An action that met a full queue is dropped silently, so also remove everything before the completed one.
-      if (at >= 0) setAsked(asked.slice(at + 1))
+      if (at >= 0) setQueue(queue.slice(at + 1))
     },
     see(desk, question = null) {
       const held = picked.value

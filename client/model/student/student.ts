@@ -8,7 +8,7 @@ import { describeRefusal } from '../../localized/refusals.ts'
 import type { Moment } from '#shared/recording/seat-replay.ts'
 import type { Seen } from '#shared/seat/visibility.ts'
 import type { MetricsUpdate } from '#shared/wire/messages.ts'
-import type { AskedQuestion } from '#shared/wire/question.ts'
+import type { QuestionView } from '#shared/wire/question.ts'
 import type { StudentSurveyView } from '#shared/wire/survey.ts'
 import type { SelfSnapshot } from '#shared/seat/messages.ts'
 import { texts } from '../../texts/play.ts'
@@ -41,7 +41,7 @@ export function makeStudent(
   const notice = signal<StudentNotice | null>(null)
   const studentId = signal<string | null>(null)
   const announcement = signal<{ key: number; text: string } | null>(null)
-  const question = signal<AskedQuestion | null>(null)
+  const question = signal<QuestionView | null>(null)
   const survey = signal<StudentSurveyView | null>(null)
   const score = signal<Score | null>(null)
   const metrics = signal<MetricsUpdate['values'] | null>(null)

@@ -7,7 +7,7 @@ import type { ActionSpec, Mission } from '#shared/sim/model/scenario.ts'
 import type { Json, Self, Shape } from '#shared/sim/model/types.ts'
 import { describeRefusal } from '../../localized/refusals.ts'
 import { texts } from '../../texts/replay.ts'
-import type { Asked } from '../student/desk.ts'
+import type { OpenField } from '../student/desk.ts'
 import { valueText } from '../student/sliders.ts'
 import type { Round } from '../replay/replay.ts'
 
@@ -18,7 +18,7 @@ export type Values = { readonly [name: string]: Json }
 export interface OpenAction {
   action: RecordedAction
   label: string
-  asks: readonly Asked[]
+  asks: readonly OpenField[]
   /** The form's initial values. */
   values: Values
   /** Whether this is the action that the student performed. */
@@ -27,7 +27,7 @@ export interface OpenAction {
 
 /** Wraps a partial action. Its missing fields are left for the user to fill in. */
 export function openAction(spec: Spec, self: Self, action: RecordedAction): OpenAction {
-  const asks = askedOf(spec).filter(({ name }) => action[name] === undefined)
+  const asks = editableFields(spec).filter(({ name }) => action[name] === undefined)
   const now = spec.now?.(self, null) ?? {}
   return {
     action,
@@ -44,7 +44,7 @@ export function sameAction(mission: Mission, self: Self, action: RecordedAction)
     ? (mission.actions as { readonly [kind: string]: Spec })[action.kind]
     : undefined
   if (spec === undefined) return null
-  const asks = askedOf(spec).filter(({ name }) => action[name] !== undefined)
+  const asks = editableFields(spec).filter(({ name }) => action[name] !== undefined)
   return {
     action,
     label: spec.label(self),
@@ -55,13 +55,13 @@ export function sameAction(mission: Mission, self: Self, action: RecordedAction)
 }
 
 /** Returns the fields that a form can edit, which excludes the message or request being answered. */
-function askedOf({ fields }: Spec): Asked[] {
-  return Object.entries(fields).flatMap(([name, field]): Asked[] =>
+function editableFields({ fields }: Spec): OpenField[] {
+  return Object.entries(fields).flatMap(([name, field]): OpenField[] =>
     field.type === 'letter' || field.type === 'request' || field.type === 'durable' ? [] : [{ name, field }],
   )
 }
 
-function defaultFieldValue(field: Asked['field'], self: Self): Json {
+function defaultFieldValue(field: OpenField['field'], self: Self): Json {
   switch (field.type) {
     case 'integer':
       return field.defaultValue
@@ -82,7 +82,7 @@ export function describeAction({ label, asks }: OpenAction, values: Values): str
   return valueTexts.length === 0 ? label : `${label} (${valueTexts.join(', ')})`
 }
 
-function valueOf(field: Asked['field'], value: Json): string {
+function valueOf(field: OpenField['field'], value: Json): string {
   switch (field.type) {
     case 'integer':
       return valueText(Number(value), field.unit)

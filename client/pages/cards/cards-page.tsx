@@ -10,7 +10,7 @@ import { AllCards } from './all-cards.tsx'
 import { Glossary } from './glossary.tsx'
 import { OneCard } from './one-card.tsx'
 import { ReadingList } from './reading.tsx'
-import { asked, theme, toggleTheme } from './state.ts'
+import { urlFragment, theme, toggleTheme } from './state.ts'
 
 const VIEWS = ['all', 'reading', 'terms'] as const
 
@@ -24,7 +24,7 @@ function letGo({ detail }: MouseEvent): void {
 
 /** `/cards`: all cards, one of them (`#ID`), the reading list (`#reading`) or the glossary (`#terms`). */
 export function CardsPage() {
-  const fragment = asked.value
+  const fragment = urlFragment.value
   const card = isCardId(fragment) ? fragment : null
   const view = card === null ? (VIEWS.find(one => one === fragment) ?? 'all') : null
   const other = language === 'en' ? 'es' : 'en'

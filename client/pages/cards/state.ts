@@ -3,15 +3,15 @@ import { showAddress } from '../../link/page/history-entry.ts'
 import { keepTheme, keptTheme } from '../../link/storage/seats.ts'
 
 /** The URL fragment without `#`: a card id, `reading`, `terms`, or empty for all cards. */
-export const asked = signal(location.hash.slice(1))
+export const urlFragment = signal(location.hash.slice(1))
 addEventListener('hashchange', () => {
-  asked.value = location.hash.slice(1)
+  urlFragment.value = location.hash.slice(1)
 })
 
 /** Navigates without adding a history entry, so the browser's Back button always leaves the deck. */
 export function turnTo(fragment: string): void {
   showAddress(`#${fragment}`)
-  asked.value = fragment
+  urlFragment.value = fragment
 }
 
 /**

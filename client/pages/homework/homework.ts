@@ -3,8 +3,8 @@ import type { ReadonlySignal } from '@preact/signals'
 import { reportedResultOf, readSolution, roundCodeOf } from '#shared/lesson/homework/code/solution.ts'
 import type { Solution } from '#shared/lesson/homework/code/solution.ts'
 import { movesIn } from '#shared/lesson/homework/play.ts'
-import { askOwnPass } from '../../link/api/homework.ts'
-import type { Asked } from '../../link/api/http.ts'
+import { fetchOwnPass } from '../../link/api/homework.ts'
+import type { ApiResult } from '../../link/api/http.ts'
 import { enrol } from '../../link/api/work.ts'
 import { keepsNothing } from '../../link/storage/attempt.ts'
 import { keepSeat } from '../../link/storage/seats.ts'
@@ -38,7 +38,7 @@ export interface Homework extends Omit<Opened, 'seat'> {
    * Returns the student's seat, enrolling under the typed name if there is none. Never takes over another student's
    * seat, even one with the same name.
    */
-  takeSeat(): Promise<Asked<OwnSeat>>
+  takeSeat(): Promise<ApiResult<OwnSeat>>
 }
 
 export function makeHomework(opened: Opened): Homework {
@@ -76,15 +76,15 @@ export function makeHomework(opened: Opened): Homework {
   }
 
   let token: string | null = null
-  let taking: Promise<Asked<OwnSeat>> | null = null
-  async function newSeat(): Promise<Asked<OwnSeat>> {
+  let taking: Promise<ApiResult<OwnSeat>> | null = null
+  async function newSeat(): Promise<ApiResult<OwnSeat>> {
     if (token === null) {
       const given = await enrol(code, kept.peek().name)
       if (!given.ok) return given
       token = given.value.token
       keepSeat(code, { name: given.value.student.name, token })
     }
-    const passResult = await askOwnPass({ code, key: token }, task.exercise.id)
+    const passResult = await fetchOwnPass({ code, key: token }, task.exercise.id)
     if (!passResult.ok) return passResult
     seat.value = { ...passResult.value, token }
     return { ok: true, value: seat.value }

@@ -1,7 +1,7 @@
 import { readCode } from '#shared/classroom/class-code.ts'
 import type { Task } from '#shared/lesson/homework/code/solution.ts'
 import type { OwnPass } from '#shared/wire/homework.ts'
-import { askOwnPass, openExercise } from '../../link/api/homework.ts'
+import { fetchOwnPass, openExercise } from '../../link/api/homework.ts'
 import { keptSeat } from '../../link/storage/seats.ts'
 import { loadMission } from '../../localized/missions.ts'
 import { texts } from '../../texts/homework.ts'
@@ -21,14 +21,14 @@ export interface Opened {
 
 /** Loads the exercise named in the query string, or returns a displayable reason for the failure. */
 export async function open(search: string): Promise<{ ok: true; value: Opened } | { ok: false; reason: string }> {
-  const asked = new URLSearchParams(search)
-  const code = readCode(asked.get('class') ?? '')
-  const id = asked.get('exercise') ?? ''
+  const params = new URLSearchParams(search)
+  const code = readCode(params.get('class') ?? '')
+  const id = params.get('exercise') ?? ''
   if (code === null || !/^\w+$/.test(id)) return { ok: false, reason: texts.unopened.address }
   const token = keptSeat(code)?.token ?? ''
   const [exerciseResult, own] = await Promise.all([
     openExercise({ code, key: token }, id),
-    token === '' ? null : askOwnPass({ code, key: token }, id),
+    token === '' ? null : fetchOwnPass({ code, key: token }, id),
   ])
   if (!exerciseResult.ok) return exerciseResult
   // Give up a seat only if the server rejected it. Enrolling again after a transient error would list the student

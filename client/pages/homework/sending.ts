@@ -5,7 +5,7 @@ import type { Json } from '#shared/sim/model/types.ts'
 import { roundItemOf, sheetItemOf } from '#shared/wire/homework.ts'
 import { itemKey } from '#shared/wire/work.ts'
 import type { Item, OwnHead } from '#shared/wire/work.ts'
-import { askOwnWork } from '../../link/api/own-work.ts'
+import { fetchOwnWork } from '../../link/api/own-work.ts'
 import { pieceWriter } from '../../link/api/work.ts'
 import { texts } from '../../texts/homework.ts'
 import type { Homework, KeptTry } from './homework.ts'
@@ -23,7 +23,7 @@ export function useOwnPieces({ code, seat }: Homework): OwnPieces {
   const [pieces, setPieces] = useState<readonly OwnHead[]>([])
   const refresh = async (): Promise<void> => {
     const key = seat.peek()?.token
-    const result = key === undefined ? null : await askOwnWork({ code, key })
+    const result = key === undefined ? null : await fetchOwnWork({ code, key })
     if (result?.ok === true) setPieces(result.value.pieces)
   }
   useEffect(() => void refresh(), [])
@@ -39,7 +39,7 @@ export async function send(homework: Homework, chosen: KeptTry, sheets: readonly
   const seat = await homework.takeSeat()
   if (!seat.ok) return seat.reason
   const access = { code: homework.code, key: seat.value.token }
-  const own = await askOwnWork(access)
+  const own = await fetchOwnWork(access)
   if (!own.ok) return own.reason
   const pieces: [Item, Json][] = [
     [roundItemOf(exercise), chosen.code],

@@ -2,14 +2,14 @@ import { signal } from '@preact/signals'
 import type { ComponentChildren } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { Blocked, Button, LinkBadge, Notice, TopBar } from '../../components/index.ts'
-import { askKeeping } from '../../link/api/retention.ts'
+import { fetchClassRetention } from '../../link/api/retention.ts'
 import { dropClass, heldClass } from '../../link/storage/held-classes.ts'
 import type { LobbyView } from '../../link/room/connection.ts'
 import { stopOf } from '../../localized/course.ts'
 import { texts as common } from '../../texts/common.ts'
 import { texts } from '../../texts/host.ts'
 import { picked } from './lesson/ask/picked.ts'
-import { AskSheet } from './lesson/ask/ask-sheet.tsx'
+import { PollSheet } from './lesson/ask/ask-sheet.tsx'
 import { Debrief } from './class/debrief.tsx'
 import { MarksLink } from '../../components/class/marks-link.tsx'
 import { EndSheet, KeepOrDelete, titleOf } from './class/end.tsx'
@@ -124,9 +124,9 @@ function Sheets({ session, lobby }: { session: Session; lobby: LobbyView }) {
   switch (session.sheet.value) {
     case 'ask':
       return lobby.phase === 'round' ? (
-        <AskSheet session={session} ready={runbookNow(session, lobby).entry?.ask ?? ''} inRound />
+        <PollSheet session={session} ready={runbookNow(session, lobby).entry?.question ?? ''} inRound />
       ) : (
-        <AskSheet session={session} ready={picked.value} inRound={false} />
+        <PollSheet session={session} ready={picked.value} inRound={false} />
       )
     case 'people':
       return <PeopleSheet session={session} lobby={lobby} />
@@ -161,7 +161,7 @@ function Refused({ session }: { session: Session }) {
     )
       location.replace(`#${session.code}`)
     if (by === 'noClass')
-      void askKeeping(session.code, session.secret).then(response => {
+      void fetchClassRetention(session.code, session.secret).then(response => {
         setIsGone(!response.ok && response.gone)
         setCanComeBack(response.ok && response.value.backUntilMs !== null)
       })

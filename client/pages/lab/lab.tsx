@@ -100,7 +100,7 @@ export function LabPage() {
           </Button>
           <Button onClick={() => setSeed(seed + runs)}>{texts.again}</Button>
         </div>
-        <p class="lab-ask">{texts.ask}</p>
+        <p class="lab-ask">{texts.question}</p>
       </section>
       <main class="lab-results">
         <dl class="lab-figures">

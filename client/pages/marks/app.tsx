@@ -6,7 +6,7 @@ import { useLoaded } from '../../components/hooks/use-loaded.ts'
 import { usePolled } from '../../components/hooks/use-polled.ts'
 import { Notice, Segmented, TopBar, spaced } from '../../components/index.ts'
 import type { Access } from '../../link/api/access.ts'
-import { askClassWork } from '../../link/api/work.ts'
+import { fetchClassWork } from '../../link/api/work.ts'
 import { showAddress } from '../../link/page/history-entry.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { heldClass } from '../../link/storage/held-classes.ts'
@@ -15,7 +15,7 @@ import { forgetPieceInAddress } from './piece-address.ts'
 import type { Tab, TabProps } from './tab.ts'
 import { tabs } from './tabs.ts'
 
-const ASK_EVERY_MS = 3_000
+const POLL_INTERVAL_MS = 3_000
 
 const allTabs: Readonly<Record<string, Tab>> = tabs
 const tabIds = Object.keys(allTabs)
@@ -46,10 +46,10 @@ export function App() {
 }
 
 function OfClass({ access }: { access: Access }) {
-  const { value: work, trouble, refresh } = usePolled(askClassWork, access, ASK_EVERY_MS)
+  const { value: work, trouble, refresh } = usePolled(fetchClassWork, access, POLL_INTERVAL_MS)
   const [tabId, setTabId] = useState(() => {
-    const asked = new URLSearchParams(location.search).get('tab')
-    return tabIds.find(id => id === asked) ?? tabIds[0] ?? ''
+    const requested = new URLSearchParams(location.search).get('tab')
+    return tabIds.find(id => id === requested) ?? tabIds[0] ?? ''
   })
   useEffect(() => {
     const address = new URL(location.href)

@@ -16,8 +16,8 @@ export function addressOf({ student, item }: Named): string {
 
 /** Returns the piece that the page's URL refers to, if any. */
 export function pieceInAddress<Piece extends Named>(pieces: readonly Piece[]): Piece | undefined {
-  const asked = new URLSearchParams(location.search)
-  return pieces.find(({ student, item }) => student === asked.get('student') && itemKey(item) === asked.get('item'))
+  const params = new URLSearchParams(location.search)
+  return pieces.find(({ student, item }) => student === params.get('student') && itemKey(item) === params.get('item'))
 }
 
 /** Removes the piece from the URL, so that returning to its tab does not open it again. */

@@ -29,33 +29,33 @@ export function BetCard({ game, lobby, seat }: { game: Game; lobby: LobbyView; s
     () => watchBets(seat.mission, nowMs, () => (game.link.lobby.peek() ?? lobby).durationMs),
     [game, seat.round, seat.self.id],
   )
-  const [placed, setPlaced] = useState<{ askedMs: SimMs; answer: string } | null>(null)
+  const [placed, setPlaced] = useState<{ promptedAtMs: SimMs; answer: string } | null>(null)
   const runs = student.crash.value === null && !student.frozen.value && game.link.state.value === 'live'
   watch.see(seat.level, runs ? { ...seat.self, clockMs: student.clockMs() } : null, nowMs)
-  const asked = watch.asked()
-  const shownMs = useMemo(() => game.now(), [asked?.askedMs])
-  const bet = seat.mission.bets?.[asked?.bet ?? '']
-  if (asked === null || bet === undefined) return null
-  if (placed?.askedMs === asked.askedMs)
+  const prompt = watch.currentPrompt()
+  const shownMs = useMemo(() => game.now(), [prompt?.promptedAtMs])
+  const bet = seat.mission.bets?.[prompt?.bet ?? '']
+  if (prompt === null || bet === undefined) return null
+  if (placed?.promptedAtMs === prompt.promptedAtMs)
     return (
       <p class="bet bet-placed" role="status">
         <Icon name="lock" sizePx={16} /> {texts.bet.placed(placed.answer)}
       </p>
     )
-  const agoMs = Math.max(0, nowMs - asked.aboutMs)
+  const agoMs = Math.max(0, nowMs - prompt.aboutMs)
   const place = async (answer: number): Promise<void> => {
     // Ignore a press that was probably meant for the previous question.
     if (game.now() - shownMs < STEADY_MS) return
-    setPlaced({ askedMs: asked.askedMs, answer: bet.answers[answer] ?? '' })
-    const given = await game.link.request('bet', { bet: asked.bet, values: asked.values, answer, agoMs })
+    setPlaced({ promptedAtMs: prompt.promptedAtMs, answer: bet.answers[answer] ?? '' })
+    const given = await game.link.request('bet', { bet: prompt.bet, values: prompt.values, answer, agoMs })
     if (given.ok) return
     setPlaced(null)
     student.notify(describeRefusal(given.reason, null), 'warning')
   }
   return (
     <section class="bet" aria-label={texts.bet.title}>
-      <p>{asked.isPast && agoMs >= 1_000 ? <b>{texts.bet.when(secondsText(agoMs, 'whole'))}</b> : texts.bet.title}</p>
-      <h3>{bet.question(asked.values)}</h3>
+      <p>{prompt.isPast && agoMs >= 1_000 ? <b>{texts.bet.when(secondsText(agoMs, 'whole'))}</b> : texts.bet.title}</p>
+      <h3>{bet.question(prompt.values)}</h3>
       <div class="bet-keys">
         {bet.answers.map((answer, at) => (
           <KeyButton

@@ -8,7 +8,7 @@ import { usePictureEarly } from './lobby.tsx'
 import { Mates } from './mates.tsx'
 import { HowTo, Rules } from './round/rule-card.tsx'
 import { LostBanner, Top } from './round/top.tsx'
-import { isAsked, isAskedAt } from '../../model/cluster/has-clients.ts'
+import { missionHasClients, nodeHasClients } from '../../model/cluster/has-clients.ts'
 import { inRole } from '#shared/missions/said-at.ts'
 import { ownChoices } from '../../model/cluster/own-choices.ts'
 import { timingsOf } from '#shared/sim/create.ts'
@@ -57,7 +57,9 @@ export function Briefing({ game, lobby }: { game: Game; lobby: LobbyView }) {
             </Explained>
           )}
           {mission && (
-            <p class="quiet">{common.pays(isAsked(mission, lobby.clusterSize), wrongCostsIn(mission, lobby))}</p>
+            <p class="quiet">
+              {common.pays(missionHasClients(mission, lobby.clusterSize), wrongCostsIn(mission, lobby))}
+            </p>
           )}
           {mission && <Prices mission={mission} lobby={lobby} />}
           {place !== null && (
@@ -80,7 +82,7 @@ export function Briefing({ game, lobby }: { game: Game; lobby: LobbyView }) {
               <Explained label={mission.lesson.ruleCard.title}>
                 <Rules mission={mission} level={lobby.level} />
               </Explained>
-              <HowTo level={lobby.level} asked={isAskedAt(mission, lobby.clusterSize, own, roles)} />
+              <HowTo level={lobby.level} hasClients={nodeHasClients(mission, lobby.clusterSize, own, roles)} />
             </>
           )}
         </section>

@@ -16,7 +16,7 @@ import { ToSheets } from '../../components/sheets/to-sheets.tsx'
 import { OwnHomework, OwnRounds, OwnWorkKeys, useOwnWork } from './own-rounds.tsx'
 import { Scores } from './round/scores.tsx'
 import { LostBanner, Top } from './round/top.tsx'
-import { isAsked } from '../../model/cluster/has-clients.ts'
+import { missionHasClients } from '../../model/cluster/has-clients.ts'
 import { usePars } from '../../components/hooks/use-pars.ts'
 import { useCardLinks } from '../../components/cards/use-card-links.ts'
 import { AgainstPar } from './against-par.tsx'
@@ -41,18 +41,18 @@ export function Debrief({ game, lobby }: { game: Game; lobby: LobbyView }) {
   const score = game.student.score.value
   const parts = getDebriefModule()
   const cards = useCardLinks()
-  const isAsking = game.student.question.value !== null
+  const hasQuestion = game.student.question.value !== null
   // A page loaded after the round has no seat view, so it takes its node from the class state.
   const node = seat?.round === lobby.round ? seat.self.id : recording === null ? undefined : place?.node
   const [rematch, setRematch] = useState<SoloChoice | null>(null)
   const [picture, setPicture] = useState<'coming' | 'shown' | 'failed'>('coming')
-  const isRevealed = parts !== null && node !== undefined && !isAsking && picture !== 'failed'
+  const isRevealed = parts !== null && node !== undefined && !hasQuestion && picture !== 'failed'
   // Computing par occupies a core for seconds, so wait until the summary has rendered.
   const par =
     usePars(recording === null || (isRevealed && picture === 'coming') ? [] : [recording.id]).get(
       recording?.id ?? '',
     ) ?? null
-  useEffect(() => setRematch(null), [isAsking])
+  useEffect(() => setRematch(null), [hasQuestion])
   if (isRevealed && rematch !== null) return <parts.Rematch choice={rematch} onBack={() => setRematch(null)} />
   return (
     <div class="play">
@@ -89,7 +89,7 @@ export function Debrief({ game, lobby }: { game: Game; lobby: LobbyView }) {
                   <Scores
                     par={par}
                     score={score}
-                    asked={mission === undefined || isAsked(mission, lobby.clusterSize)}
+                    hasClients={mission === undefined || missionHasClients(mission, lobby.clusterSize)}
                     over
                   />
                 </p>
@@ -132,7 +132,7 @@ export function Debrief({ game, lobby }: { game: Game; lobby: LobbyView }) {
               </div>
             )}
           </section>
-          {isAsking ? (
+          {hasQuestion ? (
             <section class="debrief-asked">
               <QuestionAfter game={game} />
             </section>
@@ -144,7 +144,7 @@ export function Debrief({ game, lobby }: { game: Game; lobby: LobbyView }) {
                   <ol class="debrief-questions">
                     {mission.lesson.questions.slice(0, questionsShown).map(question => (
                       <li>
-                        <Glossed text={question.ask} glossary={mission.lesson.glossary} />
+                        <Glossed text={question.question} glossary={mission.lesson.glossary} />
                       </li>
                     ))}
                   </ol>

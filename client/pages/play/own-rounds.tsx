@@ -3,7 +3,7 @@ import { useEffect, useState } from 'preact/hooks'
 import type { OwnWork } from '#shared/wire/work.ts'
 import type * as Work from '../../components/homework/open-homework.tsx'
 import { usePolled } from '../../components/hooks/use-polled.ts'
-import { askOwnWork } from '../../link/api/own-work.ts'
+import { fetchOwnWork } from '../../link/api/own-work.ts'
 import { loadAhead } from '../../link/page/updates.ts'
 import { Wordmark } from '../../components/stage/brand.tsx'
 import { Button } from '../../components/controls.tsx'
@@ -20,7 +20,7 @@ import { pathTo } from '../../link/page/paths.ts'
 const tokenIn = (code: string): string | null => seatInAddress(location.hash)?.token ?? keptSeat(code)?.token ?? null
 
 /** Short enough that homework set at the end of a lesson appears before the students leave. */
-const ASK_EVERY_MS = 20_000
+const POLL_INTERVAL_MS = 20_000
 
 /** A student's work, with the credentials to access it. */
 interface SeatsWork {
@@ -32,7 +32,7 @@ interface SeatsWork {
 /** Polls the student's work. Returns null until the first response. Call once per page. */
 export function useOwnWork({ code }: Game): SeatsWork | null {
   const token = tokenIn(code) ?? ''
-  const own = usePolled(askOwnWork, { code, key: token }, ASK_EVERY_MS).value
+  const own = usePolled(fetchOwnWork, { code, key: token }, POLL_INTERVAL_MS).value
   return own === null ? null : { code, token, own }
 }
 

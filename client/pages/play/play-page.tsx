@@ -35,7 +35,7 @@ function Refused({ game }: { game: Game }) {
           </Button>
         ) : by === 'seated' ? (
           <>
-            <p>{texts.secondSeat.ask}</p>
+            <p>{texts.secondSeat.advice}</p>
             <Button kind="primary" onClick={() => location.assign(wayToPlay(game.code, '', true))}>
               {texts.secondSeat.back}
             </Button>

@@ -57,7 +57,7 @@ export interface Finding {
   readonly verdict: Verdict | 'measuring'
   readonly says: string
   readonly details: string | null
-  readonly ask: string | null
+  readonly advice: string | null
 }
 
 export const NOTHING_SEEN: Seen = {
@@ -82,9 +82,9 @@ const wrongMsMax = 60_000
 const finding = (
   verdict: Finding['verdict'],
   says: string,
-  ask: string | null = null,
+  advice: string | null = null,
   details: string | null = null,
-): Finding => ({ verdict, says, details, ask })
+): Finding => ({ verdict, says, details, advice })
 
 /** Assesses the WebSocket connection. `done` is true once the measurements are final. */
 export function lineFinding(
@@ -97,35 +97,36 @@ export function lineFinding(
   const median = sorted[sorted.length >> 1]
   const worstMs = Math.max(waitsMs, sorted.at(-1) ?? 0)
   const details = median === undefined ? null : t.metrics(String(Math.round(median)), String(Math.round(worstMs)))
-  const cut = finding('bad', t.cut(inSeconds(cutAfterMs ?? openMs, 'whole')), t.askCut(serverAddress), details)
+  const cut = finding('bad', t.cut(inSeconds(cutAfterMs ?? openMs, 'whole')), t.droppedAdvice(serverAddress), details)
   switch (state) {
     // A connection that has not opened by the end counts as blocked.
     case 'opening':
       if (cutAfterMs !== null)
         return done ? cut : finding('measuring', t.tryingAgain(inSeconds(cutAfterMs, 'whole')), null, details)
-      return done ? finding('bad', t.shut, t.askShut(serverAddress)) : finding('measuring', t.opening)
+      return done ? finding('bad', t.shut, t.blockedAdvice(serverAddress)) : finding('measuring', t.opening)
     case 'silent':
-      return finding('bad', t.silent, t.askSilent(serverAddress))
+      return finding('bad', t.silent, t.silentAdvice(serverAddress))
     case 'shut':
-      return finding('bad', t.shut, t.askShut(serverAddress))
+      return finding('bad', t.shut, t.blockedAdvice(serverAddress))
     case 'busy':
-      return finding('untested', t.busy, t.askBusy)
+      return finding('untested', t.busy, t.busyAdvice)
     case 'cut':
       return cut
     case 'open':
       if (median === undefined)
         return waitsMs > stallMsMax || done
-          ? finding('bad', t.mute, t.askMute(serverAddress))
+          ? finding('bad', t.mute, t.muteAdvice(serverAddress))
           : finding('measuring', t.opening)
-      if (worstMs > stallMsMax) return finding('fair', t.stalls(inSeconds(worstMs, 'whole')), t.askBetter, details)
+      if (worstMs > stallMsMax)
+        return finding('fair', t.stalls(inSeconds(worstMs, 'whole')), t.slowNetworkAdvice, details)
       if (cutAfterMs !== null)
         return finding(
           done ? 'fair' : 'measuring',
           t.back(inSeconds(cutAfterMs, 'whole')),
-          done ? t.askBack : null,
+          done ? t.reconnectedAdvice : null,
           details,
         )
-      if (median > slowMs) return finding('fair', t.slow, t.askBetter, details)
+      if (median > slowMs) return finding('fair', t.slow, t.slowNetworkAdvice, details)
       return done ? finding('good', t.good, null, details) : finding('measuring', t.open, null, details)
   }
 }
@@ -146,22 +147,23 @@ function joinFinding({ state, why, lacks, keepsNothing }: JoinSeen, line: Findin
   if (lacks.length > 0) return finding('bad', boot.lacks(lacks.join(', ')), another)
   if (state === 'failed') return finding('bad', t.failed, another, why)
   if (state === 'proxy') return finding('bad', t.proxy, why)
-  if (state === 'joined') return keepsNothing ? finding('fair', t.keepsNothing, t.askKeeps) : finding('good', t.good)
+  if (state === 'joined')
+    return keepsNothing ? finding('fair', t.keepsNothing, t.storageAdvice) : finding('good', t.good)
   if (!done) return finding('measuring', t.joining)
   if (line.verdict === 'bad' || line.verdict === 'untested') return finding('untested', t.noLine)
-  return state === 'joining' ? finding('untested', t.late) : finding('bad', t.unreached, t.askUnreached, why)
+  return state === 'joining' ? finding('untested', t.late) : finding('bad', t.unreached, t.unreachedAdvice, why)
 }
 
 export function pictureFinding({ renderer, framesPerSecond, failed }: PictureSeen, done: boolean): Finding {
   const t = texts.picture
-  if (failed) return finding('bad', t.failed, t.askFailed)
-  if (done && renderer === null) return finding('untested', t.late, t.askLate)
+  if (failed) return finding('bad', t.failed, t.failedAdvice)
+  if (done && renderer === null) return finding('untested', t.late, t.lateAdvice)
   if (renderer === null || framesPerSecond === null)
-    return finding(done ? 'fair' : 'measuring', done ? t.slow : t.loading, done ? t.askSlow : null)
+    return finding(done ? 'fair' : 'measuring', done ? t.slow : t.loading, done ? t.slowAdvice : null)
   const details = t.metrics(String(Math.round(framesPerSecond)), t.how[renderer])
   const isSlow = framesPerSecond < framesPerSecondMin
   return done
-    ? finding(isSlow ? 'fair' : 'good', isSlow ? t.slow : t.good, isSlow ? t.askSlow : null, details)
+    ? finding(isSlow ? 'fair' : 'good', isSlow ? t.slow : t.good, isSlow ? t.slowAdvice : null, details)
     : finding('measuring', t.counting, null, details)
 }
 
@@ -169,11 +171,11 @@ export function clockFinding({ aheadMs, jumpedMs, heldUpMs, wasAway }: ClockSeen
   const t = texts.clock
   const details = aheadMs === null ? t.unknown : t.metrics(inSeconds(Math.abs(aheadMs), 'whole'))
   if (!done) return finding('measuring', t.watching, null, aheadMs === null ? null : details)
-  if (wasAway) return finding('fair', t.away, t.askAway, details)
+  if (wasAway) return finding('fair', t.away, t.awayAdvice, details)
   // Check for a jump first: a laptop that slept also stalls its timers, and the jump is more informative.
-  if (jumpedMs > jumpMsMax) return finding('fair', t.jumped(inSeconds(jumpedMs, 'whole')), t.askJumped, details)
-  if (heldUpMs > heldUpMsMax) return finding('fair', t.heldUp(inSeconds(heldUpMs, 'whole')), t.askHeldUp, details)
-  if (aheadMs !== null && Math.abs(aheadMs) > wrongMsMax) return finding('fair', t.wrong, t.askWrong, details)
+  if (jumpedMs > jumpMsMax) return finding('fair', t.jumped(inSeconds(jumpedMs, 'whole')), t.jumpedAdvice, details)
+  if (heldUpMs > heldUpMsMax) return finding('fair', t.heldUp(inSeconds(heldUpMs, 'whole')), t.heldUpAdvice, details)
+  if (aheadMs !== null && Math.abs(aheadMs) > wrongMsMax) return finding('fair', t.wrong, t.wrongAdvice, details)
   return finding('good', t.good, null, details)
 }
 
@@ -215,10 +217,10 @@ export function reportOf(findings: Findings, serverAddress: string, browser: str
     ...(overall === null ? [] : [texts.overall[overall]]),
     '',
     ...(Object.keys(findings) as (keyof Findings)[]).flatMap(part => {
-      const { verdict, says, details, ask } = findings[part]
+      const { verdict, says, details, advice } = findings[part]
       return [
         `${texts.parts[part]}: ${texts.verdicts[verdict]}. ${says}${details === null ? '' : ` (${details})`}`,
-        ...(ask === null ? [] : [`  ${ask}`]),
+        ...(advice === null ? [] : [`  ${advice}`]),
       ]
     }),
     '',

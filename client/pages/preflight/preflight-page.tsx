@@ -18,7 +18,7 @@ const lookMs = 250
 /** Time needed by the rendering and clock checks. The test ends after it if no connection opens. */
 const DURATION_MS_MIN = 12_000
 
-function Part({ title, finding: { verdict, says, details, ask } }: { title: string; finding: Finding }) {
+function Part({ title, finding: { verdict, says, details, advice } }: { title: string; finding: Finding }) {
   return (
     <li class={`preflight-part is-${verdict}`}>
       {verdict === 'fair' ? (
@@ -31,7 +31,7 @@ function Part({ title, finding: { verdict, says, details, ask } }: { title: stri
           {title} <span>{texts.verdicts[verdict]}</span>
         </h2>
         <p>{says}</p>
-        {ask !== null && <p class="preflight-ask">{ask}</p>}
+        {advice !== null && <p class="preflight-ask">{advice}</p>}
         {details !== null && <p class="quiet">{details}</p>}
       </div>
     </li>

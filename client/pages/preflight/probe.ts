@@ -26,13 +26,13 @@ const backMsMax = 20_000
  * local time of the measurement. Resolves to null if the server does not respond.
  */
 export async function serverClock(): Promise<{ atMs: number; aheadMs: number | null } | null> {
-  const askedMs = Date.now()
+  const requestedAtMs = Date.now()
   try {
     const answer = await fetch(anyAnswer, { cache: 'no-store', signal: AbortSignal.timeout(answerMsMax) })
     const serverMs = Date.parse(answer.headers.get('date') ?? '')
     // Reject anything that answers in the server's place, such as a captive portal.
     if (!answer.ok || answer.headers.get('content-type')?.includes('json') !== true) return null
-    const atMs = (askedMs + Date.now()) / 2
+    const atMs = (requestedAtMs + Date.now()) / 2
     return { atMs, aheadMs: Number.isNaN(serverMs) ? null : atMs - serverMs - 500 }
   } catch {
     return null
@@ -45,7 +45,7 @@ export async function serverClock(): Promise<{ atMs: number; aheadMs: number | n
  */
 export function tryLine(): { seen(): LineSeen; stop(): void } {
   const roundTripsMs: number[] = []
-  const asked = new Map<number, number>()
+  const pendingPings = new Map<number, number>()
   let state: LineSeen['state'] = 'opening'
   let openedMs = 0
   let endedMs = 0
@@ -53,11 +53,11 @@ export function tryLine(): { seen(): LineSeen; stop(): void } {
   let line: WebSocket | null = null
   let cutAfterMs: number | null = null
   let stopped = false
-  let asking: ReturnType<typeof setInterval> | undefined
+  let pingTimer: ReturnType<typeof setInterval> | undefined
   let late: ReturnType<typeof setTimeout> | undefined
   let back: ReturnType<typeof setTimeout> | undefined
   const end = (next: LineSeen['state']): void => {
-    clearInterval(asking)
+    clearInterval(pingTimer)
     clearTimeout(late)
     if (state === 'opening' || state === 'open') {
       state = next
@@ -65,9 +65,9 @@ export function tryLine(): { seen(): LineSeen; stop(): void } {
     }
     line?.close()
   }
-  const ask = (): void => {
-    if (asked.size >= unansweredMax) return
-    asked.set(++n, performance.now())
+  const ping = (): void => {
+    if (pendingPings.size >= unansweredMax) return
+    pendingPings.set(++n, performance.now())
     line?.send(questionOf(n))
   }
   const open = (): void => {
@@ -78,13 +78,13 @@ export function tryLine(): { seen(): LineSeen; stop(): void } {
       clearTimeout(late)
       state = 'open'
       openedMs = performance.now()
-      asking = setInterval(ask, everyMs)
+      pingTimer = setInterval(ping, everyMs)
     }
     line.onmessage = ({ data }) => {
       const number = data instanceof ArrayBuffer ? numberOf(data) : 0
-      const sentMs = asked.get(number)
+      const sentMs = pendingPings.get(number)
       if (sentMs !== undefined) roundTripsMs.push(performance.now() - sentMs)
-      asked.delete(number)
+      pendingPings.delete(number)
     }
     line.onclose = ({ code }) => {
       if (code === CLOSED_BUSY) end('busy')
@@ -94,9 +94,9 @@ export function tryLine(): { seen(): LineSeen; stop(): void } {
   }
   const again = (): void => {
     const cutMs = performance.now()
-    clearInterval(asking)
+    clearInterval(pingTimer)
     // Pings in flight were lost with the connection and must not count as waiting.
-    asked.clear()
+    pendingPings.clear()
     cutAfterMs = cutMs - openedMs
     openedMs = 0
     state = 'opening'
@@ -119,7 +119,7 @@ export function tryLine(): { seen(): LineSeen; stop(): void } {
   return {
     seen: () => {
       const nowMs = endedMs === 0 ? performance.now() : endedMs
-      const [oldestMs = nowMs] = asked.values()
+      const [oldestMs = nowMs] = pendingPings.values()
       return {
         state,
         roundTripsMs,
@@ -130,7 +130,7 @@ export function tryLine(): { seen(): LineSeen; stop(): void } {
     },
     stop: () => {
       stopped = true
-      clearInterval(asking)
+      clearInterval(pingTimer)
       clearTimeout(late)
       clearTimeout(back)
       // Freeze the measurements, so that this deliberate close does not count as a drop.

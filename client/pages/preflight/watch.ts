@@ -57,7 +57,7 @@ export function watchPicture(container: HTMLElement, theme: 'dark' | 'light'): {
   let countedMs = 0
   let lastMs: number | null = null
   let startMs = 0
-  let asked = 0
+  let frameRequest = 0
   const frame = (nowMs: number): void => {
     // Time during which the page was hidden is not counted.
     if (lastMs !== null && nowMs - startMs > settleMs) {
@@ -65,7 +65,7 @@ export function watchPicture(container: HTMLElement, theme: 'dark' | 'light'): {
       countedMs += nowMs - lastMs
     }
     lastMs = document.hidden ? null : nowMs
-    asked = requestAnimationFrame(frame)
+    frameRequest = requestAnimationFrame(frame)
   }
   const hide = (): void => {
     lastMs = null
@@ -76,7 +76,7 @@ export function watchPicture(container: HTMLElement, theme: 'dark' | 'light'): {
       if (stopped) return
       stage = mountStage(container, { scene: calmScene, theme })
       startMs = performance.now()
-      asked = requestAnimationFrame(frame)
+      frameRequest = requestAnimationFrame(frame)
     })
     .catch(() => {
       failed = true
@@ -89,7 +89,7 @@ export function watchPicture(container: HTMLElement, theme: 'dark' | 'light'): {
     }),
     stop: () => {
       stopped = true
-      cancelAnimationFrame(asked)
+      cancelAnimationFrame(frameRequest)
       document.removeEventListener('visibilitychange', hide)
       stage?.destroy()
       stage = null

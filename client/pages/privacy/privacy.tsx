@@ -4,7 +4,7 @@ import { useEffect, useState } from 'preact/hooks'
 // start page to load.
 import { spaced, Wordmark } from '../../components/index.ts'
 import { ClassKeeping } from '../../components/class/class-keeping.tsx'
-import { askServerKeeps } from '../../link/api/retention.ts'
+import { fetchRetentionPolicy } from '../../link/api/retention.ts'
 import { dropClass, heldClasses } from '../../link/storage/held-classes.ts'
 import { chooseLanguage, language, LANGUAGES } from '../../texts/language.ts'
 import type { Language } from '../../texts/language.ts'
@@ -23,7 +23,7 @@ const { server, until, who, browser } = texts
 export function PrivacyPage() {
   const [keeps, setKeeps] = useState<ServerKeeps | null>(null)
   useEffect(() => {
-    void askServerKeeps().then(response => {
+    void fetchRetentionPolicy().then(response => {
       if (response.ok) setKeeps(response.value)
     })
   }, [])
@@ -68,7 +68,7 @@ export function PrivacyPage() {
             )}
             <p>{until.back}</p>
             <p>{until.instructor}</p>
-            <p>{until.ask}</p>
+            <p>{until.earlyDeletion}</p>
             <p>{until.copies}</p>
           </section>
           <section>

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks'
 import type { RecordingAbout } from '#shared/wire/about.ts'
-import { askAbout } from '../../link/api/recording-info.ts'
+import { fetchRecordingInfo } from '../../link/api/recording-info.ts'
 
 /**
  * Fetches the server's information about a recording. Returns null for a local file, and until the response arrives.
@@ -10,7 +10,7 @@ export function useAbout(id: string | null): RecordingAbout | null {
   useEffect(() => {
     let gone = false
     if (id !== null)
-      void askAbout(id).then(response => {
+      void fetchRecordingInfo(id).then(response => {
         if (!gone) setAbout(response)
       })
     return () => {

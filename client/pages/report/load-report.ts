@@ -6,7 +6,7 @@ import type { Par } from '#shared/report/par.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { NodeId, Self, SimMs } from '#shared/sim/model/types.ts'
 import { describeViolation } from '../../localized/fact-words.ts'
-import { askAbout } from '../../link/api/recording-info.ts'
+import { fetchRecordingInfo } from '../../link/api/recording-info.ts'
 import { inSlices } from '../../model/what-if/in-slices.ts'
 import type { Round } from '../../model/replay/replay.ts'
 import { texts as replayTexts } from '../../texts/replay.ts'
@@ -45,7 +45,7 @@ export async function loadReport(
   withPar = false,
 ): Promise<void> {
   const id = typeof source === 'string' ? source : null
-  const about = id === null ? Promise.resolve(null) : askAbout(id)
+  const about = id === null ? Promise.resolve(null) : fetchRecordingInfo(id)
   const come: { ready: Extract<Loading, { state: 'ready' }> | null } = { ready: null }
   const hear = (now: Loading): void => {
     if (now.state === 'ready') come.ready = now

@@ -19,7 +19,7 @@ export function SeatTable({
   onSeat?: (node: NodeId) => void
 }) {
   const names = rows.some(({ name }) => name !== null)
-  const asked = rows.some(({ report }) => report.metrics.clients !== null)
+  const hasClients = rows.some(({ report }) => report.metrics.clients !== null)
   const heads = [
     ...(clusters ? [texts.wholeClass.cluster] : []),
     columns.node,
@@ -28,7 +28,7 @@ export function SeatTable({
     columns.decided,
     columns.quality,
     columns.messages,
-    ...(asked ? [columns.requests] : []),
+    ...(hasClients ? [columns.requests] : []),
     columns.up,
     columns.violations,
   ]
@@ -73,7 +73,7 @@ export function SeatTable({
                 )}
               </td>
               <td>{texts.of(seat.messages.handled, seat.messages.received)}</td>
-              {asked && <td>{texts.of(seat.requests.answered, seat.requests.received)}</td>}
+              {hasClients && <td>{texts.of(seat.requests.answered, seat.requests.received)}</td>}
               <td>{valueText({ value: seat.upShare * 100, unit: 'percent' })}</td>
               <td>{seat.violations.length}</td>
               {onSeat !== undefined && (

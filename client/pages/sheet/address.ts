@@ -8,16 +8,16 @@ export type ReadAddress = SheetAddress & { unknown?: string }
 
 /** Parses a query string written by `sheetPath`. Ignores invalid parameters. */
 export function addressIn(search: string): ReadAddress {
-  const asked = new URLSearchParams(search)
+  const params = new URLSearchParams(search)
   const whole = (name: string): number | undefined =>
-    /^\d{1,15}$/.test(asked.get(name) ?? '') ? Number(asked.get(name)) : undefined
-  const [code, sheet, homework] = [cleanCode(asked.get('class') ?? ''), asked.get('sheet'), asked.get('homework')]
+    /^\d{1,15}$/.test(params.get(name) ?? '') ? Number(params.get(name)) : undefined
+  const [code, sheet, homework] = [cleanCode(params.get('class') ?? ''), params.get('sheet'), params.get('homework')]
   const word = occasionOf(homework === null ? { round: whole('round') ?? -1 } : { homework })
   return {
     code: code === '' ? undefined : code,
     ...(isSheetId(sheet) ? { sheet } : sheet === null ? {} : { unknown: sheet.slice(0, 40) }),
     occasion: (ITEM_WORD.test(word) ? readOccasion(word) : null) ?? undefined,
-    isHanded: asked.has('handed'),
+    isHanded: params.has('handed'),
     question: whole('question'),
     untilMs: whole('until'),
   }

@@ -13,7 +13,7 @@ import { findSitter, openSheet } from './open.ts'
 import type { OpenSheet, Sitter, Unanswered } from './open.ts'
 import { SheetPage } from './sheet-page.tsx'
 
-const ASK_AGAIN_MS = 5_000
+const RETRY_DELAY_MS = 5_000
 
 async function open(
   address: ReadAddress,
@@ -45,7 +45,7 @@ export function App({ address }: { address: ReadAddress }) {
   const opened = useLoaded(() => open(address), [tries])
   const again = <Button onClick={() => setTries(tries + 1)}>{texts.again}</Button>
   useEffect(() => {
-    const timer = opened?.is === 'unanswered' ? setTimeout(() => setTries(tries + 1), ASK_AGAIN_MS) : undefined
+    const timer = opened?.is === 'unanswered' ? setTimeout(() => setTries(tries + 1), RETRY_DELAY_MS) : undefined
     return () => clearTimeout(timer)
   }, [opened])
   if (opened?.is !== 'ready')

@@ -4,9 +4,9 @@ import { beginWork } from '#shared/lesson/sheets/sheet-work.ts'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import { itemKey, occasionOf } from '#shared/wire/work.ts'
 import type { Item, Occasion, OwnWork } from '#shared/wire/work.ts'
-import { askRounds } from '../../link/api/rounds.ts'
-import { askOwnWork } from '../../link/api/own-work.ts'
-import { askOwnPiece, pieceWriter } from '../../link/api/work.ts'
+import { fetchRounds } from '../../link/api/rounds.ts'
+import { fetchOwnWork } from '../../link/api/own-work.ts'
+import { fetchOwnPiece, pieceWriter } from '../../link/api/work.ts'
 import type { Access } from '../../link/api/access.ts'
 import type { SheetAddress } from '../../link/page/sheet-address.ts'
 import { draftSlot, forgetDrafts } from '../../link/storage/drafts.ts'
@@ -33,7 +33,7 @@ export async function findSitter(code: string | undefined): Promise<Sitter | Una
   // Without browser storage, the seat token is in the URL.
   const key = seatInAddress(location.hash)?.token ?? keptSeat(code)?.token ?? null
   if (key === null) return { is: 'alone', why: 'no-seat' }
-  const result = await askOwnWork({ code, key })
+  const result = await fetchOwnWork({ code, key })
   if (result.ok) return { is: 'student', access: { code, key }, own: result.value }
   if (result.passing === true) return { is: 'unanswered', reason: result.reason }
   if (result.gone) forgetDrafts(code)
@@ -68,14 +68,17 @@ export async function openSheet(
     return { is: 'open', ...begun, keeper: new SheetKeeper(begun.fresh, draftSlot('', sheet), null), occasion: null }
   }
   const { access, own } = sitter
-  const rounds = await askRounds(access.code, access.key)
+  const rounds = await fetchRounds(access.code, access.key)
   const played = typeof rounds === 'string' ? null : rounds
   const occasion = address.occasion ?? { round: roundMeant(sheet, own, played ?? []) }
   const item: Item = { kind: 'sheet', name: sheet, occasion: occasionOf(occasion) }
   const work = handed === null ? played && (await beginInClass(sheet, access, played)) : await beginAlone(sheet, handed)
   const begun = freshOf(sheet, work, address.question)
-  const remote: Remote = { ask: () => askOwnPiece(access, item), writerFrom: base => pieceWriter(access, item, base) }
-  const result = await remote.ask()
+  const remote: Remote = {
+    fetch: () => fetchOwnPiece(access, item),
+    writerFrom: base => pieceWriter(access, item, base),
+  }
+  const result = await remote.fetch()
   if (!result.ok) return { is: 'unanswered', reason: result.reason }
   const slot = draftSlot(access.code, `${own.student.id}-${itemKey(item)}`)
   return { is: 'open', ...begun, keeper: new SheetKeeper(begun.fresh, slot, { remote, piece: result.value }), occasion }

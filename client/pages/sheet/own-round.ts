@@ -6,7 +6,7 @@ import type { OwnRound } from '#shared/lesson/sheets/worksheet.ts'
 import type { RecordingAbout } from '#shared/wire/about.ts'
 import { KEYS_HEADER } from '#shared/wire/headers.ts'
 import type { PlayedRound } from '#shared/wire/rounds.ts'
-import { askServer } from '../../link/api/http.ts'
+import { fetchJson } from '../../link/api/http.ts'
 import type { Access } from '../../link/api/access.ts'
 import type { Loading } from '../replay/load.ts'
 
@@ -43,7 +43,7 @@ export async function beginInClass(
   for (const { clusters } of rounds.filter(({ mission }) => isFilledBy(sheet, mission)).slice(0, ROUNDS_TRIED_MAX)) {
     for (const { id } of clusters) {
       // Send only this key. If the browser also sent an instructor's key, no seat would be marked as the student's own.
-      const about = await askServer<RecordingAbout>(`/api/recordings/${encodeURIComponent(id)}/about`, {
+      const about = await fetchJson<RecordingAbout>(`/api/recordings/${encodeURIComponent(id)}/about`, {
         headers: { [KEYS_HEADER]: `Bearer ${code}.${key}` },
         answerMsMax,
       })

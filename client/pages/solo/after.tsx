@@ -9,7 +9,7 @@ import { describeViolation } from '../../localized/fact-words.ts'
 import { handOver } from '../../link/storage/hand-over.ts'
 import { openReplay } from '../../link/page/open-replay.ts'
 import { saveFile } from '../../link/storage/save-file.ts'
-import { isAsked } from '../../model/cluster/has-clients.ts'
+import { missionHasClients } from '../../model/cluster/has-clients.ts'
 import type { Solo, SoloChoice } from '../../solo/solo-game.ts'
 import { texts } from '../../texts/solo.ts'
 import { Decisions } from '../play/decisions.tsx'
@@ -114,7 +114,7 @@ export function After({ solo, onAgain, ways, offersSheets = true }: AfterProps) 
                 <MissionCards mission={mission.id} />
               </section>
               <section class="solo-next">
-                <Scores score={solo.score()} asked={isAsked(mission, nodes)} par={par} over />
+                <Scores score={solo.score()} hasClients={missionHasClients(mission, nodes)} par={par} over />
                 {quality !== null && seat !== null && (
                   <Decisions
                     quality={{ ...quality, missed: [] }}

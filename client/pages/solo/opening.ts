@@ -24,8 +24,8 @@ export const progressHere = (): Progress => ({ course: followed.value, played: k
 
 /** Loads the mission named in the URL, or else the next one in the course. Rejects on a network failure. */
 export async function loadOpening(): Promise<Mission> {
-  const asked = stopOf(new URLSearchParams(location.search).get('mission') ?? '')
-  const stop = asked ?? nextStop(stops, progressHere()) ?? stops[0]
+  const requested = stopOf(new URLSearchParams(location.search).get('mission') ?? '')
+  const stop = requested ?? nextStop(stops, progressHere()) ?? stops[0]
   // A round saved in this tab resumes immediately, so it needs the round module now.
   const [mission] = await Promise.all([loadMission(stop?.id ?? ''), keptInTab('practice') !== null && loadRounds()])
   assert(mission !== null, 'the course has a mission')

@@ -14,7 +14,7 @@ import { showAddress } from '../../link/page/history-entry.ts'
 
 /** `pendingChoice` is a round that was started before the round module had loaded. */
 type Shown =
-  | { what: 'choose'; isUndealt?: true; asked?: SoloChoice }
+  | { what: 'choose'; isUndealt?: true; pendingChoice?: SoloChoice }
   | { what: 'practice' }
   | { what: 'solo'; solo: Solo }
 
@@ -33,16 +33,16 @@ export function SoloPage({ offered }: { offered: Mission }) {
   useEffect(() => {
     if (ended !== null) keepPractised(ended)
   }, [ended])
-  const play = (asked: SoloChoice): void => {
-    if (parts === null) return setShown({ what: 'choose', asked })
-    const next = dealt(asked)
-    setChoice(next ?? asked)
+  const play = (requested: SoloChoice): void => {
+    if (parts === null) return setShown({ what: 'choose', pendingChoice: requested })
+    const next = dealt(requested)
+    setChoice(next ?? requested)
     if (next === null) return setShown({ what: 'choose', isUndealt: true })
     showAddress(location.pathname + searchOf(next))
     setShown({ what: 'solo', solo: startSolo(next) })
   }
   useEffect(() => {
-    if (parts !== null && shown.what === 'choose' && shown.asked !== undefined) play(shown.asked)
+    if (parts !== null && shown.what === 'choose' && shown.pendingChoice !== undefined) play(shown.pendingChoice)
   }, [parts, shown])
   const playAnother = (same: SoloChoice): void => play({ ...same, before: undefined, seed: freshSeed() })
   const choose = (): void => {
@@ -57,7 +57,7 @@ export function SoloPage({ offered }: { offered: Mission }) {
           <Choose
             offered={offered}
             before={choice}
-            onStart={asked => play({ ...asked, before: undefined })}
+            onStart={requested => play({ ...requested, before: undefined })}
             onPractice={() => setShown({ what: 'practice' })}
           />
           {shown.isUndealt === true && (

@@ -1,18 +1,18 @@
 import type { ComponentChildren } from 'preact'
-import type { AskedQuestion } from '#shared/wire/question.ts'
+import type { QuestionView } from '#shared/wire/question.ts'
 import { VoteResult } from '../../components/class/vote-result.tsx'
 import { texts } from '../../texts/wall.ts'
 import './asking.css'
 
-interface AskingProps {
-  question: AskedQuestion
+interface ProjectorPollProps {
+  question: QuestionView
   head: ComponentChildren
   /** The concept card being shown, which stays beside the poll. */
   card?: ComponentChildren
 }
 
 /** Shows a poll's question, options and number of answers, and then as much of the result as the instructor reveals. */
-export function Asking({ question, head, card = null }: AskingProps) {
+export function ProjectorPoll({ question, head, card = null }: ProjectorPollProps) {
   const { open, first, tally } = question
   return (
     <main class={card === null ? 'wall wall-asking' : 'wall wall-asking has-card'}>
@@ -35,7 +35,7 @@ export function Asking({ question, head, card = null }: AskingProps) {
         </section>
       </div>
       <p class="wall-count" role="status">
-        <span>{texts.asked(question.answered, question.asked)}</span>
+        <span>{texts.answeredOf(question.answered, question.participantCount)}</span>
         {tally === null && <b>{open ? first !== null && texts.talk : texts.voteOver}</b>}
       </p>
     </main>

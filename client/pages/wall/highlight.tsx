@@ -34,12 +34,16 @@ export function describeHighlight(
       const { fromMs, forMs, unserved, sent } = highlight
       return {
         title: t.leaderless(secondsText(forMs, 'whole')),
-        question: t.askLeaderless,
+        question: t.leaderlessQuestion,
         answer: t.waited(clockText(fromMs, 'm:ss'), unserved, sent),
       }
     }
     case 'blind':
-      return { title: t.blind, question: t.askBlind(highlight.node), answer: headlineOf(highlight.sight).join(' ') }
+      return {
+        title: t.blind,
+        question: t.blindSpotQuestion(highlight.node),
+        answer: headlineOf(highlight.sight).join(' '),
+      }
   }
 }
 

@@ -7,7 +7,7 @@ import { texts } from '../../texts/wall.ts'
 import { meets } from '#shared/analysis/figures.ts'
 import { Icon } from '../../components/icon.tsx'
 import { formatMetric, objectiveText, sumText } from '../../model/cluster/figure-words.ts'
-import { isAsked } from '../../model/cluster/has-clients.ts'
+import { missionHasClients } from '../../model/cluster/has-clients.ts'
 import { inSeconds } from '#shared/i18n/format.ts'
 import { hasRoom, howManyFit, fontSizePx, rimOf, sizeIn } from './places.ts'
 import type { Place } from './places.ts'
@@ -145,7 +145,7 @@ export function Island({
         </p>
       )}
       {play !== null &&
-        (mission === undefined || isAsked(mission, cluster.seats.length)) &&
+        (mission === undefined || missionHasClients(mission, cluster.seats.length)) &&
         (play.inTime === null ? (
           <p>{texts.noneAnswered}</p>
         ) : (

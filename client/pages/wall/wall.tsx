@@ -9,14 +9,14 @@ import { texts as common } from '../../texts/common.ts'
 import { texts } from '../../texts/wall.ts'
 import type { ProjectorView } from '#shared/wire/messages.ts'
 import type { ProjectorConnection } from '../../link/room/wall-link.ts'
-import { isAsked } from '../../model/cluster/has-clients.ts'
+import { missionHasClients } from '../../model/cluster/has-clients.ts'
 import { rulesAt } from '#shared/missions/said-at.ts'
 import { Island, Ticket } from './island.tsx'
 import { ProjectorLobby } from './lobby.tsx'
 import { ProjectorSlide } from './shown.tsx'
 import { Sea } from './sea.tsx'
 import { lengthText } from '#shared/i18n/format.ts'
-import { Asking } from './asking.tsx'
+import { ProjectorPoll } from './asking.tsx'
 import { AfterRound } from './after-round.tsx'
 import type { Par } from '#shared/report/par.ts'
 import { positionOf } from '#shared/sim/model/shown/position.ts'
@@ -62,7 +62,7 @@ export function ProjectorPage({ link }: { link: ProjectorConnection }) {
   return (
     <>
       {view.question !== null ? (
-        <Asking
+        <ProjectorPoll
           question={view.question}
           head={<Head view={view} isOfMission={slide === null || slide.kind === 'result'} />}
           card={slide?.kind === 'card' && isCardId(slide.card) ? <ConceptCard id={slide.card} /> : null}
@@ -184,7 +184,8 @@ function Islands({
   const over = view.phase === 'debrief'
   const open = view.live || over
   const mission = allMissions[view.mission]
-  const asked = mission === undefined || view.clusters.some(({ seats }) => isAsked(mission, seats.length))
+  const hasRequests =
+    mission === undefined || view.clusters.some(({ seats }) => missionHasClients(mission, seats.length))
   return (
     <main class="wall wall-islands">
       <Head view={view}>
@@ -213,8 +214,8 @@ function Islands({
       <footer class="wall-foot">
         <Icon name="eye" sizePx={34} />
         <b>{over ? texts.lifted : view.paused ? texts.stopped : texts.fog}</b>
-        {over && <span>{asked ? texts.howEarned : texts.howEarnedAlone}</span>}
-        {asked && !over && (
+        {over && <span>{hasRequests ? texts.howEarned : texts.howEarnedAlone}</span>}
+        {hasRequests && !over && (
           <>
             <span>{texts.lastTen}</span>
             <span>

@@ -12,7 +12,7 @@ export const texts: Translation<typeof english> = {
   notes: {
     title: 'Notas para quien enseña',
     talkingPoint: 'Di',
-    ask: 'Pregunta, y cuenta hasta diez',
+    question: 'Pregunta, y cuenta hasta diez',
     answer: 'Respuesta',
     heard: 'Si oyes',
     quoted: remark => `«${remark}»`,
@@ -37,7 +37,7 @@ export const texts: Translation<typeof english> = {
     withNotes: 'Lo mismo con notas',
     how: 'Una tarjeta por página. Para tener diapositivas, elige «Guardar como PDF» como impresora.',
   },
-  unknown: asked => `No hay ninguna tarjeta «${asked}». Aquí están todas.`,
+  unknown: query => `No hay ninguna tarjeta «${query}». Aquí están todas.`,
   reading: {
     lead: 'Los textos están en inglés; los minutos son para quien lo tiene como segunda lengua. Tras cada uno sabrás responder su pregunta.',
     ofPart: part => `Para leer: ${part}`,
@@ -45,7 +45,7 @@ export const texts: Translation<typeof english> = {
   terms: {
     search: 'Busca un término',
     found: count => (count === 1 ? '1 término' : `${count} términos`),
-    none: asked => `Ningún término contiene «${asked}». Prueba con una palabra más corta.`,
+    none: query => `Ningún término contiene «${query}». Prueba con una palabra más corta.`,
     inMissions: names => `En ${names}.`,
     loading: 'Los términos de las misiones están en camino.',
     failed: 'Los términos de las misiones no se cargaron. Mira tu red y vuelve a cargar la página.',

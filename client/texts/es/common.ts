@@ -12,8 +12,8 @@ export const texts: Translation<typeof english> = {
     degraded: cost => `${cost} por respuestas peores`,
     idle: cost => `${cost} de los bots`,
   },
-  pays: (isAsked, costs) =>
-    `${isAsked ? 'Cada cliente bien atendido gana 1' : 'Las creencias acertadas ganan hasta 100'}. Un error grave cuesta ${costs}. Mientras un bot te sustituye, tu parte no cuenta.`,
+  pays: (hasClients, costs) =>
+    `${hasClients ? 'Cada cliente bien atendido gana 1' : 'Las creencias acertadas ganan hasta 100'}. Un error grave cuesta ${costs}. Mientras un bot te sustituye, tu parte no cuenta.`,
   leaving: cost => `Un cliente que se va sin respuesta cuesta ${cost}.`,
   degraded: cost => `Rechazar, marcar o no responder costó ${cost}.`,
   forfeited: count => `No se cuenta: ${count} que ganaron los bots por estudiantes inactivos o ausentes.`,

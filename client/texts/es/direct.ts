@@ -16,7 +16,7 @@ export const texts: Translation<typeof english> = {
     now: () => 'El plan lo hace ahora.',
     done: clock => `Hecho en ${clock}.`,
   },
-  ask: {
+  poll: {
     button: 'Congelar y preguntar',
     title: 'Congelar y preguntar',
     description:
@@ -37,7 +37,7 @@ export const texts: Translation<typeof english> = {
     needs: 'Escribe una pregunta y al menos dos respuestas distintas.',
     open: 'La clase está respondiendo',
     closed: 'Lo que piensa la clase',
-    answered: (answered, asked) => `${answered} de ${asked} han respondido`,
+    answered: (answered, total) => `${answered} de ${total} han respondido`,
     show: 'Mostrar a la clase',
     goOn: 'Seguir con la ronda',
     keepStill: 'Quitarla sin seguir',

@@ -9,7 +9,7 @@ export const texts: Translation<typeof english> = {
   lastDay: 'Último día',
   moveDay: 'Cambiar el último día',
   withdraw: {
-    ask: 'Retirar esta tarea',
+    button: 'Retirar esta tarea',
     sure: 'Su dirección dejará de funcionar, y sus códigos se rechazarán. Quien haya empezado no podrá entregar.',
     yes: 'Retirarla',
     keep: 'Conservarla',
@@ -63,8 +63,8 @@ export const texts: Translation<typeof english> = {
     files: 'Elegir archivos',
     none: 'Ahí no hay ningún código. Un código empieza por NSPLIT y termina en TILPSN.',
     tooMuch: max => `Es demasiado de una vez. Añade como máximo ${max} códigos cada vez.`,
-    sum: (filed, refused, asking, waiting) =>
-      `Añadidos: ${filed}. Rechazados: ${refused}. Decides tú: ${asking}.${waiting > 0 ? ` Por jugar: ${waiting}.` : ''}`,
+    sum: (filed, refused, undecided, waiting) =>
+      `Añadidos: ${filed}. Rechazados: ${refused}. Decides tú: ${undecided}.${waiting > 0 ? ` Por jugar: ${waiting}.` : ''}`,
     nth: n => `Código ${n}`,
     waits: 'Volviendo a jugarlo …',
     holds: (mission, earned, sheets) =>

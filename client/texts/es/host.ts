@@ -125,7 +125,7 @@ export const texts: Translation<typeof english> = {
       `El par es lo que ganan unos bots que juegan bien con los mismos fallos; por suerte, de ${low} a ${high}.`,
     watchIt: 'Ver cómo pasó',
     questions: 'Preguntas',
-    ask: 'Pregunta a la clase',
+    askClass: 'Pregunta a la clase',
     cluster: 'Grupo',
     earned: 'Ganado',
     safety: 'Seguridad',

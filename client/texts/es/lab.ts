@@ -32,5 +32,5 @@ export const texts: Translation<typeof english> = {
   runs: (runs, seconds) => `${runs} partidas de ${seconds} s cada una, los mismos latidos para toda espera.`,
   calculus: share => `El cálculo dice ${share}.`,
   timeoutHere: value => `espera ${value}`,
-  ask: 'Una espera más corta nota antes una caída. ¿Qué cuesta? ¿Dónde la pondrías?',
+  question: 'Una espera más corta nota antes una caída. ¿Qué cuesta? ¿Dónde la pondrías?',
 }

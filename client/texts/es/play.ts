@@ -14,7 +14,8 @@ export const texts: Translation<typeof english> = {
     take: name => `Sí, soy ${name}`,
   },
   secondSeat: {
-    ask: 'Cada estudiante ve un solo nodo. Si dos personas comparten este portátil, pide a quien dirige que permita «Portátiles compartidos», en «Estudiantes».',
+    advice:
+      'Cada estudiante ve un solo nodo. Si dos personas comparten este portátil, pide a quien dirige que permita «Portátiles compartidos», en «Estudiantes».',
     back: 'Volver a ese puesto',
     again: 'Intentar otra vez',
   },

@@ -35,35 +35,35 @@ export const texts: Translation<typeof english> = {
     noLine: 'Para entrar hace falta la conexión.',
     late: 'La prueba acabó antes de que esta página entrara. Prueba otra vez.',
     unreached: 'Se llega al servidor, pero la entrada falla.',
-    askUnreached: 'Prueba otra vez. Si vuelve a fallar, envía este resultado a quien lleva el servidor.',
+    unreachedAdvice: 'Prueba otra vez. Si vuelve a fallar, envía este resultado a quien lleva el servidor.',
     keepsNothing:
       'Este navegador puede entrar, pero no guarda nada: al cerrar la pestaña se pierde el puesto o la clase.',
-    askKeeps: 'Permite que este sitio guarde datos, o guarda tu página en marcadores después de entrar.',
+    storageAdvice: 'Permite que este sitio guarde datos, o guarda tu página en marcadores después de entrar.',
   },
   line: {
     opening: 'Se está abriendo la conexión.',
     metrics: (median, worst) => `${median} ms de ida y vuelta, ${worst} ms en el peor caso`,
     silent: 'El servidor no responde.',
-    askSilent: hostname =>
+    silentAdvice: hostname =>
       `Mira que este portátil esté en la red correcta y sin VPN. Si es así, pregunta a quien dirige la clase si el servidor funciona en ${hostname}.`,
     shut: 'Las páginas llegan, pero esta red bloquea la conexión WebSocket que el juego necesita.',
-    askShut: hostname =>
+    blockedAdvice: hostname =>
       `Pide a quien administra la red que permita las conexiones WebSocket a ${hostname}. Si este portátil usa una VPN, apágala primero.`,
     cut: seconds => `La conexión se abrió, y se cortó a los ${seconds} s.`,
-    askCut: hostname =>
+    droppedAdvice: hostname =>
       `Pide a quien administra la red que deje abiertas dos horas las conexiones WebSocket a ${hostname}.`,
     tryingAgain: seconds => `La conexión se cortó a los ${seconds} s. Se está abriendo otra vez.`,
     back: seconds =>
       `La conexión se perdió una vez, a los ${seconds} s, y volvió: el servidor se reinició, o la red faltó un momento.`,
-    askBack: 'El juego vuelve solo después de esto. Si pasa una y otra vez, díselo a quien dirige la clase.',
+    reconnectedAdvice: 'El juego vuelve solo después de esto. Si pasa una y otra vez, díselo a quien dirige la clase.',
     mute: 'La conexión se abrió, pero nada vuelve por ella.',
-    askMute: hostname =>
+    muteAdvice: hostname =>
       `Pide a quien administra la red que deje pasar los mensajes de las conexiones WebSocket a ${hostname}, no solo su comienzo.`,
     busy: 'Se están probando demasiados portátiles en este momento.',
-    askBusy: 'Espera un minuto, y prueba otra vez.',
+    busyAdvice: 'Espera un minuto, y prueba otra vez.',
     stalls: seconds => `Las respuestas se pararon hasta ${seconds} s.`,
     slow: 'La red es lenta.',
-    askBetter:
+    slowNetworkAdvice:
       'Siéntate más cerca del punto de acceso, o usa un cable. Si a otros les pasa también, díselo a quien administra la red.',
     open: 'La conexión está abierta. ¿Sigue abierta?',
     good: 'La conexión se abrió y siguió abierta.',
@@ -74,11 +74,11 @@ export const texts: Translation<typeof english> = {
     metrics: (frames, how) => `${frames} imágenes por segundo, ${how}`,
     how: { webgl: 'con la tarjeta gráfica (WebGL)', canvas: 'sin la tarjeta gráfica (Canvas)' },
     failed: 'La imagen del juego no se puede dibujar.',
-    askFailed: 'Usa un Chrome, Edge, Firefox o Safari actual. Si ya lo es, recarga la página.',
+    failedAdvice: 'Usa un Chrome, Edge, Firefox o Safari actual. Si ya lo es, recarga la página.',
     late: 'La imagen aún se estaba cargando al acabar la prueba.',
-    askLate: 'Prueba otra vez. Si tarda lo mismo, la red es lenta.',
+    lateAdvice: 'Prueba otra vez. Si tarda lo mismo, la red es lenta.',
     slow: 'La imagen va a saltos.',
-    askSlow: 'Cierra otros programas y pestañas, y enchufa el portátil. Aun así se puede jugar a todo.',
+    slowAdvice: 'Cierra otros programas y pestañas, y enchufa el portátil. Aun así se puede jugar a todo.',
     good: 'La imagen se mueve con fluidez.',
   },
   clock: {
@@ -86,13 +86,13 @@ export const texts: Translation<typeof english> = {
     metrics: seconds => `a ${seconds} s del reloj del servidor`,
     unknown: 'sin comparar con el reloj del servidor',
     away: 'Esta página no estuvo delante todo el tiempo, así que algo de esto puede estar mal.',
-    askAway: 'Prueba otra vez, y deja esta página delante.',
+    awayAdvice: 'Prueba otra vez, y deja esta página delante.',
     heldUp: seconds => `El navegador detuvo esta página ${seconds} s.`,
-    askHeldUp: 'Cierra otros programas y pestañas, enchufa el portátil y apaga su ahorro de energía.',
+    heldUpAdvice: 'Cierra otros programas y pestañas, enchufa el portátil y apaga su ahorro de energía.',
     jumped: seconds => `El reloj saltó ${seconds} s, o el portátil se durmió.`,
-    askJumped: 'Deja el portátil abierto y enchufado durante la clase.',
+    jumpedAdvice: 'Deja el portátil abierto y enchufado durante la clase.',
     wrong: 'El reloj de este portátil está mal.',
-    askWrong: 'Deja que el portátil ponga su reloj solo, en sus ajustes. El juego funciona igual.',
+    wrongAdvice: 'Deja que el portátil ponga su reloj solo, en sus ajustes. El juego funciona igual.',
     good: 'El reloj está bien y corre parejo.',
   },
 }

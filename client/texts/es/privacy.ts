@@ -35,7 +35,7 @@ export const texts: Translation<typeof english> = {
     back: 'Durante una semana quien la abrió puede recuperarla, y nadie más la encuentra. Después desaparece para siempre. Un servidor con una fecha dudosa, tras unas vacaciones largas por ejemplo, espera unos días más.',
     instructor:
       'Quien abrió la clase puede borrarla en el acto, quitar solo los nombres, o guardarla más tiempo. Una clase con tareas se queda al menos hasta una semana después del último día de entrega.',
-    ask: '¿Quieres que lo tuyo se borre antes? Pídelo a quien dirige.',
+    earlyDeletion: '¿Quieres que lo tuyo se borre antes? Pídelo a quien dirige.',
     copies:
       'Los archivos que alguien haya guardado, y las copias que el dueño del servidor haga de su disco, no se borran con ella.',
   },

@@ -43,7 +43,7 @@ export const texts: Translation<typeof english> = {
     line: 'Tiempo de la ronda',
     moments: 'Marcas y preguntas',
     mark: (clock, text) => (text === '' ? `Marca en ${clock}` : `Marca en ${clock}: ${text}`),
-    asked: (clock, question) => `Preguntado en ${clock}: ${question}`,
+    questionAsked: (clock, question) => `Preguntado en ${clock}: ${question}`,
     overview: violations =>
       `Toda la ronda: cuánto pasó, fallos y ${violations === 1 ? 'una ruptura' : `${violations} rupturas`}`,
     broke: (invariant, clock) => `${invariant} se rompió en ${clock}`,
@@ -173,8 +173,8 @@ export const texts: Translation<typeof english> = {
     recorded: 'en la grabación',
     remove: clock => `Quitar la marca de ${clock}`,
     toggle: clock => `Marcar ${clock}, o quitar la marca`,
-    asked: 'Lo que pensó la clase',
-    noneAsked: 'En esta ronda no se preguntó nada.',
+    questionAsked: 'Lo que pensó la clase',
+    noQuestions: 'En esta ronda no se preguntó nada.',
     sure: percent => `${percent} % de seguridad`,
     foreseen: 'Lo que previeron de su propia caída',
     right: 'así fue',
@@ -290,7 +290,7 @@ export const texts: Translation<typeof english> = {
   noViolation: 'Ninguna garantía rota.',
   untried: 'Nada puso a prueba ninguna garantía.',
   noViolationHint: 'Recorre los hechos, o elige un nodo para ver qué sabía.',
-  ask: 'Pregunta a la clase',
+  askClass: 'Pregunta a la clase',
   pickNode: 'Elige un nodo para ver qué sabía en este momento.',
   crashed: 'Caído. Su memoria se ha borrado.',
   save: {

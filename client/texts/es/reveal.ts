@@ -99,11 +99,11 @@ export const texts: Translation<typeof english> = {
     broke: 'Se rompió una garantía',
     violationQuestion: '¿Cómo pudo pasar? Mirad los nodos marcados.',
     leaderless: time => `${time} sin líder`,
-    askLeaderless: 'No se rompió ninguna garantía. ¿Qué costó la espera?',
+    leaderlessQuestion: 'No se rompió ninguna garantía. ¿Qué costó la espera?',
     waited: (since, unserved, sent) =>
       `Desde ${since}, clientes que se fueron: ${unserved}. Mensajes enviados: ${sent}. Un grupo seguro también puede pararse.`,
     blind: 'No se rompió ninguna garantía',
-    askBlind: node => `Eres ${node}. ¿Qué no puedes saber en este momento?`,
+    blindSpotQuestion: node => `Eres ${node}. ¿Qué no puedes saber en este momento?`,
     against: count => (count === 1 ? 'Un grupo, frente al par' : `${count} grupos, frente al par`),
     luck: 'Par: lo que logran buenos bots. Entre los puntos, es suerte.',
     parComes: 'Los bots juegan la misma ronda para hallar el par. Un momento.',

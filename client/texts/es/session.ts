@@ -130,7 +130,7 @@ export const texts: Translation<typeof english> = {
     notes: 'Apuntes',
     blank: 'Muro en negro',
     isBlanked: 'El muro está en negro. Los estudiantes siguen viendo esto.',
-    ask: 'Preguntar a todos',
+    askAll: 'Preguntar a todos',
     oneScreen: 'Una pantalla',
     oneScreenHint: 'Si el proyector es una segunda pantalla, abre el muro allí. Con una sola pantalla, pulsa W.',
     notesAgain: 'Volver a los apuntes',

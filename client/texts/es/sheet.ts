@@ -43,7 +43,7 @@ export const texts: Translation<typeof english> = {
   example: 'Ejemplo',
   exampleTitle: 'Un ejemplo de una buena ficha',
   anew: {
-    ask: 'Empezar de nuevo',
+    button: 'Empezar de nuevo',
     what: 'Esto vacía la ficha, y rellena su mitad izquierda con tu última ronda. Lo que entregaste se queda hasta que entregues otra vez.',
     do: 'Vaciar la ficha',
   },

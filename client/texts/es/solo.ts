@@ -95,7 +95,7 @@ export const texts: Translation<typeof english> = {
       peer: 'Nodo',
       state: 'Estado',
       isDoubted: 'en duda',
-      isAsked: 'saludado, sin respuesta',
+      awaitingReply: 'saludado, sin respuesta',
       isUnknown: 'nunca oído',
       isHeard: 'oído',
       answer: 'Responder',

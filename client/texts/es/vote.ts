@@ -28,6 +28,6 @@ export const texts: Translation<typeof english> = {
   debrief: 'Mostrar la respuesta',
   unmarked: 'Marca antes la respuesta correcta.',
   key: 'Preguntar',
-  keyAsked: 'Votación',
+  voteButton: 'Votación',
   kinds: { label: 'Qué preguntar', one: 'Una pregunta', survey: 'Antes y después' },
 }

@@ -30,7 +30,7 @@ export const texts: Translation<typeof english> = {
   nothingBroke: 'No se rompió ninguna garantía.',
   untried: 'Nada puso a prueba ninguna garantía.',
   more: count => `y ${count} más`,
-  asked: (answered, asked) => `${answered} de ${asked} han respondido`,
+  answeredOf: (answered, total) => `${answered} de ${total} han respondido`,
   talk: 'Háblalo con quien tienes al lado. Luego vota otra vez.',
   voteOver: 'La votación ha acabado.',
   over: 'La clase ha terminado.',

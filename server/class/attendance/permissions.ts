@@ -5,7 +5,7 @@ type Only = { role: Who['role']; refusal: string }
 
 const INSTRUCTOR: Only = { role: 'host', refusal: 'Only the instructor can do this.' }
 const PLAYER: Only = { role: 'student', refusal: 'Only a student has a node to act on.' }
-const ASKED: Only = { role: 'student', refusal: 'Only students answer.' }
+const RESPONDENT_ONLY: Only = { role: 'student', refusal: 'Only students answer.' }
 
 /** The role required for each message type, or null if any role may send it. */
 const senders: ReadonlyMap<unknown, Only | null> = new Map(
@@ -15,9 +15,9 @@ const senders: ReadonlyMap<unknown, Only | null> = new Map(
     alike: INSTRUCTOR,
     act: PLAYER,
     play: PLAYER,
-    answer: ASKED,
-    bet: ASKED,
-    survey: ASKED,
+    answer: RESPONDENT_ONLY,
+    bet: RESPONDENT_ONLY,
+    survey: RESPONDENT_ONLY,
     ping: null,
     resync: null,
   } satisfies Record<keyof ToServer, Only | null>),

@@ -7,7 +7,7 @@ import { NO_PLAN } from '../../round/cluster/cluster-plans.ts'
 import type { OwnPlan } from '../../round/cluster/cluster-plans.ts'
 import type { Cluster } from '../../round/cluster/cluster.ts'
 import type { Round } from '../../round/round.ts'
-import type { Asked } from '../../round/round-log.ts'
+import type { IdempotencyKey } from '../../round/round-log.ts'
 import type { Refused } from '#shared/wire/refused.ts'
 import { fittedSteps } from '#shared/chaos/mission-plan.ts'
 import { commandName } from './command-numbers.ts'
@@ -54,7 +54,7 @@ export async function runPlan(
   round: Round,
   clusters: readonly Cluster[],
   { plan, instead }: { plan: ChaosPlan; instead?: true },
-  asked: { author: string; seq: number },
+  commandId: { author: string; seq: number },
 ): Promise<string | Refused | null> {
   if (instead !== true && clusters.some(one => one.plansRunning >= PLANS_MAX))
     return `At most ${PLANS_MAX} plans run in a cluster at a time. Wait for one to end, or halt all chaos.`
@@ -72,12 +72,12 @@ export async function runPlan(
     atMs => ({
       kind: 'plan',
       atMs,
-      id: `p${commandName(asked)}`,
+      id: `p${commandName(commandId)}`,
       steps,
       seed,
       ...(instead === true ? { instead } : {}),
     }),
-    asked satisfies Asked,
+    commandId satisfies IdempotencyKey,
   )
   return null
 }

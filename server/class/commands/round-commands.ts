@@ -72,56 +72,60 @@ export async function inRound(
   return done
 }
 
-async function inThisRound(round: Round, command: RoundCommand, asked: Commanded): Promise<string | Refused | null> {
+async function inThisRound(
+  round: Round,
+  command: RoundCommand,
+  commandId: Commanded,
+): Promise<string | Refused | null> {
   const targets = 'cluster' in command ? targetsOf(round, command.cluster) : round.clusters
   if (targets === null) return 'There is no such cluster.'
   if (targets.length === 0) return 'The round is over.'
   switch (command.kind) {
     case 'pause':
       if (!round.running) return 'The round is paused already.'
-      await round.pause(asked)
+      await round.pause(commandId)
       return null
     case 'resume':
       if (round.running) return 'The round is running already.'
-      await round.run(asked)
+      await round.run(commandId)
       return null
     case 'speed':
       if (!speedsAt(round.clusters[0]?.header.settings.level ?? 'L2').includes(command.speed))
         return 'Only a round at L3 runs as fast as that.'
-      await round.changeSpeed(command.speed, asked)
+      await round.changeSpeed(command.speed, commandId)
       return null
     case 'step':
       if (round.running) return 'Pause the round first.'
-      await round.step(targets, asked)
+      await round.step(targets, commandId)
       return null
     case 'end':
-      await round.end(asked)
+      await round.end(commandId)
       return null
     case 'extend':
-      return extend(round, asked)
+      return extend(round, commandId)
     case 'halt':
-      await round.halt(targets, asked)
+      await round.halt(targets, commandId)
       return null
     case 'run-plan':
-      return runPlan(round, targets, command, asked)
+      return runPlan(round, targets, command, commandId)
     case 'bookmark':
       if (targets.some(({ marks }) => marks.length >= MARKS_MAX))
         return `At most ${MARKS_MAX} moments of a round are marked.`
-      await round.enter(targets, atMs => ({ kind: 'bookmark', atMs, text: '' }), asked)
+      await round.enter(targets, atMs => ({ kind: 'bookmark', atMs, text: '' }), commandId)
       return null
     case 'set-clocks':
-      await round.enter(targets, atMs => ({ kind: 'set-clocks', atMs }), asked)
+      await round.enter(targets, atMs => ({ kind: 'set-clocks', atMs }), commandId)
       return null
     case 'heal':
       if (!targets.every(one => one.sim.world.faults.some(({ id }) => id === command.id))) return 'That fault is over.'
-      await round.enter(targets, atMs => ({ kind: 'heal', atMs, id: command.id }), asked)
+      await round.enter(targets, atMs => ({ kind: 'heal', atMs, id: command.id }), commandId)
       return null
     case 'catch': {
       const { message, copy, how } = command
       const found = targets.map(({ sim }) => inTheAir(sim.world, message, copy))[0]
       if (found === undefined) return 'That message has arrived, or was lost.'
       if (how === 'double' && !canDouble(found.event)) return 'There are two of that message already.'
-      await round.enter(targets, atMs => ({ kind: 'catch', atMs, message, copy, how }), asked)
+      await round.enter(targets, atMs => ({ kind: 'catch', atMs, message, copy, how }), commandId)
       return null
     }
     case 'fault': {
@@ -130,8 +134,8 @@ async function inThisRound(round: Round, command: RoundCommand, asked: Commanded
       const { type, params, durationMs } = command
       await round.enter(
         targets,
-        atMs => ({ kind: 'fault', atMs, id: `h${commandName(asked)}`, type, params, durationMs }),
-        asked,
+        atMs => ({ kind: 'fault', atMs, id: `h${commandName(commandId)}`, type, params, durationMs }),
+        commandId,
       )
       return null
     }

@@ -49,7 +49,7 @@ export async function runCommand(
       return change(context, by, record => setUp(record, wanted))
     }
     case 'brief': {
-      const wasAsked = context.record.question !== undefined
+      const hadQuestion = context.record.question !== undefined
       const refusal = await change(context, by, record =>
         brief(
           record,
@@ -57,7 +57,7 @@ export async function runCommand(
         ),
       )
       // Starting a briefing dismisses the previous phase's question.
-      if (wasAsked && refusal === null) context.questions.sendToAll()
+      if (hadQuestion && refusal === null) context.questions.sendToAll()
       return refusal
     }
     case 'plan':
@@ -126,7 +126,7 @@ async function start(context: Commandable, by: Commanded, chaos: boolean): Promi
   const unfit = chaos && context.record.phase === 'briefing' ? unfitPlan(context.record) : null
   if (unfit !== null) return unfit
   const sameSeed = context.newSeed()
-  const wasAsked = context.record.question !== undefined
+  const hadQuestion = context.record.question !== undefined
   const refusal = await change(
     context,
     by,
@@ -146,7 +146,7 @@ async function start(context: Commandable, by: Commanded, chaos: boolean): Promi
       return createRecordings(context, playing)
     },
   )
-  if (wasAsked && refusal === null) context.questions.sendToAll()
+  if (hadQuestion && refusal === null) context.questions.sendToAll()
   const { playing } = context.record
   if (refusal !== null || playing === null || context.round?.number === playing.round) return refusal
   const round = context.begin(playing)

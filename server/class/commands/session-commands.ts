@@ -15,13 +15,13 @@ type Needs = Pick<ClassContext, 'record' | 'recordStore' | 'here' | 'changed' | 
  * persisted, or to the reason for refusal.
  */
 export async function inSession(context: Needs, by: Commanded, command: SessionCommand): Promise<string | null> {
-  const { question: asked, plan } = context.record
+  const { question: previousQuestion, plan } = context.record
   const refusal = await change(context, by, record => {
     const here = record.students.map(({ id }) => id).filter(id => context.here.has(id))
     return reckon(record, command, { here, nowMs: context.recordStore.wallMs() })
   })
   // A step that starts a briefing dismisses the question.
-  if (context.record.question !== asked) context.questions.sendToAll()
+  if (context.record.question !== previousQuestion) context.questions.sendToAll()
   if (context.record.plan !== plan) context.connections.sendToInstructors('plan', { plan: context.record.plan ?? null })
   return refusal
 }

@@ -39,7 +39,7 @@ export async function keepFirst(
   const troubles: string[] = []
   const shrunk = shrinks
     ? await crew
-        .ask({ kind: 'shrink', scenario: mission.id, plan, failure: first.failure, runsMax })
+        .run({ kind: 'shrink', scenario: mission.id, plan, failure: first.failure, runsMax })
         .catch((error: unknown) => {
           if (!(error instanceof JobFailed)) throw error
           troubles.push(`It could not be shrunk: ${error.message}.`)

@@ -60,7 +60,7 @@ export async function playSeeds(
 /** Runs one batch. If the job fails, every seed in it is reported as an error. */
 async function playBatch(crew: Crew, missionId: string, plan: RoundPlan, seeds: number): Promise<readonly Tally[]> {
   try {
-    return await crew.ask({ kind: 'play', scenario: missionId, plan, seeds })
+    return await crew.run({ kind: 'play', scenario: missionId, plan, seeds })
   } catch (error) {
     if (!(error instanceof JobFailed)) throw error
     return Array.from({ length: seeds }, () => ({

@@ -21,7 +21,7 @@ export class Crew {
   }
 
   /** Runs a job on a worker. Rejects with `JobFailed`. If the worker dies, a later job starts a replacement. */
-  ask<J extends Job>(job: J): Promise<Answers[J['kind']]> {
+  run<J extends Job>(job: J): Promise<Answers[J['kind']]> {
     const worker = this.#idle.pop() ?? this.#start()
     return new Promise((settle, fail) => {
       const leave = (): void => {

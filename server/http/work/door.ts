@@ -16,7 +16,7 @@ import { askerOf, turnAway } from '../recording-access.ts'
 import type { RecordingPorts } from '../recording-access.ts'
 
 /** Maximum requests per user and window. A page that autosaves makes about 10, a fast grader about 100. */
-const ASKED_MAX = { student: 50, instructor: 400, anyone: 200 } as const satisfies Record<Asker['role'], number>
+const REQUESTS_MAX = { student: 50, instructor: 400, anyone: 200 } as const satisfies Record<Asker['role'], number>
 const WINDOW_MS = 10_000
 /** The largest allowed content plus room for the other fields of the body. */
 const BODY_BYTES_MAX = Math.max(...Object.values(CONTENT_BYTES_MAX)) + 4_096
@@ -50,10 +50,10 @@ const ONLY = {
 
 /** Creates the authorisation and rate limiting for the work routes. A body is read only after both checks pass. */
 export function workDoor(ports: RecordingPorts): Door {
-  const asked = {
-    student: new WindowCounter(ASKED_MAX.student, WINDOW_MS),
-    instructor: new WindowCounter(ASKED_MAX.instructor, WINDOW_MS),
-    anyone: new WindowCounter(ASKED_MAX.anyone, WINDOW_MS),
+  const limiters = {
+    student: new WindowCounter(REQUESTS_MAX.student, WINDOW_MS),
+    instructor: new WindowCounter(REQUESTS_MAX.instructor, WINDOW_MS),
+    anyone: new WindowCounter(REQUESTS_MAX.anyone, WINDOW_MS),
   }
 
   /** Authorises a request. On refusal, either sends an error response and returns null, or throws `WorkRefused`. */
@@ -77,8 +77,8 @@ export function workDoor(ports: RecordingPorts): Door {
     const key = `${row.classId} ${asker.role === 'student' ? asker.id : asker.role === 'instructor' ? asker.rank : network}`
     if (record === null)
       throw new WorkRefused(REFUSED.ended, 'The names of this class were removed, and all its work with them.')
-    if (asked[asker.role].isOver(key, nowMs)) throw tooMuch()
-    asked[asker.role].note(key, nowMs)
+    if (limiters[asker.role].isOver(key, nowMs)) throw tooMuch()
+    limiters[asker.role].note(key, nowMs)
     return {
       visit: { code: row.classId, open: row.open, record, network },
       asker: role === 'anyone' ? { role } : asker,

@@ -12,7 +12,7 @@ import type { NodeWorld } from '../../sim/model/world.ts'
 import { judgeAction, judgePassed } from './judge-decision.ts'
 import type { Decision } from './judge-decision.ts'
 import { answeredBy, DECIDE_MS, eventOf, offerOf, isAbout } from './offers.ts'
-import type { Asked, Offer } from './offers.ts'
+import type { ObservedEvent, Offer } from './offers.ts'
 import { MISTAKES_LISTED_MAX } from '../public-figures.ts'
 import type { QualitySummary } from '../public-figures.ts'
 
@@ -48,7 +48,7 @@ interface Seat {
   /** Offers that await the student, without duplicate keys. */
   open: Offer[]
   /** Events of the current millisecond, which automated rules may still handle. */
-  fresh: Asked[]
+  fresh: ObservedEvent[]
   /** The offer answered last. One answer may take several actions. */
   answered: Offer | null
   /** The node's total running time up to `lastMs`. */
@@ -76,8 +76,8 @@ const isPlayed = (node: NodeWorld): boolean => node.playedBy === 'student' && no
 
 /** Turns new events into offers. A repeated offer replaces the earlier one but retains its start time. */
 function openOffers(mission: Mission, seat: Seat, node: NodeWorld): void {
-  for (const asked of seat.fresh.splice(0)) {
-    const offer = offerOf(mission, node, asked, seat.ranMs)
+  for (const nodeEvent of seat.fresh.splice(0)) {
+    const offer = offerOf(mission, node, nodeEvent, seat.ranMs)
     if (offer === null) continue
     const before = seat.open.find(({ key }) => key === offer.key)
     if (before !== undefined) offer.sinceRanMs = before.sinceRanMs
@@ -113,15 +113,15 @@ function noteMachine(seat: Seat, node: NodeWorld, nowMs: SimMs): void {
 /** Records a student's action as a decision. */
 function decide(mission: Mission, seat: Seat, node: NodeWorld, fact: FactOf<'acted'>): void {
   openOffers(mission, seat, node)
-  const asked = answeredBy(mission, node.self, seat.open, fact.action)
-  if (asked !== undefined) seat.open = seat.open.filter(({ key }) => key !== asked.key)
+  const answeredOffer = answeredBy(mission, node.self, seat.open, fact.action)
+  if (answeredOffer !== undefined) seat.open = seat.open.filter(({ key }) => key !== answeredOffer.key)
   // A late reply may have changed what a request needs, so one action closes all offers about that request.
   const { request } = fact.action
   if (request !== undefined)
     seat.open = seat.open.filter(({ acts }) => acts.length === 0 || acts.some(one => one.request !== request))
-  const isPartOfLast = asked === undefined && seat.answered !== null && isAbout(fact.action, seat.answered)
-  const decision = judgeAction(mission, node, fact, asked)
-  seat.answered = asked ?? seat.answered
+  const isPartOfLast = answeredOffer === undefined && seat.answered !== null && isAbout(fact.action, seat.answered)
+  const decision = judgeAction(mission, node, fact, answeredOffer)
+  seat.answered = answeredOffer ?? seat.answered
   if (decision === null || (isPartOfLast && decision.agreed)) return
   const { about, choice, agreed, atMs } = decision
   // Quick successive changes to a parameter count as one decision, the last.

@@ -35,11 +35,11 @@ export function judgePassed(
   const agreed = mission.allows(self, event, 'nothing')
   // The next step of the same request is a separate offer, and a postponed timer no longer needs a response.
   const isPutOff = event.on === 'alarm' && (mission.timers(self)[event.name] ?? Infinity) > self.clockMs
-  const isStillAsked = waitingActs(mission, level, self, event).some(
+  const isStillPending = waitingActs(mission, level, self, event).some(
     ({ kind, request }) =>
       (request !== undefined || !isPutOff) && acts.some(one => one.kind === kind && one.request === request),
   )
-  if ((!isDecision && agreed) || !isStillAsked) return null
+  if ((!isDecision && agreed) || !isStillPending) return null
   return { atMs, fact, about: trigger, choice: 'nothing', agreed, would }
 }
 
@@ -51,7 +51,7 @@ export function judgeAction(
   mission: Mission,
   node: NodeWorld,
   { atMs, n, action }: FactOf<'acted'>,
-  asked: Offer | undefined,
+  offer: Offer | undefined,
 ): Decision | null {
   // The action has already marked the message as handled. Evaluate it against the state before that.
   const unanswered = (message: InboxMessage): InboxMessage =>
@@ -66,8 +66,8 @@ export function judgeAction(
     agreed,
     would,
   })
-  if (asked !== undefined) {
-    const { event, trigger, would, isDecision } = asked
+  if (offer !== undefined) {
+    const { event, trigger, would, isDecision } = offer
     const agreed = isAllowed(event.on === 'message' ? { ...event, letter: unanswered(event.letter) } : event)
     return isDecision || !agreed ? decided(trigger, agreed, would) : null
   }

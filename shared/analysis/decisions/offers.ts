@@ -14,13 +14,13 @@ export const DECIDE_MS = 10_000
 type Action = Shape['action']
 
 /** An event at a node, and the fact that records it. */
-export interface Asked {
+export interface ObservedEvent {
   event: NodeEvent
   fact: FactNo
 }
 
 /** An event on which a rule would act if it were automated at this help level. */
-export interface Offer extends Asked {
+export interface Offer extends ObservedEvent {
   /** Identifies the offer. Repetitions of the event have the same key. */
   key: string
   trigger: Trigger
@@ -91,7 +91,12 @@ function couldGoWrong(mission: Mission, self: Self, event: NodeEvent, acts: read
 }
 
 /** Returns the offer that an event makes to the student, or null if no manual rule would act on it. */
-export function offerOf(mission: Mission, node: NodeWorld, { event, fact }: Asked, ranMs: number): Offer | null {
+export function offerOf(
+  mission: Mission,
+  node: NodeWorld,
+  { event, fact }: ObservedEvent,
+  ranMs: number,
+): Offer | null {
   const { self, level } = node
   const waiting = waitingRules(mission, level, self, event)
   if (waiting.length === 0) return null

@@ -9,7 +9,10 @@ import type { Answer, Answers, Disclosure, Question, RightAnswer } from './quest
  */
 
 /** Opens a question, in any phase until the class ends. `n` is the number of the new vote. */
-export function ask(record: ClassRecord, question: Pick<Question, 'n' | 'text' | 'options' | 'right'>): Change {
+export function openQuestion(
+  record: ClassRecord,
+  question: Pick<Question, 'n' | 'text' | 'options' | 'right'>,
+): Change {
   if (record.phase === 'closed') return no('This class has ended.')
   if (record.question?.open === true) return no('A question is open already. Close it first.')
   if (new Set(question.options).size < question.options.length)

@@ -12,8 +12,8 @@ function describe(operation: Operation): string {
   const { f, arg, result } = operation
   if (f !== 'cas') return describeAccess(operation)
   const [from, to] = pairOf(arg)
-  const asked = `cas ${valueText(from)} to ${valueText(to)}`
-  return result === undefined ? asked : `${asked} (${result === true ? 'done' : 'refused'})`
+  const request = `cas ${valueText(from)} to ${valueText(to)}`
+  return result === undefined ? request : `${request} (${result === true ? 'done' : 'refused'})`
 }
 
 /** Treats a compare-and-set from a value to itself as read-only, whether or not it succeeds. */

@@ -5,7 +5,7 @@ import type { TextOverrides, Shows } from '../common/observed.ts'
 import { entryAt } from '../common/table.ts'
 import type { Table } from '../common/table.ts'
 import { trials } from '../common/trials.ts'
-import type { VoteAsked, Votes } from './terms.ts'
+import type { VoteRequestDelivered, Votes } from './terms.ts'
 
 interface State {
   given: { [node: NodeId]: { [term: string]: { to: NodeId; fact: FactNo } } }
@@ -20,7 +20,7 @@ interface Wanted {
  * Counts the invariant as exercised when a node votes for one candidate and another candidate of the same term requests
  * its vote, in either order.
  */
-function rivalsTry(votes: Shows<Votes>, asked: Shows<VoteAsked>): Trials {
+function rivalsTry(votes: Shows<Votes>, requests: Shows<VoteRequestDelivered>): Trials {
   type State = Wanted & { tried: number }
   const want = (state: State, node: NodeId, term: number, from: NodeId): Wanted['votes'][string] => {
     const one = entryAt(state.votes, `${node} ${term}`, () => ({ to: null, by: [] }))
@@ -38,7 +38,7 @@ function rivalsTry(votes: Shows<Votes>, asked: Shows<VoteAsked>): Trials {
         one.to = to
         state.tried += one.by.length - 1
       }),
-      foldsOf<State, VoteAsked>(asked, (state, { node, term, from }) => {
+      foldsOf<State, VoteRequestDelivered>(requests, (state, { node, term, from }) => {
         want(state, node, term, from)
       }),
     ),
@@ -50,7 +50,11 @@ function rivalsTry(votes: Shows<Votes>, asked: Shows<VoteAsked>): Trials {
  * 2014, section 5.2). `votes` extracts the votes cast, whether or not they are delivered, and `requests` the delivered
  * vote requests. O(1) per fact.
  */
-export const oneVote = (votes: Shows<Votes>, asked: Shows<VoteAsked>, own: TextOverrides = {}): Invariant<State> => ({
+export const oneVote = (
+  votes: Shows<Votes>,
+  requests: Shows<VoteRequestDelivered>,
+  own: TextOverrides = {},
+): Invariant<State> => ({
   statement: 'Every node votes for at most one candidate a term, crashes included.',
   severity: 'severe',
   concept: 'quorum',
@@ -67,7 +71,7 @@ export const oneVote = (votes: Shows<Votes>, asked: Shows<VoteAsked>, own: TextO
         second: to,
       })
   }),
-  trials: rivalsTry(votes, asked),
+  trials: rivalsTry(votes, requests),
   sentence: v =>
     `${v['node']} voted for ${v['first']} in term ${v['term']}, and then for ${v['second']} in the same term.`,
 })

@@ -17,7 +17,7 @@ export interface Votes {
 }
 
 /** The delivery of a vote request from the candidate `from` to `node`. */
-export interface VoteAsked {
+export interface VoteRequestDelivered {
   node: NodeId
   term: number
   from: NodeId

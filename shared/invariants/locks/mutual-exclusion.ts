@@ -26,7 +26,7 @@ export type Holding =
       untilMs: SimMs | null
       clockMs?: number
       grant?: number
-      ask?: number
+      requestNumber?: number
     }
   | { change: 'left'; lock: string; holder: string; grant?: number }
 
@@ -36,7 +36,7 @@ interface Holder {
   atMs: SimMs
   untilMs: SimMs | null
   grant: number | null
-  ask?: number
+  requestNumber?: number
 }
 interface Holders {
   locks: Table<Holder[]>
@@ -67,8 +67,9 @@ export const oneHolder = (holdings: Shows<Holding>, own: TextOverrides = {}): In
       )
       return
     }
-    const { clockMs = fact.atMs, untilMs, ask } = event
-    const isReplaced = (one: Holder): boolean => one.holder === holder && (ask ?? Infinity) > (one.ask ?? -Infinity)
+    const { clockMs = fact.atMs, untilMs, requestNumber } = event
+    const isReplaced = (one: Holder): boolean =>
+      one.holder === holder && (requestNumber ?? Infinity) > (one.requestNumber ?? -Infinity)
     const kept = holders.filter(one => !isReplaced(one) && (one.untilMs === null || one.untilMs > clockMs))
     for (const one of kept.filter(other => other.holder !== holder)) {
       judge.reportViolation(`${lock} ${one.holder} ${holder}${grant === null ? '' : ` ${grant}`}`, [one.fact, fact.n], {
@@ -82,7 +83,14 @@ export const oneHolder = (holdings: Shows<Holding>, own: TextOverrides = {}): In
     }
     setEntry(state.locks, lock, [
       ...kept,
-      { holder, fact: fact.n, atMs: fact.atMs, untilMs, grant, ...(ask === undefined ? {} : { ask }) },
+      {
+        holder,
+        fact: fact.n,
+        atMs: fact.atMs,
+        untilMs,
+        grant,
+        ...(requestNumber === undefined ? {} : { requestNumber }),
+      },
     ])
   }),
   // Exercised when a lock is acquired by a different holder than last time.

@@ -3,10 +3,10 @@ import type { FactOf } from '../../sim/model/facts.ts'
 import type { HistorySpec } from '../../sim/model/scenario.ts'
 import type { Json, RequestId, Shape } from '../../sim/model/types.ts'
 
-/** The fact that starts a client's operation: `requested` if the node accepts it immediately, otherwise `asked`. */
-export type Asked = FactOf<'asked'> | FactOf<'requested'>
+/** The fact that starts a client's operation: `requested` if the node accepts it immediately, otherwise `invocation`. */
+export type InvocationFact = FactOf<'asked'> | FactOf<'requested'>
 /** A fact about a client's operation. */
-export type CallFact = Asked | FactOf<'replied' | 'expired' | 'unreached'>
+export type CallFact = InvocationFact | FactOf<'replied' | 'expired' | 'unreached'>
 
 /**
  * The invocation or completion of a client's operation.
@@ -16,14 +16,14 @@ export type CallFact = Asked | FactOf<'replied' | 'expired' | 'unreached'>
  * - `given-up`: the deadline passed, or the target of a redirect was unreachable. If `accepted` is true, a node had
  *   accepted the request and its outcome is unknown. Otherwise it cannot have had any effect.
  */
-export type CallEvent = { kind: 'called'; asked: Asked } | CallEnd
+export type CallEvent = { kind: 'called'; invocation: InvocationFact } | CallEnd
 export type CallEnd =
-  | { kind: 'answered'; asked: Asked; fact: FactOf<'replied'> }
-  | { kind: 'given-up'; asked: Asked; fact: FactOf<'expired' | 'unreached'>; taken: boolean }
+  | { kind: 'answered'; invocation: InvocationFact; fact: FactOf<'replied'> }
+  | { kind: 'given-up'; invocation: InvocationFact; fact: FactOf<'expired' | 'unreached'>; taken: boolean }
 
 /** Pending operations in invocation order, and whether any node has accepted each. Plain JSON. */
 export interface OpenCalls {
-  [request: RequestId]: { asked: Asked; taken: boolean }
+  [request: RequestId]: { invocation: InvocationFact; taken: boolean }
 }
 
 /**
@@ -36,8 +36,8 @@ export function seeCall(open: OpenCalls, fact: CallFact): CallEvent | null {
     case 'asked':
     case 'requested':
       if (known === undefined) {
-        open[fact.request] = { asked: fact, taken: fact.kind === 'requested' }
-        return { kind: 'called', asked: fact }
+        open[fact.request] = { invocation: fact, taken: fact.kind === 'requested' }
+        return { kind: 'called', invocation: fact }
       }
       // The request was redirected, or a paused or slow node has now accepted it.
       if (fact.kind === 'requested') known.taken = true
@@ -47,8 +47,10 @@ export function seeCall(open: OpenCalls, fact: CallFact): CallEvent | null {
     case 'unreached': {
       if (known === undefined) return null
       delete open[fact.request]
-      const { asked, taken } = known
-      return fact.kind === 'replied' ? { kind: 'answered', asked, fact } : { kind: 'given-up', asked, fact, taken }
+      const { invocation, taken } = known
+      return fact.kind === 'replied'
+        ? { kind: 'answered', invocation, fact }
+        : { kind: 'given-up', invocation, fact, taken }
     }
   }
 }
@@ -59,6 +61,6 @@ export function endOf<S extends Shape>(
   end: CallEnd,
 ): { status: Status; result: Json | undefined } {
   return end.kind === 'answered'
-    ? spec.answer(end.asked.operation as S['operation'], end.fact.reply as S['reply'])
+    ? spec.answer(end.invocation.operation as S['operation'], end.fact.reply as S['reply'])
     : { status: end.taken ? 'info' : 'fail', result: undefined }
 }

@@ -92,7 +92,7 @@ export function linearizable<S extends Shape>(
   const see = (state: LinearizableState, fact: CallFact, judge: Judge): void => {
     const event = seeCall(state.open, fact)
     if (event === null) return
-    const { n: id, customer: client, atMs, operation } = event.asked
+    const { n: id, customer: client, atMs, operation } = event.invocation
     if (event.kind === 'called') {
       called(state.online, model, {
         id,

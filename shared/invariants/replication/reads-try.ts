@@ -26,15 +26,15 @@ export function readsTry<S extends Shape>(spec: HistorySpec<S>, model: Model): T
   const see = (state: State & { tried: number }, fact: CallFact): void => {
     const event = seeCall(state.open, fact)
     if (event === null) return
-    const { asked } = event
-    const call = spec.call(asked.operation as S['operation'])
+    const { invocation } = event
+    const call = spec.call(invocation.operation as S['operation'])
     const end = event.kind === 'called' ? null : endOf(spec, event)
     const operation = {
-      id: asked.n,
-      client: asked.customer,
+      id: invocation.n,
+      client: invocation.customer,
       ...call,
       status: end?.status ?? 'info',
-      call: asked.n,
+      call: invocation.n,
       ret: end === null ? null : fact.n,
       result: end?.result,
     }
@@ -45,7 +45,7 @@ export function readsTry<S extends Shape>(spec: HistorySpec<S>, model: Model): T
       return
     }
     if (end.status !== 'ok' || !object.changed) return
-    if (end.result !== undefined && object.firstSuccess !== null && (object.firstSuccess < asked.n || !isPure))
+    if (end.result !== undefined && object.firstSuccess !== null && (object.firstSuccess < invocation.n || !isPure))
       state.tried++
     object.firstSuccess ??= fact.n
   }

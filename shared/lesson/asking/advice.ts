@@ -1,4 +1,4 @@
-import type { AskedQuestion } from '../../wire/question.ts'
+import type { QuestionView } from '../../wire/question.ts'
 
 /** The recommended next step after a vote, and the share of correct answers in whole percent. */
 export interface Advice {
@@ -15,7 +15,7 @@ const TALK_PERCENT_MAX = 70
  * to spread the answer, so the instructor should explain. Never recommends a second discussion. Returns null if there
  * is no correct answer or nobody has voted.
  */
-export function adviceOn({ tally, right, first }: Pick<AskedQuestion, 'tally' | 'right' | 'first'>): Advice | null {
+export function adviceOn({ tally, right, first }: Pick<QuestionView, 'tally' | 'right' | 'first'>): Advice | null {
   const answered = tally?.reduce((sum, { count }) => sum + count, 0) ?? 0
   if (right === null || answered === 0) return null
   const rightPercent = Math.round((100 * (tally?.[right.option]?.count ?? 0)) / answered)

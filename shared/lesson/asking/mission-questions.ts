@@ -21,7 +21,7 @@ export interface ReadyQuestion {
  */
 export function questionsOf({ id, lesson }: Pick<Mission, 'id' | 'lesson'>, answers: MissionAnswers): ReadyQuestion[] {
   return [...lesson.runbook, ...lesson.questions]
-    .flatMap(({ ask, answers: options = [] }) => (ask === undefined ? [] : [{ text: ask, options }]))
+    .flatMap(({ question, answers: options = [] }) => (question === undefined ? [] : [{ text: question, options }]))
     .map((question, at) => {
       const right = answers[id]?.[at] ?? null
       return right === null ? question : { ...question, right }

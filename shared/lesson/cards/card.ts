@@ -5,7 +5,7 @@ import type { CardTable } from './table.ts'
 
 /** Maximum characters in a line of the idea, and in the question, so that the back row can read them when projected. */
 export const IDEA_LENGTH_MAX = 48
-export const ASK_LENGTH_MAX = 72
+export const CARD_QUESTION_LENGTH_MAX = 72
 
 /** The multiple-choice form of a card's question. */
 interface Vote {
@@ -19,7 +19,7 @@ interface Vote {
 export interface CardText {
   idea: readonly [first: string, second: string]
   speakerNotes: string
-  ask: string
+  question: string
   answer: string
   /** Null for an open-ended question. */
   vote: Vote | null

@@ -49,10 +49,10 @@ const plain = (text: string): string =>
  * returns the terms of cards whose title contains it. An empty query matches everything.
  */
 export function lookUp(glossary: readonly GlossaryEntry[], typed: string, language: Language): GlossaryEntry[] {
-  const asked = plain(typed)
-  const holds = (text: string): boolean => plain(text).includes(asked)
+  const query = plain(typed)
+  const holds = (text: string): boolean => plain(text).includes(query)
   const found = new Set([
-    ...glossary.filter(({ term }) => plain(term) === asked),
+    ...glossary.filter(({ term }) => plain(term) === query),
     ...glossary.filter(({ term }) => holds(term)),
     ...glossary.filter(({ meanings }) => meanings.some(({ text }) => holds(text))),
   ])

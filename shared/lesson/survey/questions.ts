@@ -17,7 +17,7 @@ export const DO_NOT_KNOW = 4
 export const SURVEY_STUDENTS_MIN = 5
 
 /** The survey's text in one language. */
-export type SurveyText = { readonly [Id in SurveyQuestion]: { ask: string; options: Four<string> } }
+export type SurveyText = { readonly [Id in SurveyQuestion]: { question: string; options: Four<string> } }
 
 /** Returns a uniformly random order of the options, with "I do not know" last. `random` returns numbers in [0, 1). */
 export function shuffledOptions(random: () => number): number[] {

@@ -19,7 +19,7 @@ export const workload: Workload<ExactlyOnce> = {
   clientCount: (nodes, level) => (isByHand(level) ? Math.min(nodes, 5) : Math.min(nodes + 1, 6)),
   gapMs: level => (isByHand(level) ? [14_000, 26_000] : [16_000, 28_000]),
   deadlineMs: DEADLINE_MS,
-  seats: roles => nodesIn(roles, 'till'),
+  contactNodes: roles => nodesIn(roles, 'till'),
   operation(client, _n, rng, carried, _round, roles) {
     const number = Number(carried ?? 0) + 1
     return { kind: 'pay', customer: client + 1, number, item: itemOf(client, number, rng), bank: bankIn(roles) }

@@ -13,7 +13,7 @@ export const workload: Workload<Lease> = {
   gapMs: () => [280_000, 320_000],
   firstByMs: client => (client % CLIENTS_A_NODE === 0 ? 5_000 : null),
   deadlineMs: 180_000,
-  seats: roles => nodesIn('worker', roles),
+  contactNodes: roles => nodesIn('worker', roles),
   operation: (_client, _n, _rng, _carried, _round, roles) => ({
     kind: 'add',
     needs: [nodeIn('lock', roles), nodeIn('file', roles)],

@@ -1,5 +1,5 @@
 import type { Shows } from '../../invariants/common/observed.ts'
-import type { VoteAsked, Votes } from '../../invariants/consensus/terms.ts'
+import type { VoteRequestDelivered, Votes } from '../../invariants/consensus/terms.ts'
 import type { FactOf } from '../../sim/model/facts.ts'
 import type { AskVote, Vote } from './ballots.ts'
 
@@ -15,7 +15,7 @@ export const votes: Shows<Votes> = {
   },
 }
 
-export const votesAsked: Shows<VoteAsked> = {
+export const votesAsked: Shows<VoteRequestDelivered> = {
   delivered(fact) {
     const body = bodyOf(fact)
     return body.kind === 'ask-vote' ? { node: fact.node, term: body.term, from: fact.from } : null

@@ -188,7 +188,7 @@ export interface Workload<S extends Shape> {
   firstByMs?(client: number): number | null
   deadlineMs: number
   /** Returns the nodes that clients contact, given the roles. Default: all nodes in turn. */
-  seats?(roles: Roles): readonly NodeId[]
+  contactNodes?(roles: Roles): readonly NodeId[]
   /** The time that a redirected request takes to reach the other node. Default: 500. */
   redirectMs?: number
   /** The chance that a client that has tried every node returns to the last one that answered. Default: 0. */

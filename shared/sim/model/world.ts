@@ -214,7 +214,7 @@ export interface SimulatedClient {
     deadlineMs: SimMs
     hop: number
     fact: FactNo
-    asked: FactNo | null
+    queuedFact: FactNo | null
     seat: number | null
     local: number | null
   }

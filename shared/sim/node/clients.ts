@@ -17,24 +17,24 @@ import type { SimulatedClient } from '../model/world.ts'
 import { positionOf } from '../model/shown/position.ts'
 
 /** Returns the seats that clients contact, in round-robin order. */
-function askedSeats({ ids, mission, cluster, seatOf }: Run): readonly number[] {
-  const { seats } = mission.workload
-  return seats === undefined
+function contactSeats({ ids, mission, cluster, seatOf }: Run): readonly number[] {
+  const { contactNodes } = mission.workload
+  return contactNodes === undefined
     ? ids.map((_, seat) => seat)
-    : seats(cluster.roles ?? {}).flatMap(id => seatOf.get(id) ?? [])
+    : contactNodes(cluster.roles ?? {}).flatMap(id => seatOf.get(id) ?? [])
 }
 
 /** Starts a client's next request, at the node that last answered or at the next in turn. */
-export function ask(run: Run, client: number): void {
+export function startRequest(run: Run, client: number): void {
   const state = run.world.clients[client] as SimulatedClient
   const rng = clientRng(run, client)
   const n = ++state.n
-  const asked = askedSeats(run)
+  const seats = contactSeats(run)
   const { stickyPercent = 0 } = run.mission.workload
-  const isFaithful = n > asked.length && rng.between('sticky', String(n), 1, 100) <= stickyPercent
+  const isFaithful = n > seats.length && rng.between('sticky', String(n), 1, 100) <= stickyPercent
   // The round-robin position depends only on the random draws, so it advances identically in a fork.
   const turn = isFaithful ? state.turn : state.turn++
-  const next = asked[turn % asked.length] ?? 0
+  const next = seats[turn % seats.length] ?? 0
   const staged = n === 1 ? positionOf(run.mission, run.world.settings.position)?.firstRequests?.[client] : undefined
   const defaultSeat = isFaithful && state.knows !== null ? state.knows : next
   const seat = staged === undefined ? defaultSeat : (run.seatOf.get(staged.node) ?? defaultSeat)
@@ -58,7 +58,7 @@ export function ask(run: Run, client: number): void {
     deadlineMs: now + workload.deadlineMs,
     hop: 0,
     fact: -1,
-    asked: null,
+    queuedFact: null,
     seat: null,
     local: null,
   }
@@ -98,7 +98,7 @@ export function arriveRequest(run: Run, client: number, n: number, seat: number,
     open.seat = seat
     // A redirected request already has a fact that marks its start.
     if (open.hop === 0) {
-      open.asked = emit(run, {
+      open.queuedFact = emit(run, {
         n: 0,
         atMs: 0,
         kind: 'asked',
@@ -111,7 +111,7 @@ export function arriveRequest(run: Run, client: number, n: number, seat: number,
         before: state.lastFact < 0 ? [] : [state.lastFact],
         because: [],
       })
-      state.lastFact = open.asked
+      state.lastFact = open.queuedFact
     }
     putOff(run, seat, node, { kind: 'request', client, n })
     return
@@ -135,7 +135,7 @@ export function arriveRequest(run: Run, client: number, n: number, seat: number,
     operation: open.operation,
     deadlineAtMs: open.deadlineMs,
     before: since(node, state.lastFact),
-    because: open.asked === null || open.hop > 0 ? [] : [open.asked],
+    because: open.queuedFact === null || open.hop > 0 ? [] : [open.queuedFact],
   })
   handleEvent(run, seat, { on: 'request', request })
 }
@@ -162,7 +162,7 @@ export function expire(run: Run, client: number, n: number): void {
     })
     rescheduleTimers(run, open.seat as number)
   } else {
-    const began = open.fact < 0 ? open.asked : open.fact
+    const began = open.fact < 0 ? open.queuedFact : open.fact
     const before = began === null ? [] : [began]
     emit(run, {
       n: 0,

@@ -36,7 +36,7 @@ interface Student {
 /** Page number of the instructor in the frame log. Students are numbered from 1. */
 export const INSTRUCTOR_PAGE = 0
 const ROUND_OVER_MS_MAX = 20_000
-const ASK_AGAIN_MS = 200
+const RETRY_DELAY_MS = 200
 /** Matches the ping interval of the real client. */
 const PING_EVERY_MS = 2_000
 
@@ -74,7 +74,7 @@ export class School {
   readonly #pinging: NodeJS.Timeout[] = []
   #instructor: BarePage | null = null
   #playing = false
-  #asked = 0
+  #commandSeq = 0
   /** Number of student actions that the server refused. */
   refused = 0
   acts = 0
@@ -250,13 +250,13 @@ export class School {
         return await this.#command(command)
       } catch (error) {
         if (performance.now() > untilMs) throw error
-        await pause(ASK_AGAIN_MS)
+        await pause(RETRY_DELAY_MS)
       }
     }
   }
 
   async #command(command: InstructorCommand): Promise<void> {
-    const seq = ++this.#asked
+    const seq = ++this.#commandSeq
     this.#instructor?.send('command', { seq, command })
     await until(`an answer to ${command.kind}`, () => this.#answers.has(seq), 60_000)
     const reason = this.#answers.get(seq) ?? null

@@ -6,7 +6,7 @@ import type { Mission } from '#shared/sim/model/scenario.ts'
  * Parses `--mission ID` (repeatable), `--rounds N` and `--json`. Defaults to all missions and `defaultRounds`. Exits
  * with status 2 on any other argument.
  */
-export function missionsAsked(defaultRounds: number): { json: boolean; missions: Mission[]; rounds: number } {
+export function parseMissionArgs(defaultRounds: number): { json: boolean; missions: Mission[]; rounds: number } {
   const ids = Object.keys(scenarios)
   const refuse = (): never => {
     process.stderr.write(`Usage: npm run bench -- NAME [--mission ${ids.join('|')}] [--rounds N] [--json]\n`)

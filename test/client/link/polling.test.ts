@@ -1,12 +1,12 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import type { Asked } from '#client/link/api/http.ts'
+import type { ApiResult } from '#client/link/api/http.ts'
 import { poll } from '#client/link/api/polling.ts'
 import type { Polled } from '#client/link/api/polling.ts'
 
 const EVERY_MS = 1_000
-const yes = (...value: number[]): Asked<number[]> => ({ ok: true, value })
-const no: Asked<number[]> = { ok: false, reason: 'Wrong key.', gone: false }
-const away: Asked<number[]> = { ok: false, reason: 'No answer.', gone: false, passing: true }
+const yes = (...value: number[]): ApiResult<number[]> => ({ ok: true, value })
+const no: ApiResult<number[]> = { ok: false, reason: 'Wrong key.', gone: false }
+const away: ApiResult<number[]> = { ok: false, reason: 'No answer.', gone: false, passing: true }
 
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
@@ -14,19 +14,19 @@ afterEach(() => void vi.useRealTimers())
 /** Polls a fake server. `respond` resolves a request by its index. */
 function polling() {
   const page = Object.assign(new EventTarget(), { hidden: false })
-  const asked: ((updates: Asked<number[]>) => void)[] = []
+  const requests: ((updates: ApiResult<number[]>) => void)[] = []
   const updates: Polled<number[]>[] = []
   vi.stubGlobal('document', page)
-  const ask = () =>
-    new Promise<Asked<number[]>>(give => {
-      asked.push(give)
+  const request = () =>
+    new Promise<ApiResult<number[]>>(give => {
+      requests.push(give)
     })
   return {
-    ...poll(ask, EVERY_MS, polled => updates.push(polled)),
-    asked,
+    ...poll(request, EVERY_MS, polled => updates.push(polled)),
+    requests,
     updates,
-    async answer(question: number, reply: Asked<number[]>): Promise<void> {
-      asked[question]?.(reply)
+    async answer(question: number, reply: ApiResult<number[]>): Promise<void> {
+      requests[question]?.(reply)
       await vi.advanceTimersByTimeAsync(0)
     },
     hide(hidden: boolean): void {
@@ -37,13 +37,13 @@ function polling() {
 }
 
 test('stops polling while the page is hidden and polls at once when it is visible again', () => {
-  const { asked, hide } = polling()
+  const { requests, hide } = polling()
   vi.advanceTimersByTime(EVERY_MS)
   hide(true)
   vi.advanceTimersByTime(5 * EVERY_MS)
-  expect(asked).toHaveLength(2)
+  expect(requests).toHaveLength(2)
   hide(false)
-  expect(asked).toHaveLength(3)
+  expect(requests).toHaveLength(3)
 })
 
 test('retains the value during an outage and ignores repeated or outdated responses', async () => {
@@ -59,23 +59,23 @@ test('retains the value during an outage and ignores repeated or outdated respon
 })
 
 test('clears the value and stops polling after a refusal, until a refresh succeeds', async () => {
-  const { answer, asked, refresh, updates } = polling()
+  const { answer, requests, refresh, updates } = polling()
   await answer(0, yes(1))
   vi.advanceTimersByTime(EVERY_MS)
   await answer(1, no)
   vi.advanceTimersByTime(5 * EVERY_MS)
-  expect([asked.length, updates.at(-1)]).toEqual([2, { value: null, trouble: 'Wrong key.' }])
+  expect([requests.length, updates.at(-1)]).toEqual([2, { value: null, trouble: 'Wrong key.' }])
   void refresh()
   await answer(2, yes(1))
   vi.advanceTimersByTime(EVERY_MS)
-  expect(asked).toHaveLength(4)
+  expect(requests).toHaveLength(4)
 })
 
 test('sends nothing and ignores pending responses after stop', async () => {
-  const { answer, asked, hide, stop, updates } = polling()
+  const { answer, requests, hide, stop, updates } = polling()
   stop()
   await answer(0, yes(1))
   hide(false)
   vi.advanceTimersByTime(5 * EVERY_MS)
-  expect([asked.length, updates]).toEqual([1, []])
+  expect([requests.length, updates]).toEqual([1, []])
 })

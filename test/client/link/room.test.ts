@@ -104,13 +104,13 @@ describe('join errors and close codes', () => {
 /** An in-memory room that records joins and messages, and lets the test emit events. */
 class Door {
   readonly sent: { type: string; message: unknown }[] = []
-  readonly asked: JoinOptions[] = []
+  readonly joins: JoinOptions[] = []
   events: WireEvents | null = null
   closedByPage = 0
   /** Errors for the next joins. Joins succeed when it is empty. */
   readonly refusals: DialError[] = []
   readonly dial: Dial = (_code, options, events) => {
-    this.asked.push(options)
+    this.joins.push(options)
     const refusal = this.refusals.shift()
     if (refusal !== undefined) return Promise.reject(refusal)
     this.events = events
@@ -166,14 +166,14 @@ describe('room connection', () => {
     expect(link.state.value).toBe('lost')
     await settle(5_000)
     expect(link.state.value).toBe('live')
-    expect(door.asked[1]).toEqual({
+    expect(door.joins[1]).toEqual({
       role: 'student',
       name: 'Ann',
       token: 't1',
-      load: door.asked[0]?.role === 'student' ? door.asked[0].load : '',
+      load: door.joins[0]?.role === 'student' ? door.joins[0].load : '',
       returns: true,
     })
-    expect(door.asked[0]).toEqual({
+    expect(door.joins[0]).toEqual({
       role: 'student',
       name: 'Ann',
       load: expect.stringMatching(/^[a-z0-9]+$/) as string,
@@ -207,7 +207,7 @@ describe('room connection', () => {
     const link = await joined()
     door.events?.closed(CLOSED.replaced, 'Opened elsewhere.')
     await settle(60_000)
-    expect([link.state.value, link.refusedBy.value, door.asked.length]).toEqual(['refused', 'replaced', 1])
+    expect([link.state.value, link.refusedBy.value, door.joins.length]).toEqual(['refused', 'replaced', 1])
     expect(await link.request('act', { action: { kind: 'stand' } })).toMatchObject({ ok: false })
   })
 
@@ -289,7 +289,7 @@ describe('room connection', () => {
     await settle(2_100)
     expect(door.closedByPage).toBe(1)
     await settle(1_000)
-    expect([link.state.value, door.asked.length]).toEqual(['live', 2])
+    expect([link.state.value, door.joins.length]).toEqual(['live', 2])
   })
 
   test('stays connected on a slow network', async () => {
@@ -300,7 +300,7 @@ describe('room connection', () => {
       const n = Math.floor((second - 2) / 2) + 1
       if (second >= 2 && second % 2 === 0) door.events?.message('pong', { n })
     }
-    expect([link.state.value, door.asked.length]).toEqual(['live', 1])
+    expect([link.state.value, door.joins.length]).toEqual(['live', 1])
     expect(link.rttMs.value).toBeCloseTo(3_000, -2)
   })
 
@@ -327,7 +327,7 @@ describe('room connection', () => {
     online[0]?.()
     online[0]?.()
     await settle(5_000)
-    expect(door.asked.length).toBe(2)
+    expect(door.joins.length).toBe(2)
     held.shift()?.()
     await settle()
     expect(link.state.value).toBe('live')
@@ -360,7 +360,7 @@ describe('room connection', () => {
       door.events?.message('notice', { text: 'old', kind: 'info' })
       expect(link.state.value).toBe('live')
       await settle(2_000)
-      expect([link.state.value, door.closedByPage, door.asked.length]).toEqual(['live', 1, 2])
+      expect([link.state.value, door.closedByPage, door.joins.length]).toEqual(['live', 1, 2])
     })
 
     test('stays on a responsive socket however long the page slept', async () => {
@@ -371,7 +371,7 @@ describe('room connection', () => {
         await settle(3_000)
         door.events?.message('pong', { n: door.of('ping').length })
       }
-      expect([link.state.value, door.asked.length]).toEqual(['live', 1])
+      expect([link.state.value, door.joins.length]).toEqual(['live', 1])
     })
 
     test.each([
@@ -403,7 +403,7 @@ describe('room connection', () => {
       await settle(300)
       door.events?.message('pong', { n: door.of('ping').length })
       await settle(2_000)
-      expect([link.state.value, door.asked.length]).toEqual(['live', 1])
+      expect([link.state.value, door.joins.length]).toEqual(['live', 1])
       vi.unstubAllGlobals()
     })
   })

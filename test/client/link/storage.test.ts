@@ -1,7 +1,7 @@
 import { setTimeout as rest } from 'node:timers/promises'
 import { gzipSync } from 'node:zlib'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import { askAbout } from '#client/link/api/recording-info.ts'
+import { fetchRecordingInfo } from '#client/link/api/recording-info.ts'
 import { gzipped, isGzip, unpacked } from '#client/link/storage/gzip.ts'
 import { holdClass } from '#client/link/storage/held-classes.ts'
 import { keysHeld } from '#client/link/storage/keys-held.ts'
@@ -38,20 +38,20 @@ beforeEach(() => {
 })
 afterEach(() => vi.unstubAllGlobals())
 
-interface Asked {
+interface RecordedRequest {
   url: string
   method: string
   authorization: string | null
 }
 /** Stubs `fetch` with a sequence of responses. Returns the list in which requests are recorded. */
-function server(...answers: readonly { status: number; body?: unknown }[]): Asked[] {
-  const asked: Asked[] = []
+function server(...answers: readonly { status: number; body?: unknown }[]): RecordedRequest[] {
+  const requests: RecordedRequest[] = []
   vi.stubGlobal('fetch', async (url: string, { method = 'GET', headers }: RequestInit = {}) => {
-    asked.push({ url, method, authorization: new Headers(headers).get(KEYS_HEADER) })
-    const { status, body } = answers[asked.length - 1] ?? { status: 500 }
+    requests.push({ url, method, authorization: new Headers(headers).get(KEYS_HEADER) })
+    const { status, body } = answers[requests.length - 1] ?? { status: 500 }
     return body === undefined ? new Response(null, { status }) : Response.json(body, { status })
   })
-  return asked
+  return requests
 }
 
 const text = encodeRecording(
@@ -96,11 +96,11 @@ describe('stored access keys', () => {
 
 describe('recording info', () => {
   test('is requested with the stored keys, if there are any', async () => {
-    const asked = server({ status: 200, body: publicInfo }, { status: 200, body: publicInfo })
-    expect(await askAbout('a/b')).toEqual(publicInfo)
+    const requests = server({ status: 200, body: publicInfo }, { status: 200, body: publicInfo })
+    expect(await fetchRecordingInfo('a/b')).toEqual(publicInfo)
     keepSeat('XYZ789', { name: 'Ann', token: 't' })
-    await askAbout('id')
-    expect(asked).toEqual([
+    await fetchRecordingInfo('id')
+    expect(requests).toEqual([
       { url: '/api/recordings/a%2Fb/about', method: 'GET', authorization: null },
       { url: '/api/recordings/id/about', method: 'GET', authorization: 'Bearer XYZ789.t' },
     ])
@@ -108,26 +108,26 @@ describe('recording info', () => {
 
   test('is retried without keys when rate limited, and is null on other failures', async () => {
     keepSeat('XYZ789', { name: 'Ann', token: 't' })
-    const asked = server({ status: 429, body: {} }, { status: 200, body: publicInfo })
-    expect(await askAbout('id')).toEqual(publicInfo)
-    expect(asked.map(({ authorization }) => authorization)).toEqual(['Bearer XYZ789.t', null])
+    const requests = server({ status: 429, body: {} }, { status: 200, body: publicInfo })
+    expect(await fetchRecordingInfo('id')).toEqual(publicInfo)
+    expect(requests.map(({ authorization }) => authorization)).toEqual(['Bearer XYZ789.t', null])
     for (const status of [404, 409, 410, 500]) {
       server({ status, body: { error: 'No.' } })
-      expect(await askAbout('id')).toBeNull()
+      expect(await fetchRecordingInfo('id')).toBeNull()
     }
     vi.stubGlobal('fetch', async () => {
       throw new TypeError('no network')
     })
-    expect(await askAbout('id')).toBeNull()
+    expect(await fetchRecordingInfo('id')).toBeNull()
   })
 
   test('uses the key of the oldest of forty classes for its recordings and links', async () => {
     for (let n = 0; n < 40; n++) holdClass({ code: `CODE${n}`, secret: `secret${n}`, title: '' })
     const own = { ...publicInfo, viewer: 'instructor', classCode: 'CODE0' }
-    const asked = server({ status: 200, body: publicInfo }, { status: 200, body: own })
-    expect(await askAbout('id')).toEqual(own)
+    const requests = server({ status: 200, body: publicInfo }, { status: 200, body: own })
+    expect(await fetchRecordingInfo('id')).toEqual(own)
     await listShares('id')
-    expect(asked.map(({ authorization }) => authorization?.includes('CODE0.secret0'))).toEqual([false, true, true])
+    expect(requests.map(({ authorization }) => authorization?.includes('CODE0.secret0'))).toEqual([false, true, true])
   })
 
   test('also uses that key for the recording while the info request is pending', async () => {
@@ -142,13 +142,13 @@ describe('recording info', () => {
       else if (abouts++ === 0) await rest(20)
       return url.endsWith('/about') ? Response.json(hasKey ? own : publicInfo) : new Response(null, { status: 404 })
     })
-    const [about] = await Promise.all([askAbout('id'), loadId('id', () => {}, new AbortController().signal)])
+    const [about] = await Promise.all([fetchRecordingInfo('id'), loadId('id', () => {}, new AbortController().signal)])
     expect([about, textsWithKey]).toEqual([own, [true]])
   })
 
   test('lists, creates and revokes share links, and reports refusals', async () => {
     const link = { id: 's', names: true, untilMs: 5 }
-    const asked = server(
+    const requests = server(
       { status: 200, body: { shares: [link] } },
       { status: 201, body: link },
       { status: 204 },
@@ -162,7 +162,7 @@ describe('recording info', () => {
       reason: 'At most 20 links lead to a recording. Revoke one first.',
       gone: false,
     })
-    expect(asked.map(({ method, url }) => `${method} ${url}`)).toEqual([
+    expect(requests.map(({ method, url }) => `${method} ${url}`)).toEqual([
       'GET /api/recordings/id/shares',
       'POST /api/recordings/id/shares',
       'DELETE /api/recordings/id/shares/s%2F',

@@ -36,9 +36,9 @@ describe('preflight findings', () => {
   ])('connection: %s', (_what, change, verdict, says) => {
     const found = lineFinding({ ...line, ...change }, 'school:2567', true)
     expect(found).toMatchObject({ verdict, says: expect.stringMatching(says) })
-    expect(found.ask === null).toBe(verdict === 'good')
+    expect(found.advice === null).toBe(verdict === 'good')
     // The administrator needs to know which address to allow.
-    expect(found.ask?.includes('school:2567') ?? false).toBe(verdict === 'bad')
+    expect(found.advice?.includes('school:2567') ?? false).toBe(verdict === 'bad')
   })
 
   test.each<[string, Partial<PictureSeen>, string]>([
@@ -69,7 +69,7 @@ describe('preflight findings', () => {
   })
 
   describe('on a stalled connection', () => {
-    const asked: number[] = []
+    const sentProbes: number[] = []
     class StandingStill {
       binaryType = ''
       onopen: (() => void) | null = null
@@ -79,7 +79,7 @@ describe('preflight findings', () => {
         opened.push(this)
       }
       send(question: Uint8Array<ArrayBuffer>): void {
-        asked.push(numberOf(question.buffer))
+        sentProbes.push(numberOf(question.buffer))
       }
       close(): void {}
     }
@@ -98,11 +98,11 @@ describe('preflight findings', () => {
     test('limits outstanding probes, and resumes when they are answered', async () => {
       const tried = tryLine()
       await vi.advanceTimersByTimeAsync(8_000)
-      expect(asked.length).toBe(10)
+      expect(sentProbes.length).toBe(10)
       expect(lineFinding(tried.seen(), 'h', true).says).toMatch(/nothing comes back/)
-      for (const n of [...asked]) opened[0]?.onmessage?.({ data: questionOf(n).buffer })
+      for (const n of [...sentProbes]) opened[0]?.onmessage?.({ data: questionOf(n).buffer })
       await vi.advanceTimersByTimeAsync(1_000)
-      expect(asked.length).toBe(15)
+      expect(sentProbes.length).toBe(15)
       expect(lineFinding(tried.seen(), 'h', true).says).toMatch(/stood still for up to 8 s/)
       tried.stop()
     })

@@ -14,7 +14,11 @@ const within = (children: ComponentChildren): VNode<{ hot?: () => boolean }>[] =
 
 test.each([true, false])("highlights a ticket's buttons unless it is early: %s", early => {
   const ticket = { request: { n: 1, atMs: 0, deadlineAtMs: 9 }, hold: '', hot: true, early, choices: [] }
-  const given = { game: { student: { outcomes: { value: [] } } }, desk: { view: {}, tickets: [ticket] }, asked: true }
+  const given = {
+    game: { student: { outcomes: { value: [] } } },
+    desk: { view: {}, tickets: [ticket] },
+    hasClients: true,
+  }
   const keys = within(Requests(given as unknown as ComponentProps<typeof Requests>)).find(({ type }) =>
     Object.is(type, Keys),
   )

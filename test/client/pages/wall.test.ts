@@ -20,14 +20,14 @@ test('says when no invariant was exercised, on the projector and on student page
   expect(rendered({ score: scoreWith(false) })).toContain('No guarantee broke.')
   expect(rendered({ score: scoreWith(false, null) })).toContain('Nothing tried a guarantee.')
   expect(rendered({ score: scoreWith(false, null) })).not.toContain('No guarantee broke.')
-  expect(JSON.stringify(Scores({ score: scoreWith(false, null), asked: true }))).toContain('not tried')
+  expect(JSON.stringify(Scores({ score: scoreWith(false, null), hasClients: true }))).toContain('not tried')
 })
 
 test('shows the p99 with enough responses, and the slowest response otherwise', () => {
   expect(rendered({ score: scoreWith(false) })).toContain('99 of 100 answers came within 2.5 s')
   expect(rendered({ score: scoreWith(true) })).toContain('The slowest answer took 2.5 s')
   expect(rendered({ score: scoreWith(true) })).not.toContain('99 of 100')
-  const meters = (few: boolean): string => JSON.stringify(Scores({ score: scoreWith(few), asked: true }))
+  const meters = (few: boolean): string => JSON.stringify(Scores({ score: scoreWith(few), hasClients: true }))
   expect(
     [meters(false), meters(true)].map(text => [text.includes('"99% within"'), text.includes('"Slowest"')]),
   ).toEqual([

@@ -72,7 +72,7 @@ describe.skipIf(needs('chromium'))('old, broken and auto-translating browsers', 
   test('matches the same elements with each :has() fallback as with the native rule', async () => {
     const { opened, instructor } = await classOf(at.served.url, 1)
     const page = await ownLaptop(at.browser, () => {
-      CSS.supports = (asked: string) => !asked.includes(':has(')
+      CSS.supports = (condition: string) => !condition.includes(':has(')
     })
     const compared = (): Promise<string[]> =>
       page.evaluate(() => {

@@ -59,7 +59,7 @@ export async function byMarionette(program: string): Promise<Driven & { close():
       unread = Buffer.concat([unread, (await parts.next()).value as Buffer])
     }
   }
-  async function ask<T>(command: string, parameters: object): Promise<T> {
+  async function sendCommand<T>(command: string, parameters: object): Promise<T> {
     const text = JSON.stringify([0, ++sent, `WebDriver:${command}`, parameters])
     socket.write(`${Buffer.byteLength(text)}:${text}`)
     const [, , error, result] = (await next()) as [1, number, Error | null, { value: T }]
@@ -67,20 +67,23 @@ export async function byMarionette(program: string): Promise<Driven & { close():
     return result.value
   }
   await next()
-  await ask('NewSession', {})
-  await ask('SetWindowRect', laptop)
+  await sendCommand('NewSession', {})
+  await sendCommand('SetWindowRect', laptop)
   return {
-    goto: url => ask('Navigate', { url }),
-    read: selector => ask('ExecuteScript', { script: `return (${String(read)})(arguments[0])`, args: [selector] }),
+    goto: url => sendCommand('Navigate', { url }),
+    read: selector =>
+      sendCommand('ExecuteScript', { script: `return (${String(read)})(arguments[0])`, args: [selector] }),
     async click(value) {
-      const [id] = Object.values(await ask<Record<string, string>>('FindElement', { using: 'css selector', value }))
-      await ask('ElementClick', { id })
+      const [id] = Object.values(
+        await sendCommand<Record<string, string>>('FindElement', { using: 'css selector', value }),
+      )
+      await sendCommand('ElementClick', { id })
     },
     press: value =>
-      ask('PerformActions', {
+      sendCommand('PerformActions', {
         actions: [{ type: 'key', id: 'keys', actions: ['keyDown', 'keyUp'].map(type => ({ type, value })) }],
       }),
-    picture: async () => Buffer.from(await ask<string>('TakeScreenshot', { full: false }), 'base64'),
+    picture: async () => Buffer.from(await sendCommand<string>('TakeScreenshot', { full: false }), 'base64'),
     close() {
       socket.destroy()
       return firefox.close()

@@ -60,16 +60,16 @@ describe.skipIf(needs('chromium'))('server updates and misconfigured proxies', (
     const page = await ownLaptop(at.browser, () => {
       Math.random = () => 0.001234
     })
-    const asked: string[] = []
+    const requestedUrls: string[] = []
     await page.goto(`${at.served.url}/play?code=${opened.code}#name=Ana`)
     await page.waitForURL(/seat=/)
     await page.route('**/assets/in-class-*', route => route.abort())
-    page.on('request', request => asked.push(request.url()))
+    page.on('request', request => requestedUrls.push(request.url()))
     await startRound(instructor)
-    await until('the reveal to be asked for', () => asked.some(url => url.includes('/in-class-')))
+    await until('the reveal to be asked for', () => requestedUrls.some(url => url.includes('/in-class-')))
     await page.waitForTimeout(1_000)
     // A page with a missing asset would probe the server and then reload. The lobby may still poll the student's work.
-    expect(asked.filter(url => ['/api/addresses', '/play'].includes(new URL(url).pathname))).toEqual([])
+    expect(requestedUrls.filter(url => ['/api/addresses', '/play'].includes(new URL(url).pathname))).toEqual([])
     expect(await page.locator('.trouble').count()).toBe(0)
     await done(instructor.command({ kind: 'end' }))
   })

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
-import { askClassWork, markPiece, pieceWriter } from '#client/link/api/work.ts'
+import { fetchClassWork, markPiece, pieceWriter } from '#client/link/api/work.ts'
 import { STUDENTS_MAX } from '#shared/classroom/limits.ts'
 import { needs } from '../../needs.ts'
 import { joinAt } from '../../server/harness/classroom.ts'
 import { aSheet } from '../../server/harness/sheet.ts'
-import { classAtWork, ITEM, pagesAsk, sure } from '../../server/work/class-at-work.ts'
+import { classAtWork, ITEM, routeFetchTo, sure } from '../../server/work/class-at-work.ts'
 import { site } from '../browser.ts'
 
 const STUDENTS = 40
@@ -13,7 +13,7 @@ describe.skipIf(needs('chromium'))('grading a whole class', () => {
   const at = site('marks-class')
 
   test('grades forty sheets with forty key presses, each applied to the displayed sheet', async () => {
-    pagesAsk(() => at.served.url)
+    routeFetchTo(() => at.served.url)
     const { instructor, students } = await classAtWork(at.served.url, STUDENTS)
     for (const [n, student] of students.entries())
       await sure(pieceWriter(student, ITEM, 0).handIn(aSheet(`Sheet ${n}.`)))
@@ -27,14 +27,14 @@ describe.skipIf(needs('chromium'))('grading a whole class', () => {
     await page.getByText('All are marked.').waitFor()
     await page.getByText('All marks are saved.').waitFor()
     console.log(`${STUDENTS} sheets were shown, marked and saved in ${Math.round(performance.now() - beganMs)} ms`)
-    const { pieces } = await sure(askClassWork(instructor))
+    const { pieces } = await sure(fetchClassWork(instructor))
     expect(students.map(({ id }) => pieces.find(({ student }) => student === id)?.mark?.level)).toEqual(
       students.map((_, n) => (n % 3 === 0 ? 'excellent' : 'minimum')),
     )
   })
 
   test('restores a seat after the class has ended, with its sheet and grade on the new laptop', async () => {
-    pagesAsk(() => at.served.url)
+    routeFetchTo(() => at.served.url)
     const { instructor, students } = await classAtWork(at.served.url, 1)
     const { code } = instructor
     await sure(pieceWriter(students[0]!, ITEM, 0).handIn(aSheet('My text')))
@@ -58,7 +58,7 @@ describe.skipIf(needs('chromium'))('grading a whole class', () => {
   })
 
   test('removes a flood of fake names from the roster, from a given one onwards', async () => {
-    pagesAsk(() => at.served.url)
+    routeFetchTo(() => at.served.url)
     const { instructor } = await classAtWork(at.served.url, STUDENTS_MAX)
     const page = await at.visit(`/marks?class=${instructor.code}&tab=students#${instructor.key}`)
     await page.getByRole('checkbox', { name: 'Student 3', exact: true }).check()
@@ -66,6 +66,9 @@ describe.skipIf(needs('chromium'))('grading a whole class', () => {
     await page.getByRole('button', { name: `Take ${STUDENTS_MAX - 2} off the list` }).click()
     await page.getByRole('button', { name: 'Yes, take them off' }).click()
     await page.getByRole('heading', { name: '2 students', exact: true }).waitFor()
-    expect((await sure(askClassWork(instructor))).students.map(({ name }) => name)).toEqual(['Student 1', 'Student 2'])
+    expect((await sure(fetchClassWork(instructor))).students.map(({ name }) => name)).toEqual([
+      'Student 1',
+      'Student 2',
+    ])
   })
 })

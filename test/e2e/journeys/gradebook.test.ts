@@ -5,7 +5,7 @@ import { idOf } from '#server/infra/secrets.ts'
 import { joinAt } from '../../server/harness/classroom.ts'
 import { playedClass } from '../../server/harness/shared-class.ts'
 import { aSheet } from '../../server/harness/sheet.ts'
-import { ITEM, pagesAsk, sure } from '../../server/work/class-at-work.ts'
+import { ITEM, routeFetchTo, sure } from '../../server/work/class-at-work.ts'
 import { site } from '../browser.ts'
 
 describe('the term table', () => {
@@ -17,7 +17,7 @@ describe('the term table', () => {
     const { code, secret } = opened
     const token = tokens[1] ?? ''
     await joinAt(url, code, { role: 'student', name: 'Late Lia' })
-    pagesAsk(() => url)
+    routeFetchTo(() => url)
     await sure(pieceWriter({ code, key: tokens[0] ?? '' }, ITEM, 0).handIn(aSheet('This one waits for its mark.')))
     await sure(pieceWriter({ code, key: token }, ITEM, 0).handIn(aSheet('Copy first, split later.')))
     await sure(

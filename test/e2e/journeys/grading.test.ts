@@ -1,19 +1,19 @@
 import { describe, expect, test } from 'vitest'
-import { askClassWork, pieceWriter } from '#client/link/api/work.ts'
+import { fetchClassWork, pieceWriter } from '#client/link/api/work.ts'
 import { aSheet } from '../../server/harness/sheet.ts'
-import { classAtWork, ITEM, pagesAsk, sure } from '../../server/work/class-at-work.ts'
+import { classAtWork, ITEM, routeFetchTo, sure } from '../../server/work/class-at-work.ts'
 import { site } from '../browser.ts'
 
 describe('the grading page', () => {
   const at = site('marks')
 
   test('grades with one key, saves a comment, and refuses to grade a worksheet that has changed', async () => {
-    pagesAsk(() => at.served.url)
+    routeFetchTo(() => at.served.url)
     const { instructor, students } = await classAtWork(at.served.url, 3)
     const writers = students.map(student => pieceWriter(student, ITEM, 0))
     const handIn = (n: number, text: string) => sure(writers[n]!.handIn(aSheet(text)))
     const marks = async () => {
-      const { pieces } = await sure(askClassWork(instructor))
+      const { pieces } = await sure(fetchClassWork(instructor))
       return students.map(({ id }) => pieces.find(({ student }) => student === id)?.mark)
     }
     await handIn(0, 'The first text')

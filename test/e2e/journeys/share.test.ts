@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { gunzipSync, gzipSync } from 'node:zlib'
 import { describe, expect, test } from 'vitest'
 import { RECORDING_CHARS_MAX } from '#shared/recording/format.ts'
-import { about, ask, namesIn, playedClass, share } from '../../server/harness/shared-class.ts'
+import { about, httpRequest, namesIn, playedClass, share } from '../../server/harness/shared-class.ts'
 import { memoryStore } from '../../server/store/memory.ts'
 import { barriers } from '../../shots/axe.ts'
 import { laptop, low, site } from '../browser.ts'
@@ -28,7 +28,7 @@ describe('a shared round', () => {
 
   test('opens from a gzip file, unless that unpacks to more than the limit', async () => {
     const played = await playedClass(own.served.url, 1)
-    const { text } = await ask(own.served.url, `/api/recordings/${played.recordings[0]}`)
+    const { text } = await httpRequest(own.served.url, `/api/recordings/${played.recordings[0]}`)
     const file = join(own.folder, 'round.jsonl.gz')
     const bomb = join(own.folder, 'bomb.jsonl.gz')
     writeFileSync(file, gzipSync(text))
@@ -103,7 +103,7 @@ describe('a shared round', () => {
     await download.saveAs(path)
     expect(download.suggestedFilename()).toBe(`${id}.jsonl.gz`)
     expect(gunzipSync(readFileSync(path)).toString('utf8')).toBe(
-      (await ask(own.served.url, `/api/recordings/${id}`)).text,
+      (await httpRequest(own.served.url, `/api/recordings/${id}`)).text,
     )
     await sheet.getByRole('button', { name: /^Revoke: With names, until / }).click()
     await sheet.getByText('The link is revoked.').waitFor()

@@ -25,7 +25,7 @@ describe('the survey before the course', () => {
         await done(instructor.command({ kind: 'dismiss' }))
       }
       if (n === 5) await page.reload()
-      await page.locator('h3:focus', { hasText: surveyText[id].ask }).waitFor()
+      await page.locator('h3:focus', { hasText: surveyText[id].question }).waitFor()
       const key = page.getByRole('button', { name: surveyText[id].options[RIGHT_OPTIONS[n]!]! })
       await page.keyboard.press((await key.getAttribute('aria-keyshortcuts'))!)
       await page.getByText('your answer').waitFor()

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { ClassWork, ReadPiece } from '#shared/wire/work.ts'
-import { ask } from '../../server/harness/shared-class.ts'
+import { httpRequest } from '../../server/harness/shared-class.ts'
 import { site } from '../browser.ts'
 import { cutClass, holdSeat } from '../lesson/cut-class.ts'
 
@@ -36,13 +36,17 @@ describe('a worksheet in a class', () => {
 
     const work = `/api/classes/${code}/work`
     const keys = [secret]
-    const [piece] = (await ask<ClassWork>(url, work, { keys })).body.pieces
+    const [piece] = (await httpRequest<ClassWork>(url, work, { keys })).body.pieces
     const path = `${work}/handed/sheet.partition-table.r1/${piece?.student}`
-    expect((await ask<ReadPiece>(url, path, { keys })).body.content).toMatchObject({
+    expect((await httpRequest<ReadPiece>(url, path, { keys })).body.content).toMatchObject({
       from: { mission: 'quorum-store', node: 'A' },
       answers: { rows: [{ mark: 'safe', how: 'Reads ask 2 or 3.' }, {}, {}, { mark: 'repair', how: 'Finish it.' }] },
     })
-    await ask(url, `${path}/mark`, { keys, method: 'PUT', body: { of: 1, level: 'target', line: 'Who merges?' } })
+    await httpRequest(url, `${path}/mark`, {
+      keys,
+      method: 'PUT',
+      body: { of: 1, level: 'target', line: 'Who merges?' },
+    })
     await first.getByRole('link', { name: 'All sheets' }).click()
     await first.getByText('Who merges?').waitFor()
   })

@@ -60,13 +60,13 @@ describe.skipIf(needs('chromium'))('worksheets offline and without a class', () 
     const played = await cutClass(url)
     const instructor = await joinAt(url, played.code, { role: 'host', secret: played.secret })
     const play = await at.visit('/sheet')
-    const asked: string[] = []
+    const requestedUrls: string[] = []
     await done(instructor.command({ kind: 'set-up', scenario: 'heartbeat', level: 'L2', clusterSize: 5, minutes: 5 }))
     await holdSeat(play, played)
-    play.on('request', request => asked.push(request.url()))
+    play.on('request', request => requestedUrls.push(request.url()))
     await play.goto(`${url}/play?code=${played.code}`)
     expect(await play.locator('.work-keys a').first().getAttribute('href')).toContain('sheet=partition-table')
-    expect(asked.filter(one => one.endsWith('/work/own'))).toHaveLength(1)
+    expect(requestedUrls.filter(one => one.endsWith('/work/own'))).toHaveLength(1)
     await instructor.leave()
   })
 

@@ -7,7 +7,7 @@ import type { SheetId } from '#shared/lesson/sheets/ids.ts'
 import type { ClassWork } from '#shared/wire/work.ts'
 import { needs } from '../../needs.ts'
 import { openAt } from '../../server/harness/classroom.ts'
-import { ask } from '../../server/harness/shared-class.ts'
+import { httpRequest } from '../../server/harness/shared-class.ts'
 import { barriers } from '../../shots/axe.ts'
 import { site } from '../browser.ts'
 
@@ -161,11 +161,11 @@ describe.skipIf(needs('chromium'))('the 60-minute lesson', () => {
     await instructorView.getByRole('button', { name: 'Really end' }).click()
     await projector.getByRole('button', { name: /^The answer/ }).waitFor()
     await standsAt('Debrief')
-    const [, asked, answer = ''] = await instructorView
+    const [, question, answer = ''] = await instructorView
       .locator('dl.session-moment')
       .waitFor()
       .then(() => instructorView.locator('.session-moment dd').allTextContents())
-    await projector.locator('.wall-foot b', { hasText: asked ?? '' }).waitFor()
+    await projector.locator('.wall-foot b', { hasText: question ?? '' }).waitFor()
     await shoot('moment')
     await next('The answer')
     await projector.getByRole('button', { name: /^Each cluster/ }).waitFor()
@@ -224,7 +224,7 @@ describe.skipIf(needs('chromium'))('the 60-minute lesson', () => {
       await shoot(`marked-${sheet}`, { marks })
     }
     const marked = async (): Promise<string[]> =>
-      (await ask<ClassWork>(url, `/api/classes/${code}/work`, { keys: [secret] })).body.pieces
+      (await httpRequest<ClassWork>(url, `/api/classes/${code}/work`, { keys: [secret] })).body.pieces
         .map(({ item, mark }) => `${item.name} ${mark?.level}`)
         .toSorted()
     await expect

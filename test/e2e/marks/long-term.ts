@@ -61,7 +61,7 @@ export async function answerTerm(page: Page, count: number, minutes: number): Pr
     )
   })
   const texts = new Map<string, string>()
-  const asked: string[] = []
+  const requestedIds: string[] = []
   const rounds = Array.from({ length: count }, (_, n): SeatedRound => ({
     round: n + 1,
     mission: MISSIONS[n % MISSIONS.length] ?? '',
@@ -76,8 +76,8 @@ export async function answerTerm(page: Page, count: number, minutes: number): Pr
   await page.route('**/api/classes/*/seatings', route => route.fulfill({ json: { rounds } }))
   await page.route('**/api/recordings/*', route => {
     const id = route.request().url().split('/').at(-1) ?? ''
-    asked.push(id)
+    requestedIds.push(id)
     return route.fulfill({ contentType: 'text/plain; charset=utf-8', body: texts.get(id) ?? '' })
   })
-  return asked
+  return requestedIds
 }

@@ -12,7 +12,7 @@ import { play } from '../../shared/analysis/decisions.ts'
 import { barriers } from '../../shots/axe.ts'
 import { fitsAt, laptop, low, site } from '../browser.ts'
 
-const asked = (seat: number, answer: string, confidence: number): Input => ({
+const prediction = (seat: number, answer: string, confidence: number): Input => ({
   kind: 'prediction',
   atMs: 20_000,
   seat,
@@ -26,7 +26,11 @@ const short = play(scenarios['election']!, {
   level: 'L2',
   who: 'good',
   minutes: 1,
-  more: [asked(0, 'D', 90), asked(1, 'nobody', 50), { kind: 'bookmark', atMs: 33_000, text: 'The first leader' }],
+  more: [
+    prediction(0, 'D', 90),
+    prediction(1, 'nobody', 50),
+    { kind: 'bookmark', atMs: 33_000, text: 'The first leader' },
+  ],
 }).recording
 const long = recordRound(scenarios['quorum-store']!, {
   seed: 3,

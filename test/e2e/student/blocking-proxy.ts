@@ -1,5 +1,5 @@
 import { once } from 'node:events'
-import { createServer, request as ask } from 'node:http'
+import { createServer, request as httpRequest } from 'node:http'
 import { connect } from 'node:net'
 import type { Socket } from 'node:net'
 
@@ -34,7 +34,7 @@ export class BlockingProxy {
       }
       if (this.answersJoins !== null && path.startsWith('/matchmake/'))
         return void response.writeHead(this.answersJoins, { 'content-type': 'text/html' }).end('<h1>Proxy</h1>')
-      const passed = ask({ host: '127.0.0.1', port, method, path, headers }, answer => {
+      const passed = httpRequest({ host: '127.0.0.1', port, method, path, headers }, answer => {
         response.writeHead(answer.statusCode ?? 502, answer.headers)
         answer.pipe(response)
       })

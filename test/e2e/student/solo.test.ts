@@ -39,8 +39,8 @@ describe.skipIf(needs('chromium'))('solo practice', () => {
     await page.getByRole('button', { name: 'Start' }).waitFor()
     expect(await barriers(page)).toEqual([])
     await page.waitForLoadState('networkidle')
-    const asked: string[] = []
-    page.on('request', request => asked.push(request.url()))
+    const requestedUrls: string[] = []
+    page.on('request', request => requestedUrls.push(request.url()))
     await page.context().setOffline(true)
     await page.getByRole('checkbox', { name: 'One of your peers believes something wrong' }).check()
     await page.getByRole('button', { name: 'Start' }).click()
@@ -69,7 +69,7 @@ describe.skipIf(needs('chromium'))('solo practice', () => {
     await page.locator('.reveal:not(.is-lifting)').waitFor()
     // She suspected B before a normal heartbeat interval had passed.
     await page.locator('.reveal-details li', { hasText: 'You suspected B' }).first().waitFor()
-    expect(asked).toEqual([])
+    expect(requestedUrls).toEqual([])
     // The replay page needs the network, so the student stays here and is told what to do.
     await page.getByRole('button', { name: 'See it from above' }).click()
     await page.getByText('Your network is gone, and the replay page comes over it. Save the recording').waitFor()

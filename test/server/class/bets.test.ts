@@ -6,7 +6,7 @@ import type { PlacedBet } from '#shared/sim/model/inputs.ts'
 import { classOf, done, serve, startRound, until } from '../harness/classroom.ts'
 import type { Served, TestPage } from '../harness/classroom.ts'
 import { dropFrames, framesOf, keepFrames } from '../harness/frames.ts'
-import { ask } from '../harness/shared-class.ts'
+import { httpRequest } from '../harness/shared-class.ts'
 import { memoryStore } from '../store/memory.ts'
 
 let served: Served
@@ -41,7 +41,7 @@ async function pausedRound() {
 async function recorded(instructor: TestPage) {
   await done(instructor.command({ kind: 'end' }))
   const { recordings } = await instructor.first('recordings')
-  const read = readRecording((await ask(served.url, `/api/recordings/${recordings[0]!.id}`)).text)
+  const read = readRecording((await httpRequest(served.url, `/api/recordings/${recordings[0]!.id}`)).text)
   if (!read.ok) throw new Error(read.error)
   expect(replay(read.recording, read.damage)).toMatchObject({ digestOk: true, closed: true, damage: null })
   return { bets: inputsOf(read.recording).filter(input => input.kind === 'bet'), endMs: endOf(read.recording) }

@@ -4,7 +4,7 @@ import { readRecording, replay } from '#shared/recording/replay.ts'
 import { MARKS_MAX } from '#shared/wire/messages.ts'
 import { classOf, done, joinAt, serve, startRound, until } from '../harness/classroom.ts'
 import type { Served } from '../harness/classroom.ts'
-import { ask } from '../harness/shared-class.ts'
+import { httpRequest } from '../harness/shared-class.ts'
 import { memoryStore } from '../store/memory.ts'
 
 let served: Served
@@ -37,7 +37,7 @@ test('records a bookmark in every cluster without changing the digest, and sends
   await done(instructor.command({ kind: 'end' }))
   const { recordings } = await instructor.first('recordings')
   for (const { id, cluster } of recordings) {
-    const read = readRecording((await ask(served.url, `/api/recordings/${id}`)).text)
+    const read = readRecording((await httpRequest(served.url, `/api/recordings/${id}`)).text)
     if (!read.ok) throw new Error(read.error)
     const marks = inputsOf(read.recording).flatMap(input => (input.kind === 'bookmark' ? [input] : []))
     expect(marks.map(({ atMs }) => atMs)).toEqual(

@@ -61,10 +61,10 @@ class Life {
     this.#write({ t: 'input', input }, () => settle(true))
   }
 
-  asked = false
+  hasStartedPlan = false
   /** Starts the plan a second time, as an instructor would. */
   begin(): void {
-    this.asked = true
+    this.hasStartedPlan = true
     this.enter({ kind: 'plan', atMs: this.cluster.stamp(this.wallMs), id: 'p7', steps, seed: null })
   }
 
@@ -235,7 +235,7 @@ test('a cluster killed at any point of two conditional plans keeps its facts and
         if (draw('disk', n, 1, 3) > 1) life.sync()
         life.pass(ms(n))
         const begun = life.log.some(entry => entry.t === 'input' && entry.input.kind === 'plan')
-        if (!begun && !life.asked && life.cluster.nowMs >= 30_000) life.begin()
+        if (!begun && !life.hasStartedPlan && life.cluster.nowMs >= 30_000) life.begin()
       }
     }
     const before = new Life(seed, [], own)

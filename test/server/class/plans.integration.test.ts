@@ -102,7 +102,7 @@ describe('a plan started during a round', () => {
     const third = await until('the last step', () => begunIn(instructor, 1)[2])
     expect([third.fault, third.atMs - second[0]!.atMs]).toEqual(['p102.plan3', 9_000])
     expect(begunIn(instructor, 0)).toHaveLength(4)
-    for (const [clusterAsked, value, reason] of [
+    for (const [targetCluster, value, reason] of [
       [7, plan([cut(0)]), /no such cluster/],
       [
         null,
@@ -117,7 +117,7 @@ describe('a plan started during a round', () => {
       [null, plan([cut(0, { id: 'x.y' })]), /"command\.plan" cannot be read: steps\[0\]\.id must be/],
       [null, null, /The plan must be an object, not null/],
     ] as const)
-      expect(await instructor.command({ kind: 'run-plan', cluster: clusterAsked, plan: value as ChaosPlan })).toEqual(
+      expect(await instructor.command({ kind: 'run-plan', cluster: targetCluster, plan: value as ChaosPlan })).toEqual(
         refused(reason),
       )
     expect(await students[0]!.command({ kind: 'run-plan', cluster: null, plan: plan([cut(0)]) })).toEqual({

@@ -19,8 +19,8 @@ const FINE = 'h: fine.'
 const VIOLATED = 'h: violated.'
 
 /** Returns a Jepsen invocation immediately followed by its completion. */
-const did = (process: number, f: string, asked = 'nil', answered = asked, type = 'ok'): string =>
-  `{:process ${process}, :type :invoke, :f :${f}, :value ${asked}}\n{:process ${process}, :type :${type}, :f :${f}, :value ${answered}}\n`
+const did = (process: number, f: string, invokedValue = 'nil', answered = invokedValue, type = 'ok'): string =>
+  `{:process ${process}, :type :invoke, :f :${f}, :value ${invokedValue}}\n{:process ${process}, :type :${type}, :f :${f}, :value ${answered}}\n`
 const read = (value: string): string => did(9, 'read', 'nil', value)
 const failed = (f: string, value: string): string => did(1, f, value, value, 'fail')
 

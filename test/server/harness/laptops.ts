@@ -34,7 +34,7 @@ export interface StudentReport {
   acknowledged: number[]
   notices: string[]
 }
-type Order = { ask: 'tell' } | { ask: 'leave'; who: number; how: Leaving; awayMs: number }
+type Order = { kind: 'tell' } | { kind: 'leave'; who: number; how: Leaving; awayMs: number }
 
 const PLAY = '--laptops'
 const FIRST_VALUE = 10_000
@@ -72,7 +72,7 @@ export class Laptops {
 
   async fetchReports(): Promise<StudentReport[]> {
     const answer = this.#answer()
-    this.#child.send({ ask: 'tell' } satisfies Order)
+    this.#child.send({ kind: 'tell' } satisfies Order)
     return (await answer) as StudentReport[]
   }
 
@@ -86,7 +86,7 @@ export class Laptops {
   }
 
   leave(who: number, how: Leaving, awayMs: number): void {
-    this.#child.send({ ask: 'leave', who, how, awayMs } satisfies Order)
+    this.#child.send({ kind: 'leave', who, how, awayMs } satisfies Order)
   }
   sleep(): void {
     this.#child.kill('SIGSTOP')
@@ -198,7 +198,7 @@ async function play(url: string, code: string, students: number, clickMs: number
   }
   process.on('disconnect', () => process.exit())
   process.on('message', (order: Order) => {
-    if (order.ask === 'tell') process.send?.(laptops.map(({ report }) => report))
+    if (order.kind === 'tell') process.send?.(laptops.map(({ report }) => report))
     else void laptops[order.who]?.leave(order.how, order.awayMs)
   })
   process.send?.('here')

@@ -84,16 +84,16 @@ export class Visitor implements Page {
 
   /** Resolves to null on success, or to the reason for refusal. */
   async command(command: InstructorCommand): Promise<unknown> {
-    return this.#ask(seq => ({ type: 'command', body: { seq, command } }))
+    return this.#request(seq => ({ type: 'command', body: { seq, command } }))
   }
   async act(action: { kind: string; [field: string]: string | number }): Promise<unknown> {
-    return this.#ask(seq => ({ type: 'act', body: { seq, action } }))
+    return this.#request(seq => ({ type: 'act', body: { seq, action } }))
   }
   async play(): Promise<unknown> {
-    return this.#ask(seq => ({ type: 'play', body: { seq } }))
+    return this.#request(seq => ({ type: 'play', body: { seq } }))
   }
 
-  async #ask(message: (seq: number) => Parameters<ClassSession['receive']>[2]): Promise<unknown> {
+  async #request(message: (seq: number) => Parameters<ClassSession['receive']>[2]): Promise<unknown> {
     const seq = ++this.#seq
     if (this.#who === null) throw new Error('nobody is there')
     await this.#session.receive(this.#who, this, message(seq))

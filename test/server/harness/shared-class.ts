@@ -51,7 +51,7 @@ export interface Answered<T> {
 }
 
 /** Sends a request, with `keys` as bearer credentials. */
-export async function ask<T>(
+export async function httpRequest<T>(
   url: string,
   path: string,
   { keys = [], method = 'GET', body }: { keys?: readonly string[]; method?: string; body?: unknown } = {},
@@ -75,7 +75,7 @@ export async function ask<T>(
 }
 
 export const about = (url: string, id: string, ...keys: string[]): Promise<Answered<RecordingAbout>> =>
-  ask(url, `/api/recordings/${id}/about`, { keys })
+  httpRequest(url, `/api/recordings/${id}/about`, { keys })
 
 /** Returns the student names in a response, in seat order. */
 export const namesIn = ({ body }: Answered<RecordingAbout>): (string | null)[] => body.seats.map(({ name }) => name)
@@ -86,13 +86,13 @@ export async function share(
   key: string,
   wanted: unknown = { names: true, days: 7 },
 ): Promise<Answered<RecordingShare>> {
-  return ask(url, `/api/recordings/${id}/shares`, { keys: [key], method: 'POST', body: wanted })
+  return httpRequest(url, `/api/recordings/${id}/shares`, { keys: [key], method: 'POST', body: wanted })
 }
 
 /** Returns the concatenated responses of all routes for a recording id. */
 export async function allAnswers(url: string, id: string, ...keys: string[]): Promise<string> {
   const answers = await Promise.all(
-    ['', '/facts', '/about', '/shares'].map(path => ask(url, `/api/recordings/${id}${path}`, { keys })),
+    ['', '/facts', '/about', '/shares'].map(path => httpRequest(url, `/api/recordings/${id}${path}`, { keys })),
   )
   return answers.map(({ text }) => text).join('\n')
 }

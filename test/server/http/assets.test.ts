@@ -35,7 +35,11 @@ describe('assets', () => {
   }
 
   /** Sends a GET without automatic decompression. */
-  async function ask(port: number, path: string, accepts: string): Promise<{ answer: IncomingMessage; body: Buffer }> {
+  async function rawGet(
+    port: number,
+    path: string,
+    accepts: string,
+  ): Promise<{ answer: IncomingMessage; body: Buffer }> {
     return new Promise((resolve, reject) => {
       get({ host: '127.0.0.1', port, path, headers: { 'Accept-Encoding': accepts } }, answer => {
         const parts: Buffer[] = []
@@ -62,7 +66,7 @@ describe('assets', () => {
   })
 
   test('serves gzip with the right type, immutable caching and security headers', async () => {
-    const { answer, body } = await ask(port, '/assets/page-abc.js', 'gzip, deflate')
+    const { answer, body } = await rawGet(port, '/assets/page-abc.js', 'gzip, deflate')
     expect(answer.headers['content-encoding']).toBe('gzip')
     expect(answer.headers['content-type']).toContain('javascript')
     expect(answer.headers['cache-control']).toContain('immutable')
@@ -73,7 +77,7 @@ describe('assets', () => {
   })
 
   test('serves plain text if gzip is not accepted', async () => {
-    const { answer, body } = await ask(port, '/assets/page-abc.js', 'identity')
+    const { answer, body } = await rawGet(port, '/assets/page-abc.js', 'identity')
     expect(answer.headers['content-encoding']).toBeUndefined()
     expect(body.toString()).toBe(script)
   })
@@ -81,7 +85,7 @@ describe('assets', () => {
   test.each(['/assets/none.js', '/assets/..%2f..%2fpackage.json', '/assets/%2e%2e/index.html'])(
     'returns 404 for %s',
     async path => {
-      expect((await ask(port, path, 'gzip')).answer.statusCode).toBe(404)
+      expect((await rawGet(port, path, 'gzip')).answer.statusCode).toBe(404)
     },
   )
 
@@ -89,7 +93,7 @@ describe('assets', () => {
     for (const name of ['index', 'styleguide', 'missing'])
       writeFileSync(join(folder, `${name}.html`), `the page ${name}`)
     const found = async (path: string): Promise<(string | number | undefined)[]> => {
-      const { answer, body } = await ask(port, path, 'identity')
+      const { answer, body } = await rawGet(port, path, 'identity')
       return [answer.statusCode, answer.headers['content-type']?.split(';')[0], body.toString()]
     }
     const page = (name: string, status = 200) => [status, 'text/html', `the page ${name}`]
@@ -108,6 +112,6 @@ describe('assets', () => {
   })
 
   test('starts without built pages', async () => {
-    expect((await ask(await serve(join(folder, 'none')), '/assets/page-abc.js', 'gzip')).answer.statusCode).toBe(404)
+    expect((await rawGet(await serve(join(folder, 'none')), '/assets/page-abc.js', 'gzip')).answer.statusCode).toBe(404)
   })
 })

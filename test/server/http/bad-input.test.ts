@@ -21,7 +21,12 @@ interface Answered {
 }
 
 /** Sends a request with `node:http`, which allows headers and paths that `fetch` would normalise. */
-function ask(method: string, path: string, headers: { [name: string]: string } = {}, body = ''): Promise<Answered> {
+function rawRequest(
+  method: string,
+  path: string,
+  headers: { [name: string]: string } = {},
+  body = '',
+): Promise<Answered> {
   return new Promise((resolve, reject) => {
     const call = request(`${served.url}${path}`, { method, headers }, answer => {
       let text = ''
@@ -46,7 +51,7 @@ function ask(method: string, path: string, headers: { [name: string]: string } =
 }
 const json = { 'content-type': 'application/json' }
 const post = (path: string, body: unknown, headers: { [name: string]: string } = {}) =>
-  ask('POST', path, { ...json, ...headers }, typeof body === 'string' ? body : JSON.stringify(body))
+  rawRequest('POST', path, { ...json, ...headers }, typeof body === 'string' ? body : JSON.stringify(body))
 
 /** Checks that both pages are still connected and that the student can act. */
 async function stillPlays(instructor: TestPage, student: TestPage): Promise<void> {
@@ -59,7 +64,7 @@ async function stillPlays(instructor: TestPage, student: TestPage): Promise<void
 
 describe('invalid HTTP requests', () => {
   const cases: [name: string, call: () => Promise<Answered>, status: number, error: RegExp][] = [
-    ['no JSON', () => ask('POST', '/api/classes', { 'content-type': 'text/plain' }, 'title'), 415, /JSON/],
+    ['no JSON', () => rawRequest('POST', '/api/classes', { 'content-type': 'text/plain' }, 'title'), 415, /JSON/],
     ['broken JSON', () => post('/api/classes', '{"title":'), 400, /cannot be read/],
     ['no title', () => post('/api/classes', {}), 400, /"title" cannot be read/],
     ['an empty title', () => post('/api/classes', { title: ' \u200b ' }), 400, /at least one letter/],
@@ -73,12 +78,12 @@ describe('invalid HTTP requests', () => {
       403,
       /Only the pages of this server/,
     ],
-    ['an unknown code', () => ask('GET', '/api/classes/ZZZZZZ'), 404, /no class/],
-    ['a code that cannot be one', () => ask('GET', '/api/classes/..%2f..%2fetc'), 404, /no class/],
-    ['a path that cannot be decoded', () => ask('GET', '/api/classes/%E0%A4%A'), 400, /cannot be read/],
-    ['an unknown recording', () => ask('GET', `/api/recordings/${'x'.repeat(500)}`), 404, /no such recording/],
-    ['a path outside of the pages', () => ask('GET', '/..%2fpackage.json'), 404, /nothing here/],
-    ['a page that is not there', () => ask('GET', '/nowhere'), 404, /nothing here/],
+    ['an unknown code', () => rawRequest('GET', '/api/classes/ZZZZZZ'), 404, /no class/],
+    ['a code that cannot be one', () => rawRequest('GET', '/api/classes/..%2f..%2fetc'), 404, /no class/],
+    ['a path that cannot be decoded', () => rawRequest('GET', '/api/classes/%E0%A4%A'), 400, /cannot be read/],
+    ['an unknown recording', () => rawRequest('GET', `/api/recordings/${'x'.repeat(500)}`), 404, /no such recording/],
+    ['a path outside of the pages', () => rawRequest('GET', '/..%2fpackage.json'), 404, /nothing here/],
+    ['a page that is not there', () => rawRequest('GET', '/nowhere'), 404, /nothing here/],
     [
       'another door into the rooms',
       () => post('/matchmake/joinOrCreate/class', { role: 'student', name: 'x' }),
@@ -98,7 +103,7 @@ describe('invalid HTTP requests', () => {
   })
 
   test('refuses a CORS preflight from another site', async () => {
-    const answer = await ask('OPTIONS', '/api/classes', {
+    const answer = await rawRequest('OPTIONS', '/api/classes', {
       origin: 'http://elsewhere.example',
       'access-control-request-method': 'POST',
     })
@@ -117,8 +122,12 @@ describe('invalid HTTP requests', () => {
     expect(new Set(opened.map(one => one.secret)).size).toBe(12)
     // A code may be typed in lower case and with a space.
     expect(
-      (await ask('GET', `/api/classes/${opened[0]!.code.toLowerCase().slice(0, 3)}%20${opened[0]!.code.slice(3)}`))
-        .status,
+      (
+        await rawRequest(
+          'GET',
+          `/api/classes/${opened[0]!.code.toLowerCase().slice(0, 3)}%20${opened[0]!.code.slice(3)}`,
+        )
+      ).status,
     ).toBe(200)
   })
 })
@@ -354,11 +363,12 @@ describe('the limit on failed attempts', () => {
     served = await serve({ folder })
     let status = 404
     for (let n = 0; n < 70 && status === 404; n++)
-      status = (await ask('GET', `/api/classes/ZZZZ${CODE_ALPHABET[n % 31]}${CODE_ALPHABET[Math.floor(n / 31)]}`))
-        .status
+      status = (
+        await rawRequest('GET', `/api/classes/ZZZZ${CODE_ALPHABET[n % 31]}${CODE_ALPHABET[Math.floor(n / 31)]}`)
+      ).status
     expect(status).toBe(429)
     // Right and wrong codes now get the same response, so further guesses reveal nothing.
-    expect((await ask('GET', `/api/classes/${opened.code}`)).status).toBe(429)
+    expect((await rawRequest('GET', `/api/classes/${opened.code}`)).status).toBe(429)
     expect((await post(`/matchmake/joinById/${opened.code}`, { role: 'student', name: 'New' })).status).toBe(429)
     expect((await post('/matchmake/joinById/ZZZZZZ', { role: 'student', name: 'New' })).status).toBe(429)
     const again = await joinAt(served.url, opened.code, { role: 'student', name: '', token })
@@ -366,7 +376,7 @@ describe('the limit on failed attempts', () => {
     await joinAt(served.url, opened.code, { role: 'host', secret: opened.secret })
     // The network is now known to use this class, so a guesser in the room cannot lock others out. Other codes stay
     // blocked.
-    expect((await ask('GET', `/api/classes/${opened.code}`)).status).toBe(200)
+    expect((await rawRequest('GET', `/api/classes/${opened.code}`)).status).toBe(200)
     await joinAt(served.url, opened.code, { role: 'student', name: 'New' })
     expect((await post('/matchmake/joinById/ZZZZZZ', { role: 'student', name: 'New' })).status).toBe(429)
   })

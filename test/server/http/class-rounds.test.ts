@@ -4,7 +4,7 @@ import { REFUSED } from '#shared/wire/messages.ts'
 import type { PlayedRounds, SeatedRounds } from '#shared/wire/rounds.ts'
 import { done, joinAt, serve, until } from '../harness/classroom.ts'
 import type { Served, TestPage } from '../harness/classroom.ts'
-import { allAnswers, ask, playedClass } from '../harness/shared-class.ts'
+import { allAnswers, httpRequest, playedClass } from '../harness/shared-class.ts'
 import type { Answered, Played } from '../harness/shared-class.ts'
 import { memoryStore } from '../store/memory.ts'
 
@@ -36,7 +36,7 @@ async function another(instructor: TestPage): Promise<void> {
 }
 
 const rounds = (code: string, ...keys: string[]): Promise<Answered<PlayedRounds>> =>
-  ask(served.url, `/api/classes/${code}/recordings`, { keys })
+  httpRequest(served.url, `/api/classes/${code}/recordings`, { keys })
 /** Formats each round of a response as `round: clusters`. */
 const roundLabels = ({ body }: Answered<PlayedRounds>): string[] =>
   body.rounds.map(({ round, clusters }) => `${round}: ${clusters.map(({ name }) => name).join(' ')}`)
@@ -52,7 +52,7 @@ describe('the rounds of a class', () => {
         clusters: one.recordings.map((id, at) => ({ id, name: ['Heron', 'Plover'][at] })),
       })
       for (const { id } of found.body.rounds.flatMap(({ clusters }) => clusters))
-        expect((await ask(served.url, `/api/recordings/${id}`)).status).toBe(200)
+        expect((await httpRequest(served.url, `/api/recordings/${id}`)).status).toBe(200)
     }
   })
 
@@ -71,7 +71,7 @@ describe('the rounds of a class', () => {
 
   test('lists seatings only for instructors, oldest first', async () => {
     const seatings = (...keys: string[]): Promise<Answered<SeatedRounds>> =>
-      ask(served.url, `/api/classes/${one.opened.code}/seatings`, { keys })
+      httpRequest(served.url, `/api/classes/${one.opened.code}/seatings`, { keys })
     const [a, b, c, d] = one.tokens.map(idOf)
     const { rounds: all } = (await seatings(one.co)).body
     expect(all.map(({ round }) => round)).toEqual([1, 2])

@@ -84,26 +84,26 @@ describe('/metrics', () => {
 })
 
 describe('/healthz and /readyz', () => {
-  const ask = async (path: string): Promise<{ status: number; body: unknown }> => {
+  const get = async (path: string): Promise<{ status: number; body: unknown }> => {
     const answer = await fetch(served.url + path)
     return { status: answer.status, body: await answer.json() }
   }
 
   test('is live but not ready while the store is stalled, and recovers afterwards', async () => {
-    expect(await ask('/readyz')).toEqual({ status: 200, body: { ok: true } })
+    expect(await get('/readyz')).toEqual({ status: 200, body: { ok: true } })
     let goOn = (): void => {}
     goesOn = new Promise(release => {
       goOn = release
     })
     await forgotten()
-    expect(await ask('/readyz')).toEqual({
+    expect(await get('/readyz')).toEqual({
       status: 503,
       body: { code: 503, error: 'The disk or the database does not answer. The journal says why.' },
     })
-    expect(await ask('/healthz')).toEqual({ status: 200, body: { ok: true } })
+    expect(await get('/healthz')).toEqual({ status: 200, body: { ok: true } })
     goOn()
     await forgotten()
-    expect(await ask('/readyz')).toEqual({ status: 200, body: { ok: true } })
+    expect(await get('/readyz')).toEqual({ status: 200, body: { ok: true } })
   })
 
   test('is not ready before classes are restored, and serves metrics only with the right token', async () => {

@@ -6,7 +6,7 @@ import { newClass } from '#shared/classroom/class-record.ts'
 import { KEYS_SHOWN_MAX } from '#shared/wire/share.ts'
 import { classOf, done, factsOf, joinAt, serve, startRound, until } from '../harness/classroom.ts'
 import type { Served } from '../harness/classroom.ts'
-import { about, allAnswers, ask, namesIn, playedClass } from '../harness/shared-class.ts'
+import { about, allAnswers, httpRequest, namesIn, playedClass } from '../harness/shared-class.ts'
 import type { Played } from '../harness/shared-class.ts'
 import { memoryStore } from '../store/memory.ts'
 
@@ -172,7 +172,9 @@ describe('recording metadata', () => {
         409,
         JSON.stringify({ code: 409, error: 'This round is still being played.' }),
       ])
-      expect((await ask(served.url, `/api/recordings/${rows[0]!.recordingId}/facts`, { keys })).status).toBe(409)
+      expect((await httpRequest(served.url, `/api/recordings/${rows[0]!.recordingId}/facts`, { keys })).status).toBe(
+        409,
+      )
     }
     await done(instructor.command({ kind: 'end' }))
     await until('the debrief', () => instructor.lobby.phase === 'debrief')
@@ -252,9 +254,9 @@ describe('recording metadata', () => {
     for (let n = 0; n < 3; n++)
       await about(served.url, one.recordings[0]!, ...Array.from({ length: 30 }, (_, at) => guess(n * 30 + at)))
     expect(await waiting()).toBe(true)
-    expect((await ask(served.url, `/api/recordings/${one.recordings[0]}/shares`, { keys: [guess(1)] })).status).toBe(
-      429,
-    )
+    expect(
+      (await httpRequest(served.url, `/api/recordings/${one.recordings[0]}/shares`, { keys: [guess(1)] })).status,
+    ).toBe(429)
     expect((await fetch(`${served.url}/api/classes/ZZZZZZ`)).status).toBe(429)
     expect((await about(served.url, one.recordings[0]!)).body.viewer).toBe('anyone')
     expect((await about(served.url, one.recordings[0]!, one.opened.secret)).body.viewer).toBe('instructor')

@@ -3,13 +3,13 @@ import { RecordingReader } from '#server/http/recording-reader.ts'
 import { memoryStore } from '../store/memory.ts'
 
 test('reads one recording at a time, merges concurrent lookups and isolates failures', async () => {
-  const asked: string[] = []
+  const requestedIds: string[] = []
   let reading = 0
   let maxActiveReads = 0
   const reader = new RecordingReader({
     ...memoryStore(),
     readRecording: async id => {
-      asked.push(id)
+      requestedIds.push(id)
       maxActiveReads = Math.max(maxActiveReads, ++reading)
       await Promise.resolve()
       reading--
@@ -18,10 +18,10 @@ test('reads one recording at a time, merges concurrent lookups and isolates fail
     },
   })
   const all = await Promise.allSettled(['a', 'b', 'a', 'bad', 'c', 'bad', 'a'].map(id => reader.read(id)))
-  expect([asked, maxActiveReads]).toEqual([['a', 'b', 'bad', 'c'], 1])
+  expect([requestedIds, maxActiveReads]).toEqual([['a', 'b', 'bad', 'c'], 1])
   expect(all.map(({ status }) => status === 'fulfilled')).toEqual([true, true, true, false, true, false, true])
   await reader.read('a')
-  expect(asked).toHaveLength(5)
+  expect(requestedIds).toHaveLength(5)
 })
 
 test("rejects with 'overloaded' when the queue is full", async () => {

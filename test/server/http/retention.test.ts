@@ -9,7 +9,7 @@ import type { ClassKeeping, Keep } from '#shared/wire/keeping.ts'
 import type { PlayedRounds } from '#shared/wire/rounds.ts'
 import { classOf, done, openAt, serve, startRound, until } from '../harness/classroom.ts'
 import type { Served } from '../harness/classroom.ts'
-import { about, ask, namesIn, playedClass, share } from '../harness/shared-class.ts'
+import { about, httpRequest, namesIn, playedClass, share } from '../harness/shared-class.ts'
 import type { Answered, Played } from '../harness/shared-class.ts'
 import { memoryStore } from '../store/memory.ts'
 
@@ -17,11 +17,11 @@ import { memoryStore } from '../store/memory.ts'
 
 const DAY_MS = 86_400_000
 const keeping = (url: string, code: string, ...keys: string[]): Promise<Answered<ClassKeeping>> =>
-  ask(url, `/api/classes/${code}/keeping`, { keys })
+  httpRequest(url, `/api/classes/${code}/keeping`, { keys })
 const keep = (url: string, code: string, key: string, wanted: Keep): Promise<Answered<ClassKeeping>> =>
-  ask(url, `/api/classes/${code}/keeping`, { keys: [key], method: 'PUT', body: { keep: wanted } })
+  httpRequest(url, `/api/classes/${code}/keeping`, { keys: [key], method: 'PUT', body: { keep: wanted } })
 const erase = (url: string, path: string, ...keys: string[]): Promise<Answered<unknown>> =>
-  ask(url, `/api/classes/${path}`, { keys, method: 'DELETE' })
+  httpRequest(url, `/api/classes/${path}`, { keys, method: 'DELETE' })
 
 describe('class retention', () => {
   let served: Served
@@ -36,7 +36,7 @@ describe('class retention', () => {
     const { code, secret } = await openAt(served.url)
     const daysTo = ({ body }: Answered<ClassKeeping>): number =>
       Math.round(((body.deletedAtMs ?? 0) - Date.now()) / DAY_MS)
-    expect((await ask<{ keepDays: number }>(served.url, '/api/privacy')).body).toEqual({
+    expect((await httpRequest<{ keepDays: number }>(served.url, '/api/privacy')).body).toEqual({
       keepDays: 12,
       keepWorkDays: 12,
     })
@@ -89,7 +89,7 @@ describe('class retention', () => {
     ['a text', '"year"'],
   ])('rejects a request with %s', async (_name, body) => {
     const { code, secret } = await openAt(served.url)
-    const refused = await ask(served.url, `/api/classes/${code}/keeping`, {
+    const refused = await httpRequest(served.url, `/api/classes/${code}/keeping`, {
       keys: [secret],
       method: 'PUT',
       ...(body === undefined ? {} : { body }),
@@ -152,7 +152,7 @@ test('concurrent requests to restore a class all succeed', async () => {
   const served = await serve({ store: { ...store, unbin } })
   await expect.poll(() => store.readBinned('AGED22')).not.toBeNull()
   const back = (): Promise<Answered<ClassKeeping>> =>
-    ask(served.url, '/api/classes/AGED22/back', { keys: [secret], method: 'POST' })
+    httpRequest(served.url, '/api/classes/AGED22/back', { keys: [secret], method: 'POST' })
   const answers = await Promise.all([back(), back(), back()])
   expect(answers.map(({ status, body }) => [status, body.backUntilMs])).toEqual(Array(3).fill([200, null]))
   await served.stop()
@@ -210,7 +210,7 @@ describe('deleting a class', () => {
         ['DELETE', '/names'],
         ['DELETE', ''],
       ] as const) {
-        const refused = await ask(served.url, `/api/classes/${code}${path}`, {
+        const refused = await httpRequest(served.url, `/api/classes/${code}${path}`, {
           keys,
           method,
           ...(method === 'PUT' ? { body: { keep: 'always' } } : {}),
@@ -265,7 +265,10 @@ describe('deleting a class', () => {
       `recordings/${recordings[0]}/about`,
       `recordings/${link.id}`,
     ]) {
-      expect([path, (await ask(served.url, `/api/${path}`, { keys: [opened.secret] })).status]).toEqual([path, 404])
+      expect([path, (await httpRequest(served.url, `/api/${path}`, { keys: [opened.secret] })).status]).toEqual([
+        path,
+        404,
+      ])
     }
     expect((await erase(served.url, opened.code, opened.secret)).status).toBe(404)
     expect((await keeping(served.url, one.opened.code, one.opened.secret)).status).toBe(200)
@@ -278,7 +281,7 @@ describe('deleting a class', () => {
     for (const { code, secret } of [one.opened, opened])
       expect([
         (await erase(served.url, code, secret)).status,
-        (await ask(served.url, `/api/classes/${code}`)).status,
+        (await httpRequest(served.url, `/api/classes/${code}`)).status,
       ]).toEqual([204, 404])
   })
 })
@@ -320,23 +323,25 @@ describe('erasing the names of a class', () => {
     const link = (await share(served.url, id, opened.secret, { names: true, days: 7 })).body
     expect(namesIn(await about(served.url, link.id))).toEqual([...names, null])
     expect(everything()).toMatch(/Zebulon[^]*Ottoline|Ottoline[^]*Zebulon/)
-    const before = replayed((await ask(served.url, `/api/recordings/${id}`)).text)
+    const before = replayed((await httpRequest(served.url, `/api/recordings/${id}`)).text)
 
     expect((await erase(served.url, `${opened.code}/names`, opened.secret)).status).toBe(204)
     expect(everything()).not.toMatch(/Zebulon|Quartermain|Ottoline|Featherby/i)
     for (const page of [instructor, ...students])
       expect((await until('the line to end', () => page.closed)).reason).toBe('This class has ended.')
 
-    const after = (await ask(served.url, `/api/recordings/${id}`, { keys: [opened.secret] })).text
+    const after = (await httpRequest(served.url, `/api/recordings/${id}`, { keys: [opened.secret] })).text
     expect(replayed(after)).toEqual(before)
     expect(after).toContain('"question":"Question 1","answer":"Answer 2"')
     for (const shown of [link.id, id])
       expect(namesIn(await about(served.url, shown, opened.secret))).toEqual([null, null, null])
     expect(
-      (await ask<PlayedRounds>(served.url, `/api/classes/${opened.code}/recordings`, { keys: [opened.secret] })).body
-        .rounds,
+      (await httpRequest<PlayedRounds>(served.url, `/api/classes/${opened.code}/recordings`, { keys: [opened.secret] }))
+        .body.rounds,
     ).toHaveLength(1)
-    expect((await ask(served.url, `/api/classes/${opened.code}/recordings`, { keys: [first!.token] })).status).toBe(403)
+    expect(
+      (await httpRequest(served.url, `/api/classes/${opened.code}/recordings`, { keys: [first!.token] })).status,
+    ).toBe(403)
     expect((await keeping(served.url, opened.code, opened.secret)).body).toMatchObject({ named: false, open: false })
     // Erasing again changes nothing.
     expect((await erase(served.url, `${opened.code}/names`, opened.secret)).status).toBe(204)

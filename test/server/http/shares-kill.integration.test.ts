@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { openSqliteStore } from '#server/store/sqlite.ts'
 import { Programs } from '../harness/program.ts'
-import { about, ask, namesIn, playedClass, share } from '../harness/shared-class.ts'
+import { about, httpRequest, namesIn, playedClass, share } from '../harness/shared-class.ts'
 
 let folder: string
 let programs: Programs
@@ -29,7 +29,8 @@ describe('share links after SIGKILL', () => {
     const kept = (await share(first.url, id, opened.secret)).body
     const revoked = (await share(first.url, id, co)).body
     expect(
-      (await ask(first.url, `/api/recordings/${id}/shares/${revoked.id}`, { keys: [co], method: 'DELETE' })).status,
+      (await httpRequest(first.url, `/api/recordings/${id}/shares/${revoked.id}`, { keys: [co], method: 'DELETE' }))
+        .status,
     ).toBe(204)
     first.child.kill('SIGKILL')
     await first.exited
@@ -42,7 +43,9 @@ describe('share links after SIGKILL', () => {
     const second = await programs.serve()
     const info = await about(second.url, kept.id)
     expect([info.body.viewer, ...namesIn(info)]).toEqual(['link with names', 'Student 1', 'Student 2', null])
-    expect((await ask(second.url, `/api/recordings/${id}/shares`, { keys: [co] })).body).toEqual({ shares: [kept] })
+    expect((await httpRequest(second.url, `/api/recordings/${id}/shares`, { keys: [co] })).body).toEqual({
+      shares: [kept],
+    })
     expect((await about(second.url, id, opened.secret)).body.viewer).toBe('instructor')
     expect((await about(second.url, id, `${opened.code}.${tokens[1]!}`)).body.seats[1]).toEqual({
       node: 'B',

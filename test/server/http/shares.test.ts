@@ -5,7 +5,7 @@ import { SHARE_DAYS_MAX, SHARES_MAX } from '#shared/wire/share.ts'
 import type { RecordingShare } from '#shared/wire/share.ts'
 import { classOf, done, serve, startRound } from '../harness/classroom.ts'
 import type { Served } from '../harness/classroom.ts'
-import { about, allAnswers, ask, namesIn, playedClass, share } from '../harness/shared-class.ts'
+import { about, allAnswers, httpRequest, namesIn, playedClass, share } from '../harness/shared-class.ts'
 import type { Played } from '../harness/shared-class.ts'
 import { memoryStore } from '../store/memory.ts'
 
@@ -26,9 +26,10 @@ afterAll(async () => {
 })
 
 const shares = async (id: string, key: string) =>
-  (await ask<{ shares: RecordingShare[] }>(served.url, `/api/recordings/${id}/shares`, { keys: [key] })).body.shares
+  (await httpRequest<{ shares: RecordingShare[] }>(served.url, `/api/recordings/${id}/shares`, { keys: [key] })).body
+    .shares
 const revoke = (id: string, shareId: string, key: string) =>
-  ask(served.url, `/api/recordings/${id}/shares/${shareId}`, { keys: [key], method: 'DELETE' })
+  httpRequest(served.url, `/api/recordings/${id}/shares/${shareId}`, { keys: [key], method: 'DELETE' })
 
 describe('a share link', () => {
   test("serves the same text and facts as the recording's own id", async () => {
@@ -38,12 +39,12 @@ describe('a share link', () => {
       201,
       { id: expect.stringMatching(/^[\w-]{24}$/) as string, names: false, untilMs: nowMs + 7 * DAY_MS },
     ])
-    const text = await ask(served.url, `/api/recordings/${made.body.id}`)
-    expect(text.text).toBe((await ask(served.url, `/api/recordings/${id}`)).text)
+    const text = await httpRequest(served.url, `/api/recordings/${made.body.id}`)
+    expect(text.text).toBe((await httpRequest(served.url, `/api/recordings/${id}`)).text)
     const read = readRecording(text.text)
     expect(read.ok && replay(read.recording, read.damage).digestOk).toBe(true)
-    expect((await ask(served.url, `/api/recordings/${made.body.id}/facts`)).text).toBe(
-      (await ask(served.url, `/api/recordings/${id}/facts`)).text,
+    expect((await httpRequest(served.url, `/api/recordings/${made.body.id}/facts`)).text).toBe(
+      (await httpRequest(served.url, `/api/recordings/${id}/facts`)).text,
     )
     // Responses are not cacheable, so they cannot outlive the link.
     for (const path of ['', '/facts', '/about'])
@@ -119,7 +120,7 @@ describe('a share link', () => {
         ['POST', ''],
         ['DELETE', `/${made.id}`],
       ] as const) {
-        const refused = await ask(served.url, `/api/recordings/${id}/shares${path}`, {
+        const refused = await httpRequest(served.url, `/api/recordings/${id}/shares${path}`, {
           keys,
           method,
           ...(method === 'POST' ? { body: { names: true, days: 7 } } : {}),
@@ -135,12 +136,12 @@ describe('a share link', () => {
       expect((await share(served.url, through, one.opened.secret)).status).toBe(404)
     // A link cannot be revoked through another recording.
     expect((await revoke(second, made.id, one.opened.secret)).status).toBe(204)
-    expect((await ask(served.url, `/api/recordings/${made.id}`)).status).toBe(200)
+    expect((await httpRequest(served.url, `/api/recordings/${made.id}`)).status).toBe(200)
     expect(await shares(id, one.opened.secret)).toContainEqual(made)
     expect(await shares(second, one.opened.secret)).toEqual([])
     expect((await revoke(id, made.id, one.opened.secret)).status).toBe(204)
     for (const path of ['', '/facts', '/about'])
-      expect((await ask(served.url, `/api/recordings/${made.id}${path}`)).status).toBe(404)
+      expect((await httpRequest(served.url, `/api/recordings/${made.id}${path}`)).status).toBe(404)
     expect(await shares(id, one.opened.secret)).not.toContainEqual(made)
     expect((await revoke(id, made.id, one.opened.secret)).status).toBe(204)
   })
@@ -153,7 +154,9 @@ describe('a share link', () => {
     expect((await about(served.url, short.id)).status).toBe(200)
     nowMs += 1
     for (const path of ['', '/facts', '/about']) {
-      const expired = await ask(served.url, `/api/recordings/${short.id}${path}`, { keys: [other.opened.secret] })
+      const expired = await httpRequest(served.url, `/api/recordings/${short.id}${path}`, {
+        keys: [other.opened.secret],
+      })
       expect([expired.status, expired.body]).toEqual([
         410,
         { code: 410, error: 'This link has expired. Ask your instructor for a new one.' },
@@ -178,7 +181,7 @@ describe('a share link', () => {
     ['far too much', { names: true, days: 1, more: 'x'.repeat(10_000) }, 413, 'That is too much.'],
   ])('rejects a request with %s and says what was expected', async (_name, body, status, error) => {
     const before = await shares(one.recordings[1]!, one.co)
-    const refused = await ask(served.url, `/api/recordings/${one.recordings[1]}/shares`, {
+    const refused = await httpRequest(served.url, `/api/recordings/${one.recordings[1]}/shares`, {
       keys: [one.co],
       method: 'POST',
       ...(body === undefined ? {} : { body }),

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { readyPlans } from '#shared/lesson/sessions/ready.ts'
 import type { ProjectorView } from '#shared/wire/messages.ts'
 import { classOf, done, joinAt, serve, until } from '../harness/classroom.ts'
-import { ask } from '../harness/shared-class.ts'
+import { httpRequest } from '../harness/shared-class.ts'
 import { memoryStore } from '../store/memory.ts'
 
 test('the current slide and session progress survive a restart, and students never receive the plan', async () => {
@@ -26,7 +26,9 @@ test('the current slide and session progress survive a restart, and students nev
   const second = await serve({ store })
   const helper = await joinAt(second.url, code, { role: 'host', secret: co })
   expect((await helper.first('session')).running).toEqual(running)
-  expect((await ask<ProjectorView>(second.url, `/api/wall/${code}`, { keys: [secret] })).body.shown).toMatchObject({
+  expect(
+    (await httpRequest<ProjectorView>(second.url, `/api/wall/${code}`, { keys: [secret] })).body.shown,
+  ).toMatchObject({
     slide: { kind: 'sheet', sheet: 'partition-table', minutes: 5 },
     handedIn: 0,
   })

@@ -11,7 +11,7 @@ import type { ClassKeeping } from '#shared/wire/keeping.ts'
 import { done, joinAt, openAt, serve, until } from '../harness/classroom.ts'
 import type { Served } from '../harness/classroom.ts'
 import { Programs } from '../harness/program.ts'
-import { about, ask, playedClass } from '../harness/shared-class.ts'
+import { about, httpRequest, playedClass } from '../harness/shared-class.ts'
 import { memoryStore } from '../store/memory.ts'
 
 /** Tests that one wrong clock reading deletes nothing, and that an expired class can be restored for a week. */
@@ -57,8 +57,10 @@ describe('a server that starts with a wrong date', () => {
   const found = (url: string, opened: readonly OpenedClass[]): Promise<unknown[][]> =>
     Promise.all(
       opened.map(async ({ code, secret }) => {
-        const { phase } = (await ask<ClassGlance>(url, `/api/classes/${code}`)).body
-        const { named, doubt } = (await ask<ClassKeeping>(url, `/api/classes/${code}/keeping`, { keys: [secret] })).body
+        const { phase } = (await httpRequest<ClassGlance>(url, `/api/classes/${code}`)).body
+        const { named, doubt } = (
+          await httpRequest<ClassKeeping>(url, `/api/classes/${code}/keeping`, { keys: [secret] })
+        ).body
         return [phase, named, typeof doubt?.saysMs]
       }),
     )
@@ -301,28 +303,31 @@ test('only the primary instructor can restore an expired class, with its names a
   await until('the line to end', () => instructor.closed)
   const keeping = `/api/classes/${opened.code}/keeping`
   const back = (...keys: string[]) =>
-    ask<ClassKeeping>(served.url, `/api/classes/${opened.code}/back`, { keys, method: 'POST' })
+    httpRequest<ClassKeeping>(served.url, `/api/classes/${opened.code}/back`, { keys, method: 'POST' })
   // The server runs once a week, for other classes.
   for (const day of [7, 14, 21, 28, 35]) {
     await served.stop()
     aheadMs = day * DAY_MS
     served = await serve(options)
   }
-  await expect.poll(async () => (await ask(served.url, `/api/classes/${opened.code}`)).status).toBe(404)
+  await expect.poll(async () => (await httpRequest(served.url, `/api/classes/${opened.code}`)).status).toBe(404)
   expect((await about(served.url, id, opened.secret)).status).toBe(404)
   for (const key of [co, tokens[0]!, 'guess'])
-    expect([(await ask(served.url, keeping, { keys: [key] })).status, (await back(key)).status]).toEqual([403, 403])
-  const retentionInfo = (await ask<ClassKeeping>(served.url, keeping, { keys: [opened.secret] })).body
+    expect([(await httpRequest(served.url, keeping, { keys: [key] })).status, (await back(key)).status]).toEqual([
+      403, 403,
+    ])
+  const retentionInfo = (await httpRequest<ClassKeeping>(served.url, keeping, { keys: [opened.secret] })).body
   expect(Math.round(((retentionInfo.backUntilMs ?? 0) - Date.now()) / DAY_MS)).toBe(42)
 
   expect((await back(opened.secret)).body).toMatchObject({ backUntilMs: null, named: true, open: false })
   expect((await back(opened.secret)).status).toBe(200)
-  expect((await ask<ClassGlance>(served.url, `/api/classes/${opened.code}`)).body.phase).toBe('closed')
+  expect((await httpRequest<ClassGlance>(served.url, `/api/classes/${opened.code}`)).body.phase).toBe('closed')
   expect((await about(served.url, id, opened.secret)).text).toContain('Student 1')
   // The 30 days of retention start again.
   expect(
     Math.round(
-      (((await ask<ClassKeeping>(served.url, keeping, { keys: [opened.secret] })).body.deletedAtMs ?? 0) - Date.now()) /
+      (((await httpRequest<ClassKeeping>(served.url, keeping, { keys: [opened.secret] })).body.deletedAtMs ?? 0) -
+        Date.now()) /
         DAY_MS,
     ),
   ).toBe(65)

@@ -27,7 +27,7 @@ test("limits fault plans per class and per network, exempting each class's first
 })
 
 test('evicts an idle class first, then from the largest network, and never an active class for a peer', () => {
-  const lesson = { network: 'school', isIdle: false, isAskedFor: false, hasPlayed: true, students: 40 }
+  const lesson = { network: 'school', isIdle: false, isRecentlyRequested: false, hasPlayed: true, students: 40 }
   const over = { ...lesson, isIdle: true, students: 0 }
   const unplayed = { ...over, hasPlayed: false }
   const heldOpen = { ...unplayed, isIdle: false }
@@ -41,8 +41,8 @@ test('evicts an idle class first, then from the largest network, and never an ac
 })
 
 test('evicts a recently requested class only within the largest network, and after unrequested ones', () => {
-  const knockedAt = { network: 'school', isIdle: true, isAskedFor: true, hasPlayed: false, students: 0 }
-  const forgotten = { ...knockedAt, isAskedFor: false, hasPlayed: true }
+  const knockedAt = { network: 'school', isIdle: true, isRecentlyRequested: true, hasPlayed: false, students: 0 }
+  const forgotten = { ...knockedAt, isRecentlyRequested: false, hasPlayed: true }
   const polled = { ...knockedAt, network: 'greedy', hasPlayed: true }
   const heldOpen = { ...polled, isIdle: false }
   expect(whoGivesWay([knockedAt, polled, polled, forgotten], 'greedy')).toBe(forgotten)
@@ -59,14 +59,14 @@ test('reads a download once for all requesters, skips closed ones, and isolates 
     return new Uint8Array(10)
   }
   const downloads = new Downloads({ ...memoryStore(), readFacts }, 20)
-  const ask = (classId: string, round: number, answer = slow) =>
+  const download = (classId: string, round: number, answer = slow) =>
     downloads.facts({ classId, recordingId: `${classId}${round}`, round, cluster: 0, header: {} }, answer)
-  const asked = [ask('A', 1), ask('A', 1), ask('A', 9, gone), ask('A', 2)]
+  const pending = [download('A', 1), download('A', 1), download('A', 9, gone), download('A', 2)]
   gone.emit('close')
-  await Promise.all(asked)
-  await expect(ask('A', 3)).rejects.toMatchObject({ code: 'overloaded' })
-  await ask('B', 1)
+  await Promise.all(pending)
+  await expect(download('A', 3)).rejects.toMatchObject({ code: 'overloaded' })
+  await download('B', 1)
   await once(slow.destroy(), 'close')
-  await ask('A', 3, new PassThrough())
+  await download('A', 3, new PassThrough())
   expect(read).toEqual(['A1', 'A2', 'B1', 'A3'])
 })

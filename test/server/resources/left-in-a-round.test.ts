@@ -2,7 +2,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { playableIn, replay } from '#shared/recording/replay.ts'
 import type { PlayedRounds } from '#shared/wire/rounds.ts'
 import { classOf, done, serve, startRound } from '../harness/classroom.ts'
-import { ask } from '../harness/shared-class.ts'
+import { httpRequest } from '../harness/shared-class.ts'
 import { memoryStore } from '../store/memory.ts'
 
 test('an unfinished round can be replayed once its class is closed for its age', async () => {
@@ -18,9 +18,10 @@ test('an unfinished round can be replayed once its class is closed for its age',
 
   served = await serve({ store })
   const keys = [opened.secret]
-  const { rounds } = (await ask<PlayedRounds>(served.url, `/api/classes/${opened.code}/recordings`, { keys })).body
+  const { rounds } = (await httpRequest<PlayedRounds>(served.url, `/api/classes/${opened.code}/recordings`, { keys }))
+    .body
   expect(rounds).toHaveLength(1)
-  const { text } = await ask(served.url, `/api/recordings/${rounds[0]?.clusters[0]?.id}`, { keys })
+  const { text } = await httpRequest(served.url, `/api/recordings/${rounds[0]?.clusters[0]?.id}`, { keys })
   const replayed = replay(playableIn(text)!)
   expect(replayed).toMatchObject({ digestOk: true, damage: null })
   expect(replayed.facts.map(({ kind }) => kind)).toContain('sent')

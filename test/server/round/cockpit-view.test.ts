@@ -18,13 +18,13 @@ test('sends at most one snapshot every 5 s, and none after the page has left', (
     },
   } as unknown as Page
   const beganMs = performance.now()
-  const ask = (): void => view.show(page, performance.now())
+  const requestSnapshot = (): void => view.show(page, performance.now())
   for (let n = 0; n < 60; n++) {
-    ask()
+    requestSnapshot()
     vi.advanceTimersByTime(200)
   }
   expect(shown.map(atMs => Math.round(atMs - beganMs))).toEqual([0, 5_000, 10_000])
-  ask()
+  requestSnapshot()
   view.forget(page)
   vi.advanceTimersByTime(60_000)
   expect(shown).toHaveLength(3)

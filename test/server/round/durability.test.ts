@@ -166,7 +166,7 @@ async function playUntilKilled(seed: number, honesty: Honesty, stored: readonly 
   const round = roundOn(log, stored, seed, shown)
   const acknowledged: number[] = []
   let seq = log.nextSeq('somebody') - 1
-  const ask = (work: (asked: { author: string; seq: number }) => Promise<unknown>): void => {
+  const submit = (work: (requestId: { author: string; seq: number }) => Promise<unknown>): void => {
     const mine = ++seq
     work({ author: 'somebody', seq: mine }).then(
       refused => {
@@ -175,36 +175,37 @@ async function playUntilKilled(seed: number, honesty: Honesty, stored: readonly 
       () => {},
     )
   }
-  ask(asked => round.run(asked))
+  submit(requestId => round.run(requestId))
   const until = 20 + draw(150)
   for (let n = 0; n < until; n++) {
     const seat = draw(2)
     const things: (() => void)[] = [
-      () => ask(asked => round.act(0, seat, { kind: 'stand' }, asked)),
-      () => ask(asked => round.act(0, seat, { kind: 'set-timeout', timeoutMs: 10_000 + draw(9_000) }, asked)),
-      () => ask(asked => round.act(0, seat, { kind: 'grant', letter: 1 + draw(12) }, asked)),
+      () => submit(requestId => round.act(0, seat, { kind: 'stand' }, requestId)),
       () =>
-        ask(asked =>
+        submit(requestId => round.act(0, seat, { kind: 'set-timeout', timeoutMs: 10_000 + draw(9_000) }, requestId)),
+      () => submit(requestId => round.act(0, seat, { kind: 'grant', letter: 1 + draw(12) }, requestId)),
+      () =>
+        submit(requestId =>
           round.enter(
             round.clusters,
             atMs => ({
               kind: 'fault',
               atMs,
-              id: `h${asked.seq}`,
+              id: `h${requestId.seq}`,
               type: 'partition',
               params: { side: ['A'] } as Json,
               durationMs: 1 + draw(9_000),
             }),
-            asked,
+            requestId,
           ),
         ),
-      () => ask(asked => (round.running ? round.pause(asked) : round.run(asked))),
+      () => submit(requestId => (round.running ? round.pause(requestId) : round.run(requestId))),
       () => {
-        if (!round.running) ask(asked => round.step(round.clusters, asked))
+        if (!round.running) submit(requestId => round.step(round.clusters, requestId))
       },
-      () => ask(asked => round.changeSpeed([0.25, 1, 4][draw(3)]!, asked)),
+      () => submit(requestId => round.changeSpeed([0.25, 1, 4][draw(3)]!, requestId)),
       () => {
-        if (!round.running) ask(asked => round.run(asked))
+        if (!round.running) submit(requestId => round.run(requestId))
       },
     ]
     things[draw(things.length)]!()
@@ -310,12 +311,12 @@ describe('durability of a round', () => {
     const log = new ClassLog(store, 'CLASS2', 1, { failed() {}, recovered() {}, lost() {} })
     const shown: Fact[] = []
     const round = roundOn(log, [], 7, shown)
-    const asked: Promise<unknown>[] = [round.run(null)]
+    const requestId: Promise<unknown>[] = [round.run(null)]
     await vi.advanceTimersByTimeAsync(500)
-    asked.push(round.changeSpeed(4, null))
+    requestId.push(round.changeSpeed(4, null))
     await vi.advanceTimersByTimeAsync(500)
-    asked.push(round.act(0, 0, { kind: 'stand' }, null), round.pause(null))
-    asked.push(
+    requestId.push(round.act(0, 0, { kind: 'stand' }, null), round.pause(null))
+    requestId.push(
       round.enter(
         round.clusters,
         atMs => ({ kind: 'fault', atMs, id: 'h1', type: 'crash', params: { nodes: ['A'] }, durationMs: 5_000 }),
@@ -324,9 +325,9 @@ describe('durability of a round', () => {
     )
     await vi.advanceTimersByTimeAsync(500)
     expect(shown.map(fact => fact.kind)).toEqual(expect.arrayContaining(['acted', 'crashed']))
-    asked.push(round.end(null))
+    requestId.push(round.end(null))
     await vi.advanceTimersByTimeAsync(500)
-    await Promise.all(asked)
+    await Promise.all(requestId)
     expect(round.over).toBe(true)
     expect(durable.at(-1)!.body).toMatchObject({
       t: 'closed',
@@ -338,13 +339,13 @@ describe('durability of a round', () => {
   test('lets a pause override an earlier resume that is still being persisted', async () => {
     const { store } = slowStore(max => Math.min(50, max - 1), 'honest')
     const round = roundOn(new ClassLog(store, 'CLASS2', 1, { failed() {}, recovered() {}, lost() {} }), [], 7, [])
-    const asked = [round.run(null), round.pause(null)]
+    const requestId = [round.run(null), round.pause(null)]
     await vi.advanceTimersByTimeAsync(1_000)
-    await Promise.all(asked)
+    await Promise.all(requestId)
     expect(round.running).toBe(false)
-    asked.push(round.run(null))
+    requestId.push(round.run(null))
     await vi.advanceTimersByTimeAsync(1_000)
-    await Promise.all(asked)
+    await Promise.all(requestId)
     expect(round.running).toBe(true)
     round.dispose()
   })
@@ -356,14 +357,14 @@ describe('durability of a round', () => {
     // With this seed no fault has to wait for a leader.
     const seed = 13
     const round = roundOn(log, [], seed, shown)
-    const asked: Promise<unknown>[] = [round.run(null), round.changeSpeed(4, null)]
+    const requestId: Promise<unknown>[] = [round.run(null), round.changeSpeed(4, null)]
     await vi.advanceTimersByTimeAsync(36_000)
     const started = () => shown.flatMap(fact => (fact.kind === 'fault-started' ? [[fact.fault, fact.atMs]] : []))
     const chaos = missionSteps(scenarios['election']!, seed, 300_000)
     expect(started()).toEqual(chaos.slice(0, 2).map((one, n) => [`plan${n}`, one.atMs]))
-    asked.push(round.halt(round.clusters, null))
+    requestId.push(round.halt(round.clusters, null))
     await vi.advanceTimersByTimeAsync(40_000)
-    await Promise.all(asked)
+    await Promise.all(requestId)
     expect(started()).toHaveLength(2)
     expect(round.over).toBe(true)
     expect(shown.at(-1)).toMatchObject({ kind: 'ended', atMs: 300_000 })

@@ -128,7 +128,7 @@ describe.skipIf(needs('postgres'))('with PostgreSQL', () => {
       `BEGIN; SELECT 1 FROM classes WHERE class_id = 'C' FOR UPDATE; INSERT INTO records VALUES ('C', 1, 1, 0, 'host', 1, 'null')`,
     )
     let isSettled = false
-    const asked = store.lastSeq('C').finally(() => {
+    const lastSeq = store.lastSeq('C').finally(() => {
       isSettled = true
     })
     await new Promise(wake => {
@@ -136,7 +136,7 @@ describe.skipIf(needs('postgres'))('with PostgreSQL', () => {
     })
     expect(isSettled).toBe(false)
     await lost.query('COMMIT')
-    expect(await asked).toBe(1)
+    expect(await lastSeq).toBe(1)
     await lost.end()
     await store.close()
   })

@@ -1,5 +1,5 @@
 import { vi } from 'vitest'
-import type { Asked } from '#client/link/api/http.ts'
+import type { ApiResult } from '#client/link/api/http.ts'
 import { enrol } from '#client/link/api/work.ts'
 import type { Access } from '#client/link/api/access.ts'
 import type { Item } from '#shared/wire/work.ts'
@@ -12,15 +12,15 @@ export const ITEM: Item = { kind: 'sheet', name: 'explain', occasion: 'r0' }
 const realFetch = fetch
 
 /** Stubs `fetch` so that paths resolve against `url()`, as they would on a page of that server. */
-export function pagesAsk(url: () => string): void {
+export function routeFetchTo(url: () => string): void {
   vi.stubGlobal('fetch', (path: string, sent?: RequestInit) =>
     realFetch(path.startsWith('/') ? url() + path : path, sent),
   )
 }
 
 /** Returns the value of a successful result, and throws otherwise. */
-export async function sure<T>(asking: Promise<Asked<T>>): Promise<T> {
-  const result = await asking
+export async function sure<T>(pending: Promise<ApiResult<T>>): Promise<T> {
+  const result = await pending
   if (!result.ok) throw new Error(`refused: ${result.reason}`)
   return result.value
 }

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import * as api from '#client/link/api/homework.ts'
-import { askOwnWork } from '#client/link/api/own-work.ts'
-import { askClassWork, enrol, pieceWriter, putIn } from '#client/link/api/work.ts'
+import { fetchOwnWork } from '#client/link/api/own-work.ts'
+import { fetchClassWork, enrol, pieceWriter, putIn } from '#client/link/api/work.ts'
 import type { Access } from '#client/link/api/access.ts'
 import type { WantedExercise } from '#shared/classroom/exercises.ts'
 import { roundCodeOf } from '#shared/lesson/homework/code/solution.ts'
@@ -12,14 +12,14 @@ import { solve, taskOf } from '../../shared/lesson/homework/solved.ts'
 import { done, joinAt, serve } from '../harness/classroom.ts'
 import type { Served } from '../harness/classroom.ts'
 import { memoryStore } from '../store/memory.ts'
-import { classAtWork, pagesAsk, sure } from './class-at-work.ts'
+import { classAtWork, routeFetchTo, sure } from './class-at-work.ts'
 
 let served: Served
 beforeAll(async () => {
   served = await serve({ store: memoryStore() })
 })
 afterAll(() => served.stop())
-beforeEach(() => pagesAsk(() => served.url))
+beforeEach(() => routeFetchTo(() => served.url))
 
 const wanted: WantedExercise = {
   mission: 'election',
@@ -54,7 +54,7 @@ test('replays a submission, refusing a forged result or an easier seed, and time
     expect(await putIn(instructor, roundItemOf(exercise), { who: { name: 'Eve' }, content })).toMatchObject(refused)
   }
   await sure(handIn(ada, roundCodeOf(task, solution)))
-  const { pieces } = await sure(askClassWork(instructor))
+  const { pieces } = await sure(fetchClassWork(instructor))
   expect(pieces.map(({ handed }) => resultOf(exercise, handed))).toMatchObject([
     { earned: claimed.earned, lateness: { is: 'late' } },
   ])
@@ -67,7 +67,7 @@ test('only an instructor creates, changes or withdraws homework, and only with v
     api.setExercise(ada, wanted),
     api.changeExercise(ada, id, { dueAtMs: 2 }),
     api.withdrawExercise(ada, id),
-    api.askPasses(ada, id),
+    api.fetchPasses(ada, id),
     api.changeExercise(instructor, id, { dueAtMs: 2, seed: 8 } as { dueAtMs: number }),
     ...[{ mission: 'constructor' }, { nodes: 99 }, { minutes: 600 }, { role: 'king' }, { sheets: ['stamps'] }].map(
       odd => api.setExercise(instructor, { ...wanted, ...odd }),
@@ -81,7 +81,7 @@ test('only an instructor creates, changes or withdraws homework, and only with v
     ok: false,
     reason: expect.stringContaining('it stays'),
   })
-  expect((await sure(askOwnWork(ada))).exercises).toEqual([{ ...exercise, dueAtMs: 2 }])
+  expect((await sure(fetchOwnWork(ada))).exercises).toEqual([{ ...exercise, dueAtMs: 2 }])
 })
 
 test("a typed name gives no access to another student's work, even after the class has closed", async () => {
@@ -89,9 +89,9 @@ test("a typed name gives no access to another student's work, even after the cla
   const instructorView = await joinAt(served.url, instructor.code, { role: 'host', secret: instructor.key })
   await done(instructorView.command({ kind: 'close' }))
   const other = await sure(api.setExercise(instructor, wanted))
-  const { students } = await sure(askClassWork(instructor))
-  const passes = await sure(api.askPasses(instructor, exercise.id))
-  const passOf = async (who: Access, id = exercise.id) => (await sure(api.askOwnPass(who, id))).pass
+  const { students } = await sure(fetchClassWork(instructor))
+  const passes = await sure(api.fetchPasses(instructor, exercise.id))
+  const passOf = async (who: Access, id = exercise.id) => (await sure(api.fetchOwnPass(who, id))).pass
   const ownerAs = (name: string, pass: number | null) => ownerOf({ name, pass }, students, passes)
   expect(ownerAs('Student 1', await passOf(ada))).toMatchObject({ is: 'seat', student: { id: ada.id } })
   expect(ownerAs('Student 1', await passOf(ben))).toMatchObject({ is: 'seat', student: { id: ben.id } })

@@ -5,9 +5,9 @@ import type { IncomingMessage } from 'node:http'
 import { join } from 'node:path'
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import { changeExercise, openExercise, setExercise } from '#client/link/api/homework.ts'
-import { askKeeping, chooseKeeping, eraseClass, eraseNames } from '#client/link/api/retention.ts'
+import { fetchClassRetention, chooseKeeping, eraseClass, eraseNames } from '#client/link/api/retention.ts'
 import * as api from '#client/link/api/work.ts'
-import { askOwnWork } from '#client/link/api/own-work.ts'
+import { fetchOwnWork } from '#client/link/api/own-work.ts'
 import { Replays } from '#server/work/replays.ts'
 import type { WantedExercise } from '#shared/classroom/exercises.ts'
 import { sheetItemOf } from '#shared/wire/homework.ts'
@@ -15,7 +15,7 @@ import { itemKey } from '#shared/wire/work.ts'
 import { done, joinAt, serve } from '../harness/classroom.ts'
 import type { Served } from '../harness/classroom.ts'
 import { aSheet } from '../harness/sheet.ts'
-import { classAtWork, ITEM, pagesAsk, sure } from './class-at-work.ts'
+import { classAtWork, ITEM, routeFetchTo, sure } from './class-at-work.ts'
 
 const DAY_MS = 86_400_000
 let served: Served
@@ -23,7 +23,7 @@ beforeAll(async () => {
   served = await serve()
 })
 afterAll(() => served.stop())
-beforeEach(() => pagesAsk(() => served.url))
+beforeEach(() => routeFetchTo(() => served.url))
 
 const wanted: WantedExercise = {
   mission: 'heartbeat',
@@ -42,7 +42,7 @@ async function withHomework(state: 'open' | 'ended' = 'open') {
     await done(
       (await joinAt(served.url, instructor.code, { role: 'host', secret: instructor.key })).command({ kind: 'close' }),
     )
-  await expect.poll(async () => (await sure(api.askClassWork(instructor))).open).toBe(state === 'open')
+  await expect.poll(async () => (await sure(api.fetchClassWork(instructor))).open).toBe(state === 'open')
   return { instructor, ada: students[0]!, eve: students[1]!, exercise }
 }
 
@@ -57,10 +57,10 @@ test.for([
   const marker = `to go with ${what}`
   await sure(api.pieceWriter(ada, ITEM, 0).handIn(aSheet(marker)))
   expect(isOnDisk(marker)).toBe(true)
-  const asking = Array.from({ length: 20 }, () => api.enrol(instructor.code, 'Eve'))
-  await asking[0]
+  const enrolments = Array.from({ length: 20 }, () => api.enrol(instructor.code, 'Eve'))
+  await enrolments[0]
   await sure(erase(instructor.code, instructor.key))
-  await Promise.all(asking)
+  await Promise.all(enrolments)
   expect(isOnDisk(marker)).toBe(false)
 })
 
@@ -74,10 +74,10 @@ test('replays run one at a time, and a heavy sender delays mostly its own reques
     yield
     order.push(code.toLowerCase())
   }
-  const asked = [...Array.from({ length: 9 }, () => 'A'), 'B', 'C', 'Z'].map(code =>
+  const queued = [...Array.from({ length: 9 }, () => 'A'), 'B', 'C', 'Z'].map(code =>
     replays.run({ code, network: code === 'Z' ? 'home' : 'school' }, steps(code)),
   )
-  const refused = (await Promise.allSettled(asked)).filter(({ status }) => status === 'rejected')
+  const refused = (await Promise.allSettled(queued)).filter(({ status }) => status === 'rejected')
   expect([order.join(''), refused]).toMatchObject([`AaZzBbCc${'Aa'.repeat(7)}`, [{ reason: { status: 429 } }]])
 })
 
@@ -101,7 +101,7 @@ test.for(['open', 'ended'] as const)(
     expect((await api.takeOff(eve, [ada.id])).ok).toBe(false)
     await sure(api.takeOff(instructor, [eve.id, 'gone-before']))
     await sure(api.enrol(instructor.code, 'Zoe'))
-    const { students, pieces } = await sure(api.askClassWork(instructor))
+    const { students, pieces } = await sure(api.fetchClassWork(instructor))
     expect([students.map(({ name }) => name), pieces.length, isOnDisk(marker)]).toEqual([
       ['Student 1', 'Zoe'],
       1,
@@ -115,12 +115,12 @@ test('retains a class until a week after its homework is due', async () => {
   const dueAtMs = Date.now() + 100 * DAY_MS
   await sure(changeExercise(instructor, exercise.id, { dueAtMs }))
   for (const keeping of [
-    await askKeeping(instructor.code, instructor.key),
+    await fetchClassRetention(instructor.code, instructor.key),
     await chooseKeeping(instructor.code, instructor.key, 'usual'),
   ])
     expect(keeping).toMatchObject({ value: { keep: 'usual', deletedAtMs: dueAtMs + 7 * DAY_MS } })
   await sure(setExercise(instructor, { ...wanted, dueAtMs: dueAtMs + DAY_MS }))
-  expect((await sure(askKeeping(instructor.code, instructor.key))).deletedAtMs).toBe(dueAtMs + 8 * DAY_MS)
+  expect((await sure(fetchClassRetention(instructor.code, instructor.key))).deletedAtMs).toBe(dueAtMs + 8 * DAY_MS)
 })
 
 test('stores nothing from a write in flight when its student is removed from a closed class', async () => {
@@ -138,7 +138,7 @@ test('stores nothing from a write in flight when its student is removed from a c
 // Must be the last test, because it blocks this network.
 test('a valid token opens homework even if its network has exceeded the limit on failed attempts', async () => {
   const { ada, exercise } = await withHomework()
-  for (let n = 0; n < 60; n++) await askOwnWork({ ...ada, key: 'guess' })
+  for (let n = 0; n < 60; n++) await fetchOwnWork({ ...ada, key: 'guess' })
   expect((await openExercise({ ...ada, key: '' }, exercise.id)).ok).toBe(false)
   await sure(openExercise(ada, exercise.id))
 })

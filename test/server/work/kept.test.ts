@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { askClassWork, pieceWriter } from '#client/link/api/work.ts'
+import { fetchClassWork, pieceWriter } from '#client/link/api/work.ts'
 import { hashOf, newSeatToken } from '#server/infra/secrets.ts'
 import { newClass } from '#shared/classroom/class-record.ts'
 import { serve } from '../harness/classroom.ts'
 import { aSheet } from '../harness/sheet.ts'
 import { memoryStore } from '../store/memory.ts'
 import { aPiece } from '../store/work-contract.ts'
-import { ITEM, pagesAsk, sure } from './class-at-work.ts'
+import { ITEM, routeFetchTo, sure } from './class-at-work.ts'
 
 const DAY_MS = 86_400_000
 const { id, token } = newSeatToken()
@@ -42,10 +42,10 @@ test('a submission wakes a dormant class', async () => {
   for (let n = 0; n < 200; n++) await store.createClass(aClass(`FULL${n}`, nowMs - 1_000))
   await store.createClass(aClass('ASK222', nowMs))
   const served = await serve({ store })
-  pagesAsk(() => served.url)
+  routeFetchTo(() => served.url)
   // The 200 older classes fill the memory, so the newest is dormant.
   expect(served.running.restored).toBe(200)
   await sure(pieceWriter({ code: 'ASK222', key: token }, ITEM, 0).handIn(aSheet('done')))
-  expect((await sure(askClassWork({ code: 'ASK222', key: 'key' }))).pieces).toHaveLength(1)
+  expect((await sure(fetchClassWork({ code: 'ASK222', key: 'key' }))).pieces).toHaveLength(1)
   await served.stop()
 })

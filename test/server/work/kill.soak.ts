@@ -3,13 +3,13 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as rest } from 'node:timers/promises'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { askPiece, pieceWriter } from '#client/link/api/work.ts'
+import { fetchSubmission, pieceWriter } from '#client/link/api/work.ts'
 import { openSqliteStore } from '#server/store/sqlite.ts'
 import { needs } from '../../needs.ts'
 import { Programs } from '../harness/program.ts'
 import { aSheet } from '../harness/sheet.ts'
 import { DatabaseServer } from '../store/database.ts'
-import { classAtWork, ITEM, pagesAsk, sure } from './class-at-work.ts'
+import { classAtWork, ITEM, routeFetchTo, sure } from './class-at-work.ts'
 
 const STUDENTS = 40
 /** Students submit eight at a time, so that the kill interrupts writes in flight. */
@@ -32,7 +32,7 @@ afterEach(() => {
  * at the 17th acknowledgement, the first of its batch, with the ids acknowledged so far.
  */
 async function handInAll(url: () => string, die: (acknowledged: string[]) => Promise<void>, opensAt = url()) {
-  pagesAsk(url)
+  routeFetchTo(url)
   const { instructor, students } = await classAtWork(opensAt, STUDENTS)
   const acknowledged: string[] = []
   const beganMs = performance.now()
@@ -50,7 +50,7 @@ async function handInAll(url: () => string, die: (acknowledged: string[]) => Pro
   const allMs = performance.now() - beganMs
   await dying
   for (const [n, { id }] of students.entries())
-    expect(await sure(askPiece(instructor, { student: id, item: ITEM }))).toMatchObject({
+    expect(await sure(fetchSubmission(instructor, { student: id, item: ITEM }))).toMatchObject({
       content: aSheet(`Sheet ${n}`),
       handed: { n: 1 },
     })

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
-import { askKeeping, eraseClass, eraseNames } from '#client/link/api/retention.ts'
+import { fetchClassRetention, eraseClass, eraseNames } from '#client/link/api/retention.ts'
 import * as api from '#client/link/api/work.ts'
-import { askOwnWork } from '#client/link/api/own-work.ts'
+import { fetchOwnWork } from '#client/link/api/own-work.ts'
 import { refusals } from '#server/store/refusals.ts'
 import type { Store } from '#server/store/types.ts'
 import { WorkQuota } from '#server/work/quota.ts'
@@ -14,7 +14,7 @@ import { aSheet } from '../harness/sheet.ts'
 import { memoryStore } from '../store/memory.ts'
 import { aClass } from '../store/samples.ts'
 import { aPiece } from '../store/work-contract.ts'
-import { classAtWork, ITEM, pagesAsk, sure } from './class-at-work.ts'
+import { classAtWork, ITEM, routeFetchTo, sure } from './class-at-work.ts'
 
 const memory = memoryStore()
 /** The number of upcoming writes that are stored but reported as failed. */
@@ -33,7 +33,7 @@ beforeAll(async () => {
   served = await serve({ store })
 })
 afterAll(() => served.stop())
-beforeEach(() => pagesAsk(() => served.url))
+beforeEach(() => routeFetchTo(() => served.url))
 
 /** Creates a class in which Ada has the worksheet open. */
 async function withAda(students = 1) {
@@ -45,7 +45,7 @@ async function withAda(students = 1) {
     all,
     page: api.pieceWriter(ada, ITEM, 0),
     hers: { student: ada.id, item: ITEM },
-    pieces: async () => (await sure(api.askClassWork(instructor))).pieces,
+    pieces: async () => (await sure(api.fetchClassWork(instructor))).pieces,
     instructorView: () => joinAt(served.url, instructor.code, { role: 'host', secret: instructor.key }),
   }
 }
@@ -53,11 +53,11 @@ async function withAda(students = 1) {
 test('a draft is private, and the instructor sees only the submitted content', async () => {
   const { instructor, ada, page, hers, pieces } = await withAda()
   await sure(page.save(aSheet('half a thought')))
-  expect([await pieces(), (await api.askPiece(instructor, hers)).ok]).toEqual([[], false])
+  expect([await pieces(), (await api.fetchSubmission(instructor, hers)).ok]).toEqual([[], false])
   await sure(page.handIn(aSheet('done')))
   await sure(page.save(aSheet('second thoughts')))
-  expect(await sure(api.askPiece(instructor, hers))).toMatchObject({ content: aSheet('done'), handed: { n: 1 } })
-  expect(await sure(api.askOwnPiece(ada, ITEM))).toMatchObject({ content: aSheet('second thoughts'), hasDraft: true })
+  expect(await sure(api.fetchSubmission(instructor, hers))).toMatchObject({ content: aSheet('done'), handed: { n: 1 } })
+  expect(await sure(api.fetchOwnPiece(ada, ITEM))).toMatchObject({ content: aSheet('second thoughts'), hasDraft: true })
 })
 
 test('a stale draft from a second laptop overwrites nothing and receives the newer version', async () => {
@@ -95,7 +95,7 @@ test('a grade refers to the submission that was graded', async () => {
   await sure(page.handIn(aSheet('second')))
   expect((await sure(api.markPiece(instructor, hers, { ...mark, level: 'excellent' }))).outcome).toBe('changed')
   expect(await standing()).toEqual(['changed'])
-  expect((await sure(askOwnWork(ada))).pieces).toMatchObject([{ mark, handed: { n: 2 } }])
+  expect((await sure(fetchOwnWork(ada))).pieces).toMatchObject([{ mark, handed: { n: 2 } }])
   await sure(api.markPiece(instructor, hers, { of: 2, level: null, line: '' }))
   expect(await standing()).toEqual(['unmarked'])
 })
@@ -111,7 +111,7 @@ test('refuses an invalid or wrong worksheet and a look-alike name, without enrol
   expect(await api.putIn(instructor, ITEM, { who: { name: 'student 1' }, content: aSheet('text') })).toMatchObject({
     reason: expect.stringContaining('like this one: Student 1'),
   })
-  expect([await pieces(), (await sure(api.askClassWork(instructor))).students.length]).toEqual([[], 1])
+  expect([await pieces(), (await sure(api.fetchClassWork(instructor))).students.length]).toEqual([[], 1])
 })
 
 test('a closed class accepts work and grades, and new names only from its instructor', async () => {
@@ -125,7 +125,7 @@ test('a closed class accepts work and grades, and new names only from its instru
   const first = await byMail()
   expect([await byMail(), first.handed.by, (await pieces()).length]).toEqual([first, 'instructor', 2])
   const { token } = await sure(api.renewSeat(instructor, first.student))
-  expect((await sure(askOwnWork({ ...instructor, key: token }))).student.name).toBe('Zoe')
+  expect((await sure(fetchOwnWork({ ...instructor, key: token }))).student.name).toBe('Zoe')
 })
 
 test("a renewed token gives access to the student's work, and invalidates the old token and page", async () => {
@@ -133,8 +133,8 @@ test("a renewed token gives access to the student's work, and invalidates the ol
   const old = await joinAt(served.url, instructor.code, { role: 'student', name: 'Ada', token: ada.key })
   await sure(page.save(aSheet('mine')))
   const { token } = await sure(api.renewSeat(instructor, ada.id))
-  expect((await sure(api.askOwnPiece({ ...ada, key: token }, ITEM))).content).toEqual(aSheet('mine'))
-  expect((await api.askOwnPiece(ada, ITEM)).ok).toBe(false)
+  expect((await sure(api.fetchOwnPiece({ ...ada, key: token }, ITEM))).content).toEqual(aSheet('mine'))
+  expect((await api.fetchOwnPiece(ada, ITEM)).ok).toBe(false)
   expect((await until('the old page to be closed', () => old.closed)).code).toBe(CLOSED.removed)
 })
 
@@ -142,7 +142,7 @@ test('a full roster evicts a student without work', async () => {
   const { instructor, all, page } = await withAda(STUDENTS_MAX)
   await sure(page.save(aSheet('mine')))
   await sure(api.enrol(instructor.code, 'One more'))
-  const listed = (await sure(api.askClassWork(instructor))).students.map(({ id }) => id)
+  const listed = (await sure(api.fetchClassWork(instructor))).students.map(({ id }) => id)
   expect(all.slice(0, 2).map(({ id }) => listed.includes(id))).toEqual([true, false])
 })
 
@@ -154,13 +154,13 @@ test('work is deleted with its student, with the names and with the class', asyn
     await done((await instructorView()).command({ kind: 'remove', student: ada.id }))
     expect(await left(instructor.code)).toBe(1)
     await sure(erase(instructor.code, instructor.key))
-    expect([await left(instructor.code), (await api.askClassWork(instructor)).ok]).toEqual([0, false])
+    expect([await left(instructor.code), (await api.fetchClassWork(instructor)).ok]).toEqual([0, false])
   }
 })
 
 test("the first submission extends a class's retention to 180 days", async () => {
   const { instructor, page } = await withAda()
-  const days = async () => (await sure(askKeeping(instructor.code, instructor.key))).keepDays
+  const days = async () => (await sure(fetchClassRetention(instructor.code, instructor.key))).keepDays
   await sure(page.save(aSheet('draft')))
   expect(await days()).toBe(30)
   await sure(page.handIn(aSheet('done')))

@@ -22,7 +22,7 @@ const kept = (atMs: number, node: string) =>
     operation: { kind: 'x' },
     deadlineAtMs: atMs + deadlineMs,
   })
-const asked = (atMs: number, node: string, request = 'c0/1', hop = 0) =>
+const requested = (atMs: number, node: string, request = 'c0/1', hop = 0) =>
   at(atMs, 'requested', {
     node,
     request,
@@ -61,7 +61,7 @@ const score = (...facts: Fact[]) => {
 test('excuses a request to a partitioned node unless the nodes that it needs are reachable', () => {
   const cutOff = (needs: Need) => {
     const state = newScore(ids)
-    for (const fact of [cut(0, ['A', 'B']), asked(1_000, 'A'), expired(1_000 + deadlineMs)])
+    for (const fact of [cut(0, ['A', 'B']), requested(1_000, 'A'), expired(1_000 + deadlineMs)])
       foldScore(state, fact, { needs: () => needs })
     return scoreOf(state, true).missed
   }
@@ -81,7 +81,7 @@ describe('safety', () => {
 })
 
 describe('availability', () => {
-  const wait = asked(1_000, 'A')
+  const wait = requested(1_000, 'A')
   const gone = expired(21_000)
   test('is null until a request has finished', () => expect(score(wait).inTime).toBeNull())
   test('counts a reply before the deadline', () =>
@@ -126,7 +126,7 @@ describe('availability', () => {
   test('measures a queued request from when the client sent it', () => {
     const paused = at(500, 'paused', { node: 'A' })
     const woken = (atMs: number) => at(atMs, 'resumed', { node: 'A', pausedMs: atMs - 500, heldCount: 1 })
-    const taken = (atMs: number) => ({ ...asked(atMs, 'A'), deadlineAtMs: 21_000 })
+    const taken = (atMs: number) => ({ ...requested(atMs, 'A'), deadlineAtMs: 21_000 })
     // The node runs for exactly half of the request's time, and then for slightly less.
     expect(score(paused, kept(1_000, 'A'), woken(11_000), taken(11_000), gone)).toMatchObject({ missed: 1, excused: 0 })
     expect(score(paused, kept(1_000, 'A'), woken(11_001), taken(11_001), gone)).toMatchObject({ missed: 0, excused: 1 })
@@ -160,9 +160,9 @@ describe('availability', () => {
     expect(score(lossy(50), wait, gone)).toMatchObject({ missed: 1 })
   })
   test('attributes a redirected request to the first node', () =>
-    expect(score(cut(500, ['A', 'B']), wait, asked(1_600, 'C', 'c0/1', 1), gone)).toMatchObject({ excused: 1 }))
+    expect(score(cut(500, ['A', 'B']), wait, requested(1_600, 'C', 'c0/1', 1), gone)).toMatchObject({ excused: 1 }))
   test('counts a request lost in a redirect loop when its client sends the next', () => {
-    expect(score(wait, asked(30_000, 'B', 'c0/2'))).toMatchObject({ missed: 1, excused: 0 })
+    expect(score(wait, requested(30_000, 'B', 'c0/2'))).toMatchObject({ missed: 1, excused: 0 })
   })
   test('excuses a rejection by a crashed node, but not by a full one', () => {
     expect(

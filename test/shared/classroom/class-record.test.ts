@@ -5,7 +5,7 @@ import { brief, choosePlan, closeClass, debrief, setUp, startRound } from '#shar
 import { formClusters, freeSeat, seatOf, takeSeat } from '#shared/classroom/seats.ts'
 import { joinClass, removeStudent, renameStudent } from '#shared/classroom/students.ts'
 import type { Change, ClassRecord } from '#shared/classroom/class-record.ts'
-import { answerAfter, ask, closeQuestion } from '#shared/classroom/asking/questions.ts'
+import { answerAfter, openQuestion, closeQuestion } from '#shared/classroom/asking/questions.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import { ROUND_MS_MAX } from '#shared/classroom/round-length.ts'
 import { scenarios } from '#shared/missions/index.ts'
@@ -162,25 +162,30 @@ describe('ClassRecord', () => {
     const round = must(startRound(briefing, named(briefing), true, new Set()))
     const over = must(debrief(round))
     const question = { n: 1, text: 'Who led?', options: ['A', 'B'] }
-    expect(refusal(ask(must(closeClass(over)), question))).toBe('This class has ended.')
+    expect(refusal(openQuestion(must(closeClass(over)), question))).toBe('This class has ended.')
     // Starting a round clears a question from the briefing.
-    expect(must(startRound(must(ask(briefing, question)), named(briefing), true, new Set())).question).toBeUndefined()
+    expect(
+      must(startRound(must(openQuestion(briefing, question)), named(briefing), true, new Set())).question,
+    ).toBeUndefined()
     // During a round, answers go into the recordings.
-    expect(must(ask(round, question)).question).toEqual({ ...question, open: true })
-    expect(refusal(answerAfter(must(ask(round, question)), 's0', 1, { option: 0, confidence: 50 }))).toBe(
+    expect(must(openQuestion(round, question)).question).toEqual({ ...question, open: true })
+    expect(refusal(answerAfter(must(openQuestion(round, question)), 's0', 1, { option: 0, confidence: 50 }))).toBe(
       'This question is closed.',
     )
-    let asked = must(ask(over, question))
+    let withQuestion = must(openQuestion(over, question))
     for (const [who, option] of [
       ['s0', 0],
       ['s1', 1],
       ['s0', 1],
     ] as const)
-      asked = must(answerAfter(asked, who, 1, { option, confidence: 75 }))
-    expect(asked.question?.answers).toEqual({ s0: { option: 1, confidence: 75 }, s1: { option: 1, confidence: 75 } })
-    expect(refusal(answerAfter(asked, 's0', 2, { option: 0, confidence: 50 }))).toBe('This question is closed.')
-    expect(refusal(answerAfter(asked, 's0', 1, { option: 2, confidence: 50 }))).toBe('There is no such answer.')
-    const closed = must(closeQuestion(asked))
+      withQuestion = must(answerAfter(withQuestion, who, 1, { option, confidence: 75 }))
+    expect(withQuestion.question?.answers).toEqual({
+      s0: { option: 1, confidence: 75 },
+      s1: { option: 1, confidence: 75 },
+    })
+    expect(refusal(answerAfter(withQuestion, 's0', 2, { option: 0, confidence: 50 }))).toBe('This question is closed.')
+    expect(refusal(answerAfter(withQuestion, 's0', 1, { option: 2, confidence: 50 }))).toBe('There is no such answer.')
+    const closed = must(closeQuestion(withQuestion))
     expect(refusal(answerAfter(closed, 's2', 1, { option: 0, confidence: 50 }))).toBe('This question is closed.')
     expect(must(brief(closed, ['s0'])).question).toBeUndefined()
   })

@@ -39,7 +39,7 @@ function numbering(): Toy {
   let next = 10
   return {
     ...toys['unordered-queue']!,
-    ask: random => (random(5) < 3 ? { f: 'dequeue', arg: null } : { f: 'enqueue', arg: next++ }),
+    randomRequest: random => (random(5) < 3 ? { f: 'dequeue', arg: null } : { f: 'enqueue', arg: next++ }),
     lie: (_, { f }) => (f === 'dequeue' ? null : undefined),
   }
 }

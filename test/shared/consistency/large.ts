@@ -16,7 +16,7 @@ export interface Large {
   lostIn1000: number
 }
 
-function ask(
+function randomRequest(
   type: string,
   random: Random,
   values: number,
@@ -46,7 +46,7 @@ function ask(
     default: {
       const toy = toys[type]
       if (toy === undefined) throw new Error(`no toy for the model ${type}`)
-      return toy.ask(random)
+      return toy.randomRequest(random)
     }
   }
 }
@@ -78,11 +78,11 @@ export function largeHistory(
     if (who.open === null) {
       if (operations.length === count) continue
       const key = keys === 0 ? null : String(random(keys))
-      const asked = ask(type, random, values, who.client, operations.length)
+      const request = randomRequest(type, random, values, who.client, operations.length)
       const operation: Operation = {
         id: operations.length,
         client: who.client,
-        ...asked,
+        ...request,
         key,
         status: 'info',
         call: now++,

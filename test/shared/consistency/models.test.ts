@@ -24,10 +24,10 @@ function untruths(type: string, model: Model): string[] {
   const random = randomOf(7)
   const found = new Set<string>()
   const operation = (state: Json): Operation => {
-    const asked = toy.ask(random)
-    const right = toy.act(state, asked)?.result
-    const result = [right, toy.lie(random, asked), undefined][random(3)]
-    return { id: 0, client: 0, key: 'x', ...asked, status: 'ok', call: 0, ret: 1, result }
+    const request = toy.randomRequest(random)
+    const right = toy.act(state, request)?.result
+    const result = [right, toy.lie(random, request), undefined][random(3)]
+    return { id: 0, client: 0, key: 'x', ...request, status: 'ok', call: 0, ret: 1, result }
   }
   const states: Json[] = [frozen(model.init)]
   for (let i = 0; i < 4000; i++) {
@@ -126,37 +126,37 @@ describe('models satisfy the Model contract', () => {
 })
 
 describe('model validation says what was expected', () => {
-  const asked = (
+  const request = (
     f: string,
     arg: Json,
     result?: Json,
     key: string | null = null,
   ): Parameters<ModelKind['refuse']>[0] => ({ f, arg, result, status: 'ok', key })
   test.each([
-    ['register', asked('get', null), 'f must be "read" or "write"'],
-    ['register', asked('read', 1), 'a read takes no arg'],
-    ['cas-register', asked('swap', 1), 'f must be "read", "write" or "cas"'],
-    ['cas-register', asked('cas', [1]), 'the arg of a cas must be [from, to]'],
+    ['register', request('get', null), 'f must be "read" or "write"'],
+    ['register', request('read', 1), 'a read takes no arg'],
+    ['cas-register', request('swap', 1), 'f must be "read", "write" or "cas"'],
+    ['cas-register', request('cas', [1]), 'the arg of a cas must be [from, to]'],
     [
       'cas-register',
-      asked('cas', [1, 2], 'ok'),
+      request('cas', [1, 2], 'ok'),
       'the result of a cas must be true (done) or false (refused), or left out',
     ],
-    ['kv', asked('read', null), 'f must be "get", "put" or "append"'],
-    ['kv', asked('get', null), 'get needs a key'],
-    ['kv', asked('get', null, 3, 'x'), 'the result of get must be a text, or left out'],
-    ['kv', asked('append', 3, undefined, 'x'), 'the arg of append must be a text'],
-    ['mutex', asked('lock', null), 'f must be "acquire" or "release"'],
-    ['mutex', asked('acquire', null, false), 'acquire answers nothing: leave result out'],
-    ['counter', asked('add', 1), 'f must be "increment", "decrement" or "read"'],
-    ['counter', asked('increment', 1.5), 'the arg of increment must be a whole number, or left out for 1'],
-    ['counter', asked('read', null, '3'), 'the result of a read must be a whole number, or left out'],
-    ['owned-mutex', asked('acquire', [1]), 'the arg of acquire must be the owner, a number or a text, or left out'],
-    ['set', asked('remove', 1), 'f must be "add" or "read"'],
-    ['set', asked('read', null, 1), 'the result of a read must be an array of all elements, or left out'],
-    ['queue', asked('pop', null), 'f must be "enqueue" or "dequeue"'],
-    ['queue', asked('enqueue', null), 'enqueue needs an arg: a value, not null, which stands for an empty queue'],
-    ['queue', asked('dequeue', 1), 'dequeue takes no arg'],
+    ['kv', request('read', null), 'f must be "get", "put" or "append"'],
+    ['kv', request('get', null), 'get needs a key'],
+    ['kv', request('get', null, 3, 'x'), 'the result of get must be a text, or left out'],
+    ['kv', request('append', 3, undefined, 'x'), 'the arg of append must be a text'],
+    ['mutex', request('lock', null), 'f must be "acquire" or "release"'],
+    ['mutex', request('acquire', null, false), 'acquire answers nothing: leave result out'],
+    ['counter', request('add', 1), 'f must be "increment", "decrement" or "read"'],
+    ['counter', request('increment', 1.5), 'the arg of increment must be a whole number, or left out for 1'],
+    ['counter', request('read', null, '3'), 'the result of a read must be a whole number, or left out'],
+    ['owned-mutex', request('acquire', [1]), 'the arg of acquire must be the owner, a number or a text, or left out'],
+    ['set', request('remove', 1), 'f must be "add" or "read"'],
+    ['set', request('read', null, 1), 'the result of a read must be an array of all elements, or left out'],
+    ['queue', request('pop', null), 'f must be "enqueue" or "dequeue"'],
+    ['queue', request('enqueue', null), 'enqueue needs an arg: a value, not null, which stands for an empty queue'],
+    ['queue', request('dequeue', 1), 'dequeue takes no arg'],
   ])('%s: %o', (type, operation, errorText) => expect(kindOf(type).refuse(operation)).toBe(errorText))
 
   test.each([
@@ -167,15 +167,15 @@ describe('model validation says what was expected', () => {
   ])('initial state of a %s: %o', (type, init, errorText) => expect(kindOf(type).refuseInit(init)).toBe(errorText))
 
   test('accepts valid operations', () => {
-    const fitting: [string, ReturnType<typeof asked>][] = [
-      ['register', asked('write', 3, null)],
-      ['register', asked('read', null, 3)],
-      ['cas-register', asked('cas', [1, null], false)],
-      ['kv', asked('append', 'a', undefined, 'x')],
-      ['mutex', asked('release', null)],
-      ['counter', asked('decrement', null)],
-      ['counter', asked('read', null, -1)],
-      ['queue', asked('dequeue', null, null)],
+    const fitting: [string, ReturnType<typeof request>][] = [
+      ['register', request('write', 3, null)],
+      ['register', request('read', null, 3)],
+      ['cas-register', request('cas', [1, null], false)],
+      ['kv', request('append', 'a', undefined, 'x')],
+      ['mutex', request('release', null)],
+      ['counter', request('decrement', null)],
+      ['counter', request('read', null, -1)],
+      ['queue', request('dequeue', null, null)],
     ]
     expect(fitting.map(([type, operation]) => kindOf(type).refuse(operation))).toEqual(fitting.map(() => null))
   })

@@ -13,7 +13,7 @@ export function randomOf(seed: number): Random {
   }
 }
 
-type Asked = Pick<Operation, 'f' | 'arg'>
+type OperationRequest = Pick<Operation, 'f' | 'arg'>
 
 /**
  * A reference implementation of an object, for generating histories. It shares no code with the models, and so none of
@@ -21,11 +21,11 @@ type Asked = Pick<Operation, 'f' | 'arg'>
  */
 export interface Toy {
   inits: readonly Json[]
-  ask(random: Random): Asked
+  randomRequest(random: Random): OperationRequest
   /** Returns the next state and the result, or null if the operation is not possible in this state. */
-  act(state: Json, asked: Asked): { state: Json; result?: Json } | null
+  act(state: Json, request: OperationRequest): { state: Json; result?: Json } | null
   /** Returns a random result, which may be wrong. */
-  lie(random: Random, asked: Asked): Json | undefined
+  lie(random: Random, request: OperationRequest): Json | undefined
 }
 
 const values: readonly Json[] = [0, 1, 2]
@@ -36,13 +36,13 @@ const strings = ['a', 'b', 'ab']
 export const toys: { readonly [type: string]: Toy } = {
   register: {
     inits: [null, 0],
-    ask: random => (random(2) === 0 ? { f: 'read', arg: null } : { f: 'write', arg: one(random, values) }),
+    randomRequest: random => (random(2) === 0 ? { f: 'read', arg: null } : { f: 'write', arg: one(random, values) }),
     act: (state, { f, arg }) => (f === 'read' ? { state, result: state } : { state: arg }),
     lie: (random, { f }) => (f === 'read' ? one(random, [null, ...values]) : undefined),
   },
   'cas-register': {
     inits: [null, 0],
-    ask(random) {
+    randomRequest(random) {
       const f = one(random, ['read', 'write', 'cas', 'cas'])
       return {
         f,
@@ -59,7 +59,7 @@ export const toys: { readonly [type: string]: Toy } = {
   },
   kv: {
     inits: [''],
-    ask(random) {
+    randomRequest(random) {
       const f = one(random, ['get', 'get', 'append', 'append', 'put'])
       return { f, arg: f === 'get' ? null : one(random, strings) }
     },
@@ -69,13 +69,13 @@ export const toys: { readonly [type: string]: Toy } = {
   },
   mutex: {
     inits: [false, false, true],
-    ask: random => ({ f: one(random, ['acquire', 'release']), arg: null }),
+    randomRequest: random => ({ f: one(random, ['acquire', 'release']), arg: null }),
     act: (locked, { f }) => (locked === (f === 'acquire') ? null : { state: f === 'acquire' }),
     lie: () => undefined,
   },
   counter: {
     inits: [0, 1],
-    ask(random) {
+    randomRequest(random) {
       const f = one(random, ['read', 'read', 'increment', 'increment', 'decrement'])
       return { f, arg: f === 'read' ? null : one(random, [null, 1, 2]) }
     },
@@ -88,7 +88,8 @@ export const toys: { readonly [type: string]: Toy } = {
   },
   queue: {
     inits: [[], [], [1]],
-    ask: random => (random(2) === 0 ? { f: 'dequeue', arg: null } : { f: 'enqueue', arg: one(random, values) }),
+    randomRequest: random =>
+      random(2) === 0 ? { f: 'dequeue', arg: null } : { f: 'enqueue', arg: one(random, values) },
     act(state, { f, arg }) {
       const waiting = state as readonly Json[]
       if (f === 'enqueue') return { state: [...waiting, arg] }
@@ -98,14 +99,15 @@ export const toys: { readonly [type: string]: Toy } = {
   },
   'owned-mutex': {
     inits: [null, null, 0],
-    ask: random => ({ f: one(random, ['acquire', 'release']), arg: random(2) }),
+    randomRequest: random => ({ f: one(random, ['acquire', 'release']), arg: random(2) }),
     act: (holder, { f, arg }) =>
       holder === (f === 'acquire' ? null : arg) ? { state: f === 'acquire' ? arg : null } : null,
     lie: () => undefined,
   },
   'unordered-queue': {
     inits: [[], [], [1]],
-    ask: random => (random(2) === 0 ? { f: 'dequeue', arg: null } : { f: 'enqueue', arg: one(random, values) }),
+    randomRequest: random =>
+      random(2) === 0 ? { f: 'dequeue', arg: null } : { f: 'enqueue', arg: one(random, values) },
     act(state, { f, arg }) {
       const waiting = state as readonly Json[]
       const middle = waiting.length >> 1
@@ -117,7 +119,7 @@ export const toys: { readonly [type: string]: Toy } = {
   },
   set: {
     inits: [[], [], [1]],
-    ask: random => (random(2) === 0 ? { f: 'read', arg: null } : { f: 'add', arg: one(random, values) }),
+    randomRequest: random => (random(2) === 0 ? { f: 'read', arg: null } : { f: 'add', arg: one(random, values) }),
     act: (state, { f, arg }) =>
       f === 'read'
         ? { state, result: state }
@@ -171,7 +173,7 @@ export function randomHistory(type: string, seed: number, sizes: Sizes = sizesSm
       const operation: Operation = {
         id: operations.length,
         client: who.client,
-        ...toy.ask(random),
+        ...toy.randomRequest(random),
         key: one(random, keys),
         status: 'info',
         call: now++,

@@ -85,9 +85,9 @@ describe.each(['register', 'cas-register', 'kv'])('a %s whose updates return the
   const plain = toys[type]!
   const swapping: Toy = {
     ...plain,
-    act: (state, asked) => ({ result: state, ...plain.act(state, asked)! }),
-    lie: (random, asked) =>
-      plain.lie(random, asked.f === 'cas' ? asked : { f: type === 'kv' ? 'get' : 'read', arg: null }),
+    act: (state, request) => ({ result: state, ...plain.act(state, request)! }),
+    lie: (random, request) =>
+      plain.lie(random, request.f === 'cas' ? request : { f: type === 'kv' ? 'get' : 'read', arg: null }),
   }
   const step: Model['step'] = (state, one) => {
     const real = swapping.act(state, one)!

@@ -27,18 +27,18 @@ type Own<K extends FactKind> = K extends FactKind
       because?: number[]
     }
   : never
-const ask = { request: 'r', customer: 2, operation: { kind: 'x', parcel: 1004 }, deadlineAtMs: 9 }
+const request = { request: 'r', customer: 2, operation: { kind: 'x', parcel: 1004 }, deadlineAtMs: 9 }
 const mail = { message: 'm', from: 'C', to: 'D', copy: 0 }
 const act = { action: { kind: 'x' }, message: null, request: null, rule: null }
 const lossy = { fault: 'f', type: 'loss', nodes: [], links: [], params: { from: ['B'], to: ['C', 'D'], share: 35 } }
 
 /** Sample facts of every kind, in every variant that has its own text. A missing kind is a compile error. */
 const samples = {
-  asked: [{ ...ask, to: 'B' }],
+  asked: [{ ...request, to: 'B' }],
   requested: [
-    { ...ask, local: 1, hop: 0 },
-    { ...ask, local: 1, hop: 1 },
-    { ...ask, local: 1, hop: 0, because: [3] },
+    { ...request, local: 1, hop: 0 },
+    { ...request, local: 1, hop: 1 },
+    { ...request, local: 1, hop: 0, because: [3] },
   ],
   unreached: [{ request: 'r', customer: 2, to: 'B' }],
   sent: [{ message: 'm', to: 'C', body: { kind: 'BEAT' }, arrivals: [] }],

@@ -177,18 +177,18 @@ export function ensureRefuses(registry: FaultRegistry, type: string, { sample }:
   ]) {
     const one = bench({ registry, nodes: NODES })
     one.fault(100, 'f', type, what, durationMs)
-    const asked = `${type} with ${JSON.stringify(what)} for ${durationMs} ms`
+    const description = `${type} with ${JSON.stringify(what)} for ${durationMs} ms`
     ensureEqual(
       one.facts.map(fact => fact.kind),
       ['fault-refused'],
-      asked,
+      description,
     )
     const errorTexts = one.of('fault-refused').map(({ reason }) => describeFaultRefusal(reason, registry))
     ensure(
       /^[A-Za-z].* .*\.$/.test(errorTexts.join()) && !/\(.*\)/.test(errorTexts.join()),
-      `${asked} is refused in a sentence`,
+      `${description} is refused in a sentence`,
     )
-    ensureEqual(one.sim.world.faults, [], `${asked} does not act`)
+    ensureEqual(one.sim.world.faults, [], `${description} does not act`)
   }
   for (const durationMs of [1, defaultDurationMs, durationMsMax, ...(fault.untilHealed ? [null] : [])]) {
     const one = bench({ registry, nodes: NODES })

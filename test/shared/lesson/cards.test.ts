@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { ASK_LENGTH_MAX, IDEA_LENGTH_MAX } from '#shared/lesson/cards/card.ts'
+import { CARD_QUESTION_LENGTH_MAX, IDEA_LENGTH_MAX } from '#shared/lesson/cards/card.ts'
 import type { CardText } from '#shared/lesson/cards/card.ts'
 import { english } from '#shared/lesson/cards/deck/en.ts'
 import { spanish } from '#shared/lesson/cards/deck/es.ts'
@@ -47,7 +47,9 @@ describe.each([
     expect(
       all.flatMap(({ idea }) => idea).filter(line => line.length > IDEA_LENGTH_MAX || line.split(' ').length > 12),
     ).toEqual([])
-    expect(all.map(({ ask }) => ask).filter(ask => ask.length > ASK_LENGTH_MAX)).toEqual([])
+    expect(all.map(({ question }) => question).filter(question => question.length > CARD_QUESTION_LENGTH_MAX)).toEqual(
+      [],
+    )
   })
 
   test('each vote has two to four distinct, short options and a valid correct one', () => {

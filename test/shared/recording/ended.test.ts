@@ -12,7 +12,7 @@ test('accepts an action persisted after the `end` input, but not a `closed` entr
     chaos: 'none',
     level: 'L2',
   })
-  const asked = (closedMs: number): (string | null)[] => {
+  const errorsFor = (closedMs: number): (string | null)[] => {
     const check = entryCheck(header)
     return [
       { t: 'input', input: { kind: 'end', atMs: 5_000 } },
@@ -20,6 +20,6 @@ test('accepts an action persisted after the `end` input, but not a `closed` entr
       { t: 'closed', atMs: closedMs, facts: 3, digest: '0123456789abcdef' },
     ].map(entry => check(entry))
   }
-  expect(asked(5_000)).toEqual([null, null, null])
-  expect(asked(4_999)[2]).toBe('its time runs backwards, from 5000 to 4999 ms')
+  expect(errorsFor(5_000)).toEqual([null, null, null])
+  expect(errorsFor(4_999)[2]).toBe('its time runs backwards, from 5000 to 4999 ms')
 })

@@ -44,17 +44,17 @@ describe.each(rounds)('the report of %s with %s faults, seed %i, matches brute f
 
   test('requests, latencies and errors', () => {
     const { answered, refused, timeout, unreachable, open } = fates(facts)
-    const asked = answered + refused + timeout + unreachable + open
+    const requestCount = answered + refused + timeout + unreachable + open
     const served = facts.flatMap(fact => (fact.kind === 'replied' && !turnsAway(fact.reply) ? fact : []))
     const tookMs = served.map(fact => fact.tookMs)
     const latencyMs = Object.fromEntries(PERCENTILES.map(percent => [String(percent), percentile(tookMs, percent)]))
     const { missed, excused } = metrics.score
     expect(missed + excused).toBe(refused + timeout + unreachable)
     expect(metrics.clients).toEqual(
-      asked === 0
+      requestCount === 0
         ? null
         : {
-            asked,
+            asked: requestCount,
             answered,
             refused,
             missed,

@@ -67,7 +67,7 @@ describe('bets', () => {
     ['Slow', fault(10_000, 'hold', { from: ['B'], to: ['A'] })],
   ])('settles a silence as "%s" at the time of the question, even if answered late', (right, cause) => {
     expect(revealed(heartbeat, 60_000, cause, bet(55_000, { agoMs: 35_000 })).bets).toMatchObject([
-      { askedMs: 20_000, outcome: { right, isWon: right === 'Dead' } },
+      { promptedAtMs: 20_000, outcome: { right, isWon: right === 'Dead' } },
     ])
   })
 
@@ -77,7 +77,7 @@ describe('bets', () => {
       bet(2_000, { bet: 'term', answer: 2 }),
       bet(40_000, { bet: 'follows' }),
     ]
-    expect(revealed(election, 60_000, ...bets).bets).toMatchObject([{ askedMs: 40_000, outcome: null }])
+    expect(revealed(election, 60_000, ...bets).bets).toMatchObject([{ promptedAtMs: 40_000, outcome: null }])
     expect(replay(playableIn(encodeRecording(recorded(election, 60_000, ...bets)))!).digest).toBe(
       replay(recorded(election, 60_000)).digest,
     )

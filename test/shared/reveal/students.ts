@@ -135,16 +135,16 @@ export function sit(
     const what = bets.see(level, self, atMs)
     if (what !== null) things.push({ atMs, what })
     if (self === null || slips === 'idle') return
-    const asked = bets.asked()
-    if (asked?.askedMs === atMs - 3_000)
+    const prompt = bets.currentPrompt()
+    if (prompt?.promptedAtMs === atMs - 3_000)
       put({
         kind: 'bet',
         atMs,
         seat,
-        bet: asked.bet,
-        values: asked.values,
-        answer: pick(mission.bets![asked.bet]!.answers.length),
-        agoMs: atMs - asked.aboutMs,
+        bet: prompt.bet,
+        values: prompt.values,
+        answer: pick(mission.bets![prompt.bet]!.answers.length),
+        agoMs: atMs - prompt.aboutMs,
       })
     const open = openQuestions(mission, level, self).filter(({ action }) => action !== null)
     student.dueMs = new Map(

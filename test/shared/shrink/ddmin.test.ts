@@ -52,26 +52,26 @@ describe('delta debugging', () => {
   test('runs at most n^2 + 3n + 1 tests', () => {
     fc.assert(
       fc.property(lists, ({ length, needs }) => {
-        let asked = 0
+        let calls = 0
         ddmin(numbers(length), some => {
-          asked++
+          calls++
           return needs.some(need => need.every(item => some.includes(item)))
         })
-        expect(asked).toBeLessThanOrEqual(length * length + 3 * length + 1)
+        expect(calls).toBeLessThanOrEqual(length * length + 3 * length + 1)
       }),
       runs({ test: 500, soak: 5_000 }),
     )
   })
 
   test('finds one item in a thousand with fewer than 40 tests', () => {
-    let asked = 0
+    let calls = 0
     expect(
       ddmin(numbers(1_000), some => {
-        asked++
+        calls++
         return some.includes(617)
       }),
     ).toEqual([617])
-    expect(asked).toBeLessThan(40)
+    expect(calls).toBeLessThan(40)
   })
 
   test('returns the list unchanged if no sublist fails', () =>

@@ -64,8 +64,8 @@ describe.each(cases)('a run with random faults that exposes %s', (rules, failure
   })
 
   test('stops when `shouldStop` returns true', () => {
-    let asked = 0
-    const some = shrunkOf(round, failure, { ...all, enough: () => ++asked > 2 })
+    let calls = 0
+    const some = shrunkOf(round, failure, { ...all, enough: () => ++calls > 2 })
     expect(some.smallest).toBe(false)
     expect(some.runs).toBeLessThan(shrunk.runs)
     expect(wrongsOf(election, round, failure, some)).toEqual([])

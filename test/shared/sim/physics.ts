@@ -79,7 +79,7 @@ export function physics(start: World, settings: Settings, registry: FaultRegistr
   const active = new Map<string, Active>()
   const requested = new Map<RequestId, FactNo>()
   const session = new Map<number, FactNo>()
-  const asked = new Map<RequestId, FactOf<'asked'>>()
+  const queuedRequests = new Map<RequestId, FactOf<'asked'>>()
   const deadlines = new Map<RequestId, SimMs>()
   let next = 0
   let nowMs = 0
@@ -234,7 +234,7 @@ export function physics(start: World, settings: Settings, registry: FaultRegistr
     )
     deadlines.set(fact.request, fact.deadlineAtMs)
     session.set(fact.customer, fact.n)
-    asked.set(fact.request, fact)
+    queuedRequests.set(fact.request, fact)
   }
 
   function causes(fact: Fact): void {
@@ -261,7 +261,7 @@ export function physics(start: World, settings: Settings, registry: FaultRegistr
       allowed.add(last)
     }
     if (fact.kind === 'expired' && fact.node === null) {
-      const began = requested.get(fact.request) ?? asked.get(fact.request)?.n
+      const began = requested.get(fact.request) ?? queuedRequests.get(fact.request)?.n
       law(began === undefined || fact.before.includes(began), fact, 'nothing says what it waited for')
       allowed.add(began)
     }
@@ -362,7 +362,7 @@ export function physics(start: World, settings: Settings, registry: FaultRegistr
       }
       case 'requested': {
         law(!one.waiting.has(fact.request), fact, 'it waits here already')
-        const before = asked.get(fact.request)
+        const before = queuedRequests.get(fact.request)
         law(
           fact.hop > 0 ||
             (before === undefined

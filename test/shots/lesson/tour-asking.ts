@@ -4,7 +4,7 @@ import type { TestPage } from '../../server/harness/classroom.ts'
 import type { Walk } from '../tour-class.ts'
 
 /** Tours repeated votes on a lobby question and on a card's question, and the pre- and post-course surveys. */
-export async function asking({ url, look, visit }: Walk): Promise<void> {
+export async function tourQuestions({ url, look, visit }: Walk): Promise<void> {
   const { code, secret } = await openAt(url)
   const instructor = await joinAt(url, code, { role: 'host', secret, device: 'tour' })
   const others: TestPage[] = []

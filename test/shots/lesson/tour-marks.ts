@@ -1,6 +1,6 @@
 import { beginWork } from '#shared/lesson/sheets/sheet-work.ts'
 import { sheetOf } from '#shared/lesson/sheets/registry.ts'
-import { ask, playedClass } from '../../server/harness/shared-class.ts'
+import { httpRequest, playedClass } from '../../server/harness/shared-class.ts'
 import type { Walk } from '../tour-class.ts'
 
 const STUDENTS = 14
@@ -25,7 +25,7 @@ export async function marks({ url, look, visit }: Walk): Promise<void> {
   }
   for (const token of tokens.slice(0, HANDED_IN)) {
     const body = { base: 0, writer: 'tour', count: 1, handIn: true, content }
-    await ask(url, `/api/classes/${code}/work/own/sheet.${sheet.id}.r1`, { keys: [token], method: 'PUT', body })
+    await httpRequest(url, `/api/classes/${code}/work/own/sheet.${sheet.id}.r1`, { keys: [token], method: 'PUT', body })
   }
   await page.getByText(`Handed in: ${HANDED_IN} of`).waitFor()
   for (const key of ['3', '4', '2', '1']) {

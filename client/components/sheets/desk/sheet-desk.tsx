@@ -44,11 +44,11 @@ export interface SheetDeskProps {
 /** The worksheet editor: task, form, rubric, counts, example, saving, submission and grade. */
 export function SheetDesk({ keeper, fresh, children }: SheetDeskProps) {
   useKept(keeper)
-  const [isAsking, setAsking] = useState(false)
+  const [isConfirming, setConfirming] = useState(false)
   /** The form's key, so that a reset discards the form's own state. */
   const [begun, setBegun] = useState(0)
   const [work, head, rival] = [keeper.work.value, keeper.head.value, keeper.rival.value]
-  const close = (): void => setAsking(false)
+  const close = (): void => setConfirming(false)
   const beginAgain = (): void => {
     keeper.change(fresh)
     setBegun(begun + 1)
@@ -81,8 +81,8 @@ export function SheetDesk({ keeper, fresh, children }: SheetDeskProps) {
           <Standing keeper={keeper} />
         </div>
         {(!isBlank(work) || JSON.stringify(work.given) !== JSON.stringify(fresh.given)) && (
-          <button type="button" class="link" onClick={() => setAsking(true)}>
-            {texts.anew.ask}
+          <button type="button" class="link" onClick={() => setConfirming(true)}>
+            {texts.anew.button}
           </button>
         )}
         <a href={pathTo('/cards#terms')} target="_blank" rel="noopener">
@@ -91,8 +91,8 @@ export function SheetDesk({ keeper, fresh, children }: SheetDeskProps) {
         <Example sheet={work.sheet} />
         {head !== null && <HandIn keeper={keeper} head={head} />}
       </div>
-      {isAsking && (
-        <Dialog title={texts.anew.ask} closeLabel={texts.close} onClose={close}>
+      {isConfirming && (
+        <Dialog title={texts.anew.button} closeLabel={texts.close} onClose={close}>
           <p>{texts.anew.what}</p>
           <Button onClick={beginAgain}>{texts.anew.do}</Button>
         </Dialog>

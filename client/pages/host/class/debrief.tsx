@@ -26,7 +26,7 @@ import type { Position } from '#shared/sim/model/shown/position.ts'
 import { missionNow } from '../../../localized/missions.ts'
 
 const t = instructorTexts.debrief
-const askTexts = directTexts.ask
+const questionText = directTexts.poll
 /** Maximum number of violations listed. The replay has all of them. */
 const VIOLATIONS_MAX = 60
 
@@ -69,7 +69,7 @@ export function Debrief({ session, lobby }: { session: Session; lobby: LobbyView
           )}
         </section>
         <section class="debrief-ask" aria-label={t.questions}>
-          <h2>{t.ask}</h2>
+          <h2>{t.askClass}</h2>
           {question !== null && (
             <Button
               icon="people"
@@ -77,7 +77,7 @@ export function Debrief({ session, lobby }: { session: Session; lobby: LobbyView
                 session.sheet.value = 'ask'
               }}
             >
-              {question.open ? askTexts.open : askTexts.closed}
+              {question.open ? questionText.open : questionText.closed}
             </Button>
           )}
           <ol>
@@ -89,20 +89,20 @@ export function Debrief({ session, lobby }: { session: Session; lobby: LobbyView
                 metric => formatMetric(metric, texts.none),
               )
               return (
-                <li key={one.ask}>
-                  {one.ask}
+                <li key={one.question}>
+                  {one.question}
                   {found !== null && <small>{found}</small>}
                   {question === null && (
                     <button
                       type="button"
                       class="link"
-                      aria-label={`${askTexts.this}: ${one.ask}`}
+                      aria-label={`${questionText.this}: ${one.question}`}
                       onClick={() => {
-                        picked.value = one.ask
+                        picked.value = one.question
                         session.sheet.value = 'ask'
                       }}
                     >
-                      {askTexts.this}
+                      {questionText.this}
                     </button>
                   )}
                 </li>
@@ -256,13 +256,13 @@ function WatchThis({ session, replayOf, pars }: Kept) {
 
 function MetricsTable({ session, replayOf, pars }: Kept) {
   const clusters = session.classView.value?.clusters ?? []
-  const asked = clusters.some(one => one.asked)
+  const hasRequests = clusters.some(one => one.hasClients)
   const named = clusters[0]?.missionMetrics(clusters[0].clock.at(performance.now())) ?? []
   return (
     <table class="debrief-figures">
       <thead>
         <tr>
-          {[t.cluster, t.earned, t.safety, ...(asked ? [t.inTime, t.p99] : [])].map(title => (
+          {[t.cluster, t.earned, t.safety, ...(hasRequests ? [t.inTime, t.p99] : [])].map(title => (
             <th scope="col" key={title}>
               {title}
             </th>
@@ -292,7 +292,7 @@ function MetricsTable({ session, replayOf, pars }: Kept) {
                 {earned.total !== earned.right && <small class="debrief-sum">{sumText(earned)}</small>}
               </td>
               <td>{safetyText(score.safety)}</td>
-              {asked && (
+              {hasRequests && (
                 <>
                   <td>{score.inTime === null ? t.none : `${score.inTime}%`}</td>
                   <td>{score.p99Ms === null ? t.none : secondsText(score.p99Ms, 'tenths')}</td>

@@ -48,7 +48,7 @@ export function InstructorBar({ session, lobby }: { session: Session; lobby: Lob
               session.sheet.value = 'ask'
             }}
           >
-            {session.question.value === null ? voteTexts.key : voteTexts.keyAsked}
+            {session.question.value === null ? voteTexts.key : voteTexts.voteButton}
           </Button>
           {lobby.round > 0 && (
             <Button

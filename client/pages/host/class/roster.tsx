@@ -140,14 +140,14 @@ export function SeatEditor({ session, seat, onDone }: { session: Session; seat: 
  * shared address this could include everyone who joined later, so the first click only shows the count.
  */
 export function RemoveAlike({ session, student, onDone }: { session: Session; student: string; onDone: () => void }) {
-  const [asked, setAsked] = useState(false)
+  const [hasRequested, setHasRequested] = useState(false)
   const found = session.alike.value
-  const counted = asked && found?.student === student ? found : null
+  const counted = hasRequested && found?.student === student ? found : null
   const press = async (): Promise<void> => {
     if (counted === null) {
       session.alike.value = null
-      setAsked(true)
-      session.link.askAlike(student)
+      setHasRequested(true)
+      session.link.requestSimilarNames(student)
     } else if (await session.command({ kind: 'remove', student, alike: true })) onDone()
   }
   return (

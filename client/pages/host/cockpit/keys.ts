@@ -9,7 +9,7 @@ export interface Keys {
   /** Selects the next (1) or previous (-1) cluster. */
   turn(by: 1 | -1): void
   people(): void
-  ask(): void
+  openPoll(): void
   cut(): void
   mark(): void
   eyes(): void
@@ -53,7 +53,7 @@ export function useKeys(keys: Keys): void {
       else if (char === 'm') latest.current.catchOne()
       else if (char === 'e') latest.current.eyes()
       else if (char === 'r') latest.current.people()
-      else if (char === 'f') latest.current.ask()
+      else if (char === 'f') latest.current.openPoll()
       else if (event.key === 'Escape') latest.current.escape()
       else return
       event.preventDefault()

@@ -40,7 +40,7 @@ function Numbers({ session, cluster }: { session: Session; cluster: ClusterSeen 
       value: safetyText(score.safety),
       note: score.violations === 0 ? null : texts.broken(score.violations),
     },
-    ...(!cluster.asked
+    ...(!cluster.hasClients
       ? []
       : [
           {

@@ -54,7 +54,7 @@ export function Round({ session, lobby }: InRound) {
     people: () => {
       session.sheet.value = 'people'
     },
-    ask: () => {
+    openPoll: () => {
       session.sheet.value = 'ask'
     },
     cut: () => setCutting(now => (now === null ? 'keyboard' : null)),

@@ -93,7 +93,7 @@ export async function startFaultWithSelectors(
   if (fault === undefined) return false
   const all = session.classView.value?.clusters ?? []
   const clusters = everywhere.value ? all : all.filter(one => one === selectedCluster(session))
-  const asked = clusters.map(one =>
+  const requests = clusters.map(one =>
     session.command({
       kind: 'fault',
       cluster: one.cluster,
@@ -103,5 +103,5 @@ export async function startFaultWithSelectors(
     }),
   )
   drawn.value = newDraw()
-  return (await Promise.all(asked)).every(each => each)
+  return (await Promise.all(requests)).every(each => each)
 }

@@ -88,7 +88,7 @@ export function Runbook({
           {entry.cue} {done !== null && <b>{describeCause(done)}</b>}
         </p>
       )}
-      {entry?.ask !== undefined && <p class="runbook-ask">{entry.ask}</p>}
+      {entry?.question !== undefined && <p class="runbook-ask">{entry.question}</p>}
       {entry?.table !== undefined && <RunbookTable table={entry.table} />}
       <Button
         icon="pause"
@@ -96,7 +96,7 @@ export function Runbook({
           session.sheet.value = 'ask'
         }}
       >
-        {question === null ? texts.ask.button : question.open ? texts.ask.open : texts.ask.closed}
+        {question === null ? texts.poll.button : question.open ? texts.poll.open : texts.poll.closed}
       </Button>
       {next !== null && (
         <p class="runbook-next quiet">
@@ -132,7 +132,7 @@ export function RunbookList({ session }: { session: Session }) {
                     {entry.cue}{' '}
                     {by !== null && <b>{by.atMs === entry.atMs ? texts.already.itself : describeCause(by)}</b>}
                   </p>
-                  {entry.ask !== undefined && <p class="quiet">{entry.ask}</p>}
+                  {entry.question !== undefined && <p class="quiet">{entry.question}</p>}
                 </div>
               </li>
             )

@@ -7,13 +7,13 @@ import type { InRound, Session } from '../state/session.ts'
 import { markVoted } from './votes.ts'
 
 /** Polls the class with a concept card's question. A card without a vote is marked as done, so that Space advances. */
-export function askCard(session: Session, id: string): void {
+export function startCardPoll(session: Session, id: string): void {
   const running = session.running.peek()
   if (!isCardId(id)) return
-  const { ask, answer, vote } = deck[id]
+  const { question, answer, vote } = deck[id]
   if (vote === null) return running === null ? undefined : markVoted(running)
   const right = vote.right === null ? {} : { right: { option: vote.right, why: answer } }
-  void session.command({ kind: 'ask', text: ask, options: vote.options, ...right })
+  void session.command({ kind: 'ask', text: question, options: vote.options, ...right })
 }
 
 /**
@@ -24,14 +24,14 @@ export function useCardQuestion({ session, lobby }: InRound): (() => void) | nul
   const slide = lobby.shown?.slide
   const id = slide?.kind === 'card' && isCardId(slide.card) ? slide.card : null
   const question = session.question.value
-  const ask = id === null || deck[id].vote === null || question !== null ? null : () => askCard(session, id)
-  const isVoteDone = id !== null && question?.text === deck[id].ask
+  const startPoll = id === null || deck[id].vote === null || question !== null ? null : () => startCardPoll(session, id)
+  const isVoteDone = id !== null && question?.text === deck[id].question
   useLayoutEffect(() => {
     const running = session.running.peek()
     if (isVoteDone && running !== null) markVoted(running)
   }, [id, isVoteDone])
   useKeys(event => {
-    if (latinKey(event).toLowerCase() === 'a') ask?.()
+    if (latinKey(event).toLowerCase() === 'a') startPoll?.()
   })
-  return ask
+  return startPoll
 }

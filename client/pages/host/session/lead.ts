@@ -2,7 +2,7 @@ import { signal } from '@preact/signals'
 import type { CueAt, RunningSession } from '#shared/classroom/session/plan.ts'
 import { cueAt, placesFrom, wasPlayed } from '#shared/lesson/sessions/cues.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
-import type { AskedQuestion } from '#shared/wire/question.ts'
+import type { QuestionView } from '#shared/wire/question.ts'
 import { marksPath } from '../../../components/class/marks-link.tsx'
 import { keepInTab, keptInTab } from '../../../link/storage/tab.ts'
 import { texts } from '../../../texts/session.ts'
@@ -46,7 +46,7 @@ export async function goTo(session: Session, at: CueAt): Promise<void> {
 }
 
 /** Returns the next step of a poll: a second vote if advised, then the votes, the answer, and dismissal. */
-function afterQuestion(session: Session, question: AskedQuestion): Move {
+function afterQuestion(session: Session, question: QuestionView): Move {
   const { shows, right } = question
   if (adviceNow(question)?.next === 'talk') return commanding(session, voteTexts.again, { kind: 'vote-again' })
   if (shows === 'nothing') return commanding(session, texts.next.votes, { kind: 'close-question' })
@@ -67,8 +67,8 @@ export function nextMove({ session, lobby }: InRound): Move | null {
   // Imported on demand to keep the cards out of the initial bundle.
   if (card !== null)
     return {
-      label: texts.presenter.ask,
-      run: () => void import('./card-question.ts').then(({ askCard }) => askCard(session, card)),
+      label: texts.presenter.askAll,
+      run: () => void import('./card-question.ts').then(({ startCardPoll }) => startCardPoll(session, card)),
     }
   if (cueAt(plan, at)?.kind === 'round' && !wasPlayed(running, at))
     return lobby.phase === 'briefing' && lobby.shown === undefined

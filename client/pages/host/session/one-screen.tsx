@@ -18,7 +18,7 @@ export function OneScreen({ session, lobby }: InRound) {
   const link = useMemo(() => connectProjector({ code: session.code, key: session.secret }), [session])
   const running = session.running.value
   const next = nextMove({ session, lobby })
-  const ask = useCardQuestion({ session, lobby })
+  const startPoll = useCardQuestion({ session, lobby })
   useEffect(() => () => link.close(), [link])
   return (
     <div class="one-screen" data-theme="light">
@@ -30,9 +30,9 @@ export function OneScreen({ session, lobby }: InRound) {
           <kbd>W</kbd> {texts.presenter.notesAgain}
         </Button>
         <span>{running !== null && formatStepTimeLeft(session, running)}</span>
-        {ask !== null && (
-          <Button kind="quiet" onClick={ask}>
-            <kbd>A</kbd> {texts.presenter.ask}
+        {startPoll !== null && (
+          <Button kind="quiet" onClick={startPoll}>
+            <kbd>A</kbd> {texts.presenter.askAll}
           </Button>
         )}
         {next !== null && (

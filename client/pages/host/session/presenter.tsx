@@ -66,7 +66,7 @@ export function Presenter({ session, lobby, shown, slide }: PresenterProps) {
 
 function PresenterBar({ session, lobby }: InRound) {
   const running = session.running.value
-  const ask = useCardQuestion({ session, lobby })
+  const startPoll = useCardQuestion({ session, lobby })
   const cues = running?.plan.steps[running.at.step]?.cues.length ?? 0
   return (
     <header class="presenter-bar">
@@ -93,9 +93,9 @@ function PresenterBar({ session, lobby }: InRound) {
       <Button pressed={isBlanked(lobby)} onClick={() => switchBlank({ session, lobby })}>
         <kbd>B</kbd> {t.blank}
       </Button>
-      {ask !== null && (
-        <Button onClick={ask}>
-          <kbd>A</kbd> {t.ask}
+      {startPoll !== null && (
+        <Button onClick={startPoll}>
+          <kbd>A</kbd> {t.askAll}
         </Button>
       )}
       <Button onClick={switchScreen}>

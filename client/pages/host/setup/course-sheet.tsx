@@ -6,7 +6,7 @@ import { ChosenLine, CourseMap } from '../../../components/course/course-map.tsx
 import { follow, followed } from '../../../components/course/followed.ts'
 import { ReadyCourses } from '../../../components/course/ready-courses.tsx'
 import { Button, Sheet } from '../../../components/index.ts'
-import { askRounds } from '../../../link/api/rounds.ts'
+import { fetchRounds } from '../../../link/api/rounds.ts'
 import { stopOf, stops } from '../../../localized/course.ts'
 import { classMinutes, nextStop } from '../../../model/course/ready-courses.ts'
 import { texts } from '../../../texts/course.ts'
@@ -30,7 +30,7 @@ export function CourseSheet({ session, current, onTake, onClose }: CourseSheetPr
   const [played, setPlayed] = useState<readonly string[] | 'unknown'>([])
   const [picked, setPicked] = useState<string | null>(null)
   useEffect(() => {
-    void askRounds(session.code, session.secret).then(rounds =>
+    void fetchRounds(session.code, session.secret).then(rounds =>
       setPlayed(typeof rounds === 'string' ? 'unknown' : rounds.map(round => round.mission)),
     )
   }, [session])

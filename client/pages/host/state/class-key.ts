@@ -16,11 +16,11 @@ export function putAway(held: HeldClass): void {
  * the primary instructor's.
  */
 export function takeAddress(): { code: string; secret: string | null } | null {
-  const asked = readHash(location.hash)
-  if (asked === null) return null
-  const { code } = asked
+  const fromUrl = readHash(location.hash)
+  if (fromUrl === null) return null
+  const { code } = fromUrl
   const held = heldClass(code)
-  const secret = asked.secret ?? held?.secret ?? null
+  const secret = fromUrl.secret ?? held?.secret ?? null
   if (secret !== null && secret === (held?.secret ?? secret)) putAway({ code, secret, title: held?.title ?? code })
   return { code, secret }
 }

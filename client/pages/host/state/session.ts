@@ -5,7 +5,7 @@ import type { ChaosPlan } from '#shared/chaos/plan.ts'
 import type { RunningSession } from '#shared/classroom/session/plan.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { InstructorCommand, IdleSeat, ToClient } from '#shared/wire/messages.ts'
-import type { AskedQuestion } from '#shared/wire/question.ts'
+import type { QuestionView } from '#shared/wire/question.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import { connectAsInstructor } from '../../../link/room/host-link.ts'
 import { inOrder } from '../../../link/room/in-order.ts'
@@ -37,7 +37,7 @@ export interface Session {
   /** The fault plan of the next rounds, or null for the mission's own. */
   readonly plan: ReadonlySignal<ChaosPlan | null>
   /** The current poll with its tally, or null. */
-  readonly question: ReadonlySignal<AskedQuestion | null>
+  readonly question: ReadonlySignal<QuestionView | null>
   /** State of the pre- and post-course surveys. */
   readonly sittings: ReadonlySignal<ToClient['sittings']>
   /** Secrets of the projector and co-instructor links. Null for a co-instructor, and until the server has sent them. */
@@ -77,7 +77,7 @@ export function openSession(code: string, secret: string): Session {
   const selected = signal(0)
   const tick = signal(0)
   const notice = signal<string | null>(null)
-  const question = signal<AskedQuestion | null>(null)
+  const question = signal<QuestionView | null>(null)
   const sittings = signal<ToClient['sittings']>({ before: null, after: null })
   const links = signal<ToClient['hostWelcome']['links']>(null)
   const instructorCount = signal(1)

@@ -8,7 +8,7 @@ import { exerciseTitle, sheetTitles } from '../../../components/homework/exercis
 import { Sheet } from '../../../components/sheet.tsx'
 import { Notice } from '../../../components/slips.tsx'
 import { changeExercise, withdrawExercise } from '../../../link/api/homework.ts'
-import type { Asked } from '../../../link/api/http.ts'
+import type { ApiResult } from '../../../link/api/http.ts'
 import { ownAddress } from '../../../link/api/origins.ts'
 import { texts as common } from '../../../texts/common.ts'
 import { texts } from '../../../texts/homework-tab.ts'
@@ -25,7 +25,7 @@ export function ExerciseView({ task, ...props }: TabProps & { task: Task }) {
   const [day, setDay] = useState(dayOf(exercise.dueAtMs))
   const [isWithdrawing, setWithdrawing] = useState(false)
   const [refused, setRefused] = useState<string | null>(null)
-  const hear = async (response: Asked<unknown>): Promise<void> => {
+  const hear = async (response: ApiResult<unknown>): Promise<void> => {
     setRefused(response.ok ? null : response.reason)
     setWithdrawing(false)
     await refresh()
@@ -61,7 +61,7 @@ export function ExerciseView({ task, ...props }: TabProps & { task: Task }) {
             )}
             {!work.pieces.some(({ item }) => isPieceOf(exercise, item)) && (
               <Button kind="quiet" icon="cross" onClick={() => setWithdrawing(true)}>
-                {texts.withdraw.ask}
+                {texts.withdraw.button}
               </Button>
             )}
           </form>
@@ -71,7 +71,7 @@ export function ExerciseView({ task, ...props }: TabProps & { task: Task }) {
       {refused !== null && <Notice kind="error">{refused}</Notice>}
       <Results {...props} task={task} />
       {isWithdrawing && (
-        <Sheet title={texts.withdraw.ask} closeLabel={texts.withdraw.keep} onClose={() => setWithdrawing(false)}>
+        <Sheet title={texts.withdraw.button} closeLabel={texts.withdraw.keep} onClose={() => setWithdrawing(false)}>
           <p>{texts.withdraw.sure}</p>
           <div>
             <Button kind="halt" onClick={() => void withdrawExercise(access, exercise.id).then(hear)}>

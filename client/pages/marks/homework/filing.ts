@@ -10,8 +10,8 @@ import type { Json } from '#shared/sim/model/types.ts'
 import { roundItemOf, sheetItemOf } from '#shared/wire/homework.ts'
 import { itemKey } from '#shared/wire/work.ts'
 import type { ClassWork, Item, PutIn } from '#shared/wire/work.ts'
-import { askPasses } from '../../../link/api/homework.ts'
-import { askClassWork, askPiece, insist, putIn } from '../../../link/api/work.ts'
+import { fetchPasses } from '../../../link/api/homework.ts'
+import { fetchClassWork, fetchSubmission, insist, putIn } from '../../../link/api/work.ts'
 import type { Access } from '../../../link/api/access.ts'
 
 /** Imports a homework code into the class's submissions. Existing work is replaced only if the instructor confirms. */
@@ -86,7 +86,7 @@ async function newFor(
   const differing: Piece[] = []
   for (const piece of pieces) {
     const response = held.has(itemKey(piece.item))
-      ? await insist(() => askPiece(access, { student: student.id, item: piece.item }))
+      ? await insist(() => fetchSubmission(access, { student: student.id, item: piece.item }))
       : null
     if (response?.ok !== true || essenceOf(task, response.value.content) !== essenceOf(task, piece.content))
       differing.push(piece)
@@ -117,8 +117,8 @@ export async function file(access: Access, parcel: Parcel): Promise<Filed> {
   // Refetch for every code, because the previous one may have added a student. Importing a whole class can hit the rate
   // limit, hence the retries.
   const [work, passes] = await Promise.all([
-    insist(() => askClassWork(access)),
-    insist(() => askPasses(access, parcel.task.exercise.id)),
+    insist(() => fetchClassWork(access)),
+    insist(() => fetchPasses(access, parcel.task.exercise.id)),
   ])
   if (!work.ok) return { is: 'failed', parcel, reason: work.reason }
   if (!passes.ok) return { is: 'failed', parcel, reason: passes.reason }

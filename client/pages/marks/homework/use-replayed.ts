@@ -3,11 +3,11 @@ import { checkSteps } from '#shared/lesson/homework/check.ts'
 import type { Checked } from '#shared/lesson/homework/check.ts'
 import type { Task } from '#shared/lesson/homework/code/solution.ts'
 import type { HandedPiece } from '#shared/wire/work.ts'
-import { askPiece } from '../../../link/api/work.ts'
+import { fetchSubmission } from '../../../link/api/work.ts'
 import type { Access } from '../../../link/api/access.ts'
 import { inSlices } from '../../../model/what-if/in-slices.ts'
 
-const ASK_AGAIN_MS = 3_000
+const RETRY_DELAY_MS = 3_000
 
 const keyOf = ({ student, handed }: HandedPiece): string => `${student} ${handed.n}`
 
@@ -26,9 +26,9 @@ export function useReplayed(
     if (next === undefined) return
     const mine = new AbortController()
     const play = async (): Promise<void> => {
-      const response = await askPiece(access, next)
+      const response = await fetchSubmission(access, next)
       if (mine.signal.aborted) return
-      if (!response.ok) return void setTimeout(begin, ASK_AGAIN_MS)
+      if (!response.ok) return void setTimeout(begin, RETRY_DELAY_MS)
       const { content } = response.value
       const checked = await inSlices(
         checkSteps(typeof content === 'string' ? content : '', [task]),

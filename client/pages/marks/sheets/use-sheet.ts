@@ -2,7 +2,7 @@ import { useEffect, useState } from 'preact/hooks'
 import { readWork } from '#shared/lesson/sheets/sheet-work.ts'
 import type { ReadWork } from '#shared/lesson/sheets/sheet-work.ts'
 import type { HandedPiece } from '#shared/wire/work.ts'
-import { askPiece } from '../../../link/api/work.ts'
+import { fetchSubmission } from '../../../link/api/work.ts'
 import type { Access } from '../../../link/api/access.ts'
 import { pieceKey } from '../../../model/marks/outbox.ts'
 
@@ -26,7 +26,7 @@ export function useSheet(
   const [come, setCome] = useState<ReadonlyMap<string, Sheet | string>>(new Map())
   const fetchSheet = async (piece: HandedPiece | null): Promise<void> => {
     if (piece === null || typeof come.get(keyOf(piece)) === 'object') return
-    const response = await askPiece(access, piece)
+    const response = await fetchSubmission(access, piece)
     const sheet = response.ok ? { n: response.value.handed.n, read: readWork(response.value.content) } : response.reason
     setCome(before =>
       typeof before.get(keyOf(piece)) === 'object' ? before : new Map(before).set(keyOf(piece), sheet),

@@ -16,7 +16,7 @@ type Student = GivenSeat['student']
 
 /** The roster tab: issues a new link to a student whose browser has lost their credentials, and removes students. */
 export function StudentsTab({ access, work, refresh }: TabProps) {
-  const [asked, setAsked] = useState<Student | null>(null)
+  const [studentToRelink, setStudentToRelink] = useState<Student | null>(null)
   const [ticked, setTicked] = useState<readonly string[]>([])
   const [isTakingOff, setTakingOff] = useState(false)
   // In joining order.
@@ -41,7 +41,7 @@ export function StudentsTab({ access, work, refresh }: TabProps) {
                 </b>
               </label>
               <span class="quiet">{texts.pieces(work.pieces.filter(one => one.student === student.id).length)}</span>
-              <Button label={`${texts.giveBack}: ${student.name}`} onClick={() => setAsked(student)}>
+              <Button label={`${texts.giveBack}: ${student.name}`} onClick={() => setStudentToRelink(student)}>
                 {texts.giveBack}
               </Button>
             </li>
@@ -58,7 +58,9 @@ export function StudentsTab({ access, work, refresh }: TabProps) {
       {isTakingOff && (
         <TakeOff access={access} work={work} refresh={refresh} chosen={chosen} onClose={() => setTakingOff(false)} />
       )}
-      {asked !== null && <GiveBack access={access} student={asked} onClose={() => setAsked(null)} />}
+      {studentToRelink !== null && (
+        <GiveBack access={access} student={studentToRelink} onClose={() => setStudentToRelink(null)} />
+      )}
     </div>
   )
 }

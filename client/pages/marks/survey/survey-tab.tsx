@@ -3,7 +3,7 @@ import { resultsOf } from '#shared/lesson/survey/results.ts'
 import type { SurveyResults } from '#shared/lesson/survey/results.ts'
 import { usePolled } from '../../../components/hooks/use-polled.ts'
 import { Notice } from '../../../components/index.ts'
-import { askSittings } from '../../../link/api/survey.ts'
+import { fetchSurveySummaries } from '../../../link/api/survey.ts'
 import { describeSurveyStatus } from '../../../localized/sitting-words.ts'
 import { language } from '../../../texts/language.ts'
 import { texts as all } from '../../../texts/survey.ts'
@@ -12,11 +12,11 @@ import { Misconceptions, percentOf, RightAnswers } from './tables.tsx'
 import './survey.css'
 
 const texts = all.results
-const ASK_EVERY_MS = 3_000
+const POLL_INTERVAL_MS = 3_000
 
 /** Compares the pre- and post-course surveys: what the class has learnt, and which misconceptions remain. */
 export function SurveyTab({ access }: TabProps) {
-  const { value: surveys, trouble } = usePolled(askSittings, access, ASK_EVERY_MS)
+  const { value: surveys, trouble } = usePolled(fetchSurveySummaries, access, POLL_INTERVAL_MS)
   if (surveys === null) return trouble === null ? null : <Notice kind="error">{trouble}</Notice>
   const results = resultsOf(surveys)
   const { before, after } = surveys

@@ -38,7 +38,7 @@ export function Misconceptions({ results: { misconceptions } }: { results: Surve
               <th scope="row">
                 <b>{ideas[idea]}</b>
                 <small>
-                  {surveyText[question].ask} <i>{surveyText[question].options[option]}</i>
+                  {surveyText[question].question} <i>{surveyText[question].options[option]}</i>
                 </small>
               </th>
               {SURVEY_TIMES.map(time => (
@@ -75,7 +75,7 @@ export function RightAnswers({ results: { questions } }: { results: SurveyResult
           {questions.map(({ id, right, unknown }, at) => (
             <tr key={id}>
               <th scope="row">
-                {surveyText[id].ask} <b>{surveyText[id].options[RIGHT_OPTIONS[at] ?? -1]}</b>
+                {surveyText[id].question} <b>{surveyText[id].options[RIGHT_OPTIONS[at] ?? -1]}</b>
               </th>
               {SURVEY_TIMES.map(time => (
                 <ShareCell key={time} share={right[time]}>

@@ -6,7 +6,7 @@ import type { RoundMetrics } from '#shared/lesson/term/figures.ts'
 import type { Range } from '#shared/report/par.ts'
 import { recordingText } from '../../../link/api/recording-text.ts'
 import { watchWorker } from '../../../link/page/updates.ts'
-import type { TermAsked, TermResponse } from '../../../workers/term-worker.ts'
+import type { TermRequest, TermResponse } from '../../../workers/term-worker.ts'
 
 /**
  * At most this many workers, and one core fewer than available: the instructor's laptop may also be running the class.
@@ -21,7 +21,7 @@ export interface Reckoning {
 
 interface Job {
   id: string
-  want: TermAsked['want']
+  want: TermRequest['want']
 }
 
 /**
@@ -53,15 +53,15 @@ export function reckon(ids: readonly string[], into: Reckoning, onStep: () => vo
 
 /** Runs one job in a worker. Resolves to null if the server does not have the data that it needs. */
 async function answerTo({ id, want }: Job, worker: Worker, signal: AbortSignal): Promise<TermResponse | null> {
-  const ask = (asked: TermAsked): Promise<TermResponse> =>
+  const postRequest = (request: TermRequest): Promise<TermResponse> =>
     new Promise(done => {
       worker.addEventListener('message', ({ data }: MessageEvent<TermResponse>) => done(data), { once: true })
-      worker.postMessage(asked)
+      worker.postMessage(request)
     })
   const text = await recordingText(id, signal)
   if (text === null) return null
-  const response = await ask({ want, text })
+  const response = await postRequest({ want, text })
   if (want === 'par' || response.metrics !== null) return response
   const keptFacts = await recordingText(id, signal, '/facts')
-  return keptFacts === null ? null : ask({ want, text, keptFacts })
+  return keptFacts === null ? null : postRequest({ want, text, keptFacts })
 }

@@ -2,13 +2,13 @@ import { useEffect, useMemo, useState } from 'preact/hooks'
 import type { Reckoned } from '#shared/lesson/term/table.ts'
 import type { SeatedRound } from '#shared/wire/rounds.ts'
 import { usePolled } from '../../../components/hooks/use-polled.ts'
-import { askSeatings } from '../../../link/api/rounds.ts'
+import { fetchSeatings } from '../../../link/api/rounds.ts'
 import type { Access } from '../../../link/api/access.ts'
 import { keepTerm, keptTerm } from './kept.ts'
 import { reckon } from './reckon.ts'
 import type { Reckoning } from './reckon.ts'
 
-const ASK_EVERY_MS = 10_000
+const POLL_INTERVAL_MS = 10_000
 /** Minimum interval between re-rendering and storing the results while they are being computed. */
 const DRAW_EVERY_MS = 700
 
@@ -17,7 +17,7 @@ const DRAW_EVERY_MS = 700
  * does. Errors are ignored here, because the page shows them above all tabs.
  */
 export const useRounds = (access: Access): readonly SeatedRound[] | null =>
-  usePolled(askSeatings, access, ASK_EVERY_MS).value?.rounds ?? null
+  usePolled(fetchSeatings, access, POLL_INTERVAL_MS).value?.rounds ?? null
 
 /** Drops the missing results before storing, so that they are tried again on the next visit. */
 const known = <T>(all: ReadonlyMap<string, T | null>): { [id: string]: T } =>

@@ -26,11 +26,11 @@ export function Details({
         <section class="settled-bets">
           <h2>{t.title}</h2>
           <ul>
-            {bets.map(({ askedMs, question, answer, outcome }, at) => (
+            {bets.map(({ promptedAtMs, question, answer, outcome }, at) => (
               <li key={at}>
                 <Icon name={outcome === null ? 'help' : outcome.isWon ? 'check' : 'cross'} />
                 <span>
-                  <time class="mono">{clockText(askedMs, 'm:ss')}</time> {question}{' '}
+                  <time class="mono">{clockText(promptedAtMs, 'm:ss')}</time> {question}{' '}
                   <b>
                     {outcome === null
                       ? t.open

@@ -30,15 +30,15 @@ export function Dock({
   crashed: boolean
 }) {
   const question = game.student.question.value
-  const asking =
+  const questionPrompt =
     question === null ? null : question.open && question.own === null ? texts.answerFirst : texts.answerGiven
   const isPolicy = seat.level === 'L3'
   const {
     seen,
     spoken,
     verbs = [],
-  }: { seen: string[]; spoken: string; verbs?: string[] } = asking !== null
-    ? { seen: [asking], spoken: asking }
+  }: { seen: string[]; spoken: string; verbs?: string[] } = questionPrompt !== null
+    ? { seen: [questionPrompt], spoken: questionPrompt }
     : isPolicy
       ? policyLine(seat)
       : nowLine(desk, clockMs)

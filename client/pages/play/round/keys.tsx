@@ -3,7 +3,7 @@ import { stampText } from '#shared/sim/model/fields.ts'
 import { NODE_IDS } from '#shared/sim/model/types.ts'
 import type { Json, NodeId } from '#shared/sim/model/types.ts'
 import { Button, KeyButton, Slider } from '../../../components/controls.tsx'
-import type { Asked, Choice } from '../../../model/student/desk.ts'
+import type { OpenField, Choice } from '../../../model/student/desk.ts'
 import { valueText } from '../../../model/student/sliders.ts'
 import { texts } from '../../../texts/play.ts'
 import type { Game } from '../../../model/student/game.ts'
@@ -13,7 +13,7 @@ import { latinKey } from '../../../model/student/digit-key.ts'
 function startOf(
   { now }: Choice,
   name: string,
-  { min, max, step, defaultValue }: Extract<Asked['field'], { type: 'integer' }>,
+  { min, max, step, defaultValue }: Extract<OpenField['field'], { type: 'integer' }>,
 ): number {
   const value = now[name]
   return value === undefined ? defaultValue : Math.max(min, Math.min(max, Math.round(value / step) * step))
@@ -62,7 +62,7 @@ export function StampInput({
 }
 
 /** Form for the arguments that an action still needs: a number, a timestamp, one of several options, or a peer. */
-function AskForm({ game, choice: now, peers }: { game: Game; choice: Choice; peers: readonly NodeId[] }) {
+function ArgumentForm({ game, choice: now, peers }: { game: Game; choice: Choice; peers: readonly NodeId[] }) {
   // Freeze the choice as it was when the form opened, since the button's target peer may change meanwhile.
   const [choice] = useState(now)
   const [values, setValues] = useState<{ [name: string]: Json }>(() =>
@@ -84,9 +84,9 @@ function AskForm({ game, choice: now, peers }: { game: Game; choice: Choice; pee
   const settle = (name: string, value: string): void => {
     const all = { ...values, [name]: value }
     setValues(all)
-    if (choice.asks.every(asked => Object.hasOwn(all, asked.name))) game.hands.fill(choice, all)
+    if (choice.asks.every(argument => Object.hasOwn(all, argument.name))) game.hands.fill(choice, all)
   }
-  const input = ({ name, field }: Asked) => {
+  const input = ({ name, field }: OpenField) => {
     if (field.type === 'integer') {
       const value = Number(values[name] ?? startOf(choice, name, field))
       return (
@@ -129,8 +129,8 @@ function AskForm({ game, choice: now, peers }: { game: Game; choice: Choice; pee
       onKeyDown={event => {
         // Typing a peer's letter selects it.
         const peer = peers.find(id => id === latinKey(event).toUpperCase())
-        const asked = choice.asks.find(({ field }) => field.type === 'peer')
-        if (peer !== undefined && asked !== undefined) settle(asked.name, peer)
+        const argument = choice.asks.find(({ field }) => field.type === 'peer')
+        if (peer !== undefined && argument !== undefined) settle(argument.name, peer)
       }}
       onSubmit={event => {
         event.preventDefault()
@@ -175,7 +175,7 @@ export function Keys({
   const lost = link.state.value !== 'live'
   const open = choices.find(choice => choice.id === hands.editing.value)
   // While a question is open, the digit keys answer it and no action is highlighted.
-  const asked = game.student.question.value?.open === true
+  const isQuestionOpen = game.student.question.value?.open === true
   return (
     <>
       {choices.map(choice => {
@@ -187,7 +187,7 @@ export function Keys({
         return (
           <KeyButton
             key={choice.id}
-            number={asked ? null : choice.number}
+            number={isQuestionOpen ? null : choice.number}
             label={choice.label}
             consequence={
               sending
@@ -205,7 +205,7 @@ export function Keys({
                   ? 'pressed'
                   : warned
                     ? 'warned'
-                    : hot(choice) && !asked
+                    : hot(choice) && !isQuestionOpen
                       ? 'hot'
                       : 'rest'
             }
@@ -215,7 +215,7 @@ export function Keys({
           />
         )
       })}
-      {open !== undefined && <AskForm key={open.id} game={game} choice={open} peers={peers} />}
+      {open !== undefined && <ArgumentForm key={open.id} game={game} choice={open} peers={peers} />}
     </>
   )
 }

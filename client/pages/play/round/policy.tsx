@@ -26,7 +26,7 @@ export function policyLine({ mission }: Seat): { seen: string[]; spoken: string 
 export function Policy({ game, desk, seat }: { game: Game; desk: Desk; seat: Seat }) {
   const { dials, link, student } = game
   const lost = link.state.value !== 'live'
-  const asked = student.question.value?.open === true
+  const isQuestionOpen = student.question.value?.open === true
   return (
     <div class="policy">
       {desk.dials.length > 0 && (
@@ -56,7 +56,7 @@ export function Policy({ game, desk, seat }: { game: Game; desk: Desk; seat: Sea
                 step={dial.step}
                 value={value}
                 text={valueText(value, dial.unit)}
-                number={asked ? null : index + 1}
+                number={isQuestionOpen ? null : index + 1}
                 note={lost ? texts.goneShort : dial.note}
                 becomes={becomes}
                 giveBack={giveBack}

@@ -27,7 +27,7 @@ export function Requests({
   desk,
   clockMs,
   peers,
-  asked,
+  hasClients,
   glossary,
   children,
 }: {
@@ -35,14 +35,14 @@ export function Requests({
   desk: Desk
   clockMs: ClockMs
   peers: readonly NodeId[]
-  asked: boolean
+  hasClients: boolean
   glossary: Glossary
   /** Content for idle periods, such as a bet. */
   children: ComponentChildren
 }) {
   const outcomes = game.student.outcomes.value.slice(0, logged)
   const { panels = [], untrue = [] } = desk.view
-  if (!asked)
+  if (!hasClients)
     return (
       <section class="side side-right" aria-label={texts.youKnow}>
         <h2 class="side-head">{texts.youKnow}</h2>

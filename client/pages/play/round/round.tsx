@@ -28,7 +28,7 @@ import { useSounds } from './sounds.ts'
 import { useTick } from '../../../components/hooks/use-tick.ts'
 import { StandIn } from './stand-in.tsx'
 import { LostBanner, Top } from './top.tsx'
-import { isAsked, isAskedAt } from '../../../model/cluster/has-clients.ts'
+import { missionHasClients, nodeHasClients } from '../../../model/cluster/has-clients.ts'
 import { inRole } from '#shared/missions/said-at.ts'
 import { lengthText, secondsText } from '#shared/i18n/format.ts'
 import { Asleep, ASLEEP_AFTER_MS, pressGuess } from '../asleep.tsx'
@@ -180,7 +180,7 @@ export function Round({ game, lobby, seat, tools = null, coach = null, aside, wa
   const { glossary } = seat.mission.lesson
   const glossed = (text: string) => <Glossed text={text} glossary={glossary} />
   const nodes = self.peers.length + 1
-  const asked = isAskedAt(seat.mission, nodes, self.id, self.roles)
+  const hasClients = nodeHasClients(seat.mission, nodes, self.id, self.roles)
   const roleMission = useMemo(() => inRole(seat.mission, self.role), [seat.mission, self.role])
   const framed = seat.mission.drawing !== undefined
   const metricsAside = hasMetricsAside(seat)
@@ -214,7 +214,9 @@ export function Round({ game, lobby, seat, tools = null, coach = null, aside, wa
         {game.place.value !== null && !game.alone && (
           <span class="wide-only">{texts.cluster(game.place.value.cluster)}</span>
         )}
-        {student.score.value !== null && <Scores score={student.score.value} asked={isAsked(seat.mission, nodes)} />}
+        {student.score.value !== null && (
+          <Scores score={student.score.value} hasClients={missionHasClients(seat.mission, nodes)} />
+        )}
         {lobby.paused && !game.alone && student.question.value === null && (
           <span class="stopped" role="status">
             {lobby.whyPaused === '' ? texts.stopped : texts.stoppedItself}
@@ -290,7 +292,7 @@ export function Round({ game, lobby, seat, tools = null, coach = null, aside, wa
             desk={desk}
             clockMs={self.clockMs}
             peers={seat.self.peers}
-            asked={asked}
+            hasClients={hasClients}
             glossary={glossary}
           >
             {aside?.() ?? (watched !== true && <BetCard game={game} lobby={lobby} seat={seat} />)}
@@ -299,7 +301,12 @@ export function Round({ game, lobby, seat, tools = null, coach = null, aside, wa
       </div>
       <LostBanner game={game} />
       {rulesOpen && (
-        <RuleSheet mission={roleMission} level={seat.level} asked={asked} onClose={() => setRulesOpen(false)} />
+        <RuleSheet
+          mission={roleMission}
+          level={seat.level}
+          hasClients={hasClients}
+          onClose={() => setRulesOpen(false)}
+        />
       )}
       {watched !== true && <Meanings />}
     </div>

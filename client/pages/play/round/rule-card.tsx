@@ -27,11 +27,11 @@ export function Rules({ mission, level }: { mission: Mission; level: Level }) {
 }
 
 /** Explains the parts of the screen. */
-export function HowTo({ level, asked }: { level: Level; asked: boolean }) {
+export function HowTo({ level, hasClients }: { level: Level; hasClients: boolean }) {
   const [left, right, below] = texts.howTo
   return (
-    <ul class="how-to" key={`${level} ${asked}`} translate>
-      {(level === 'L3' ? texts.howToPolicy : [left, asked ? right : texts.howToKnow, below]).map(line => (
+    <ul class="how-to" key={`${level} ${hasClients}`} translate>
+      {(level === 'L3' ? texts.howToPolicy : [left, hasClients ? right : texts.howToKnow, below]).map(line => (
         <li>
           <b>{line?.[0]}</b> {line?.[1]}
         </li>
@@ -92,12 +92,12 @@ function Shares({ mission, level }: { mission: Mission; level: Level }) {
 export function RuleSheet({
   mission,
   level,
-  asked,
+  hasClients,
   onClose,
 }: {
   mission: Mission
   level: Level
-  asked: boolean
+  hasClients: boolean
   onClose: () => void
 }) {
   const { brief, ruleCard, glossary } = mission.lesson
@@ -109,7 +109,7 @@ export function RuleSheet({
         <div class="rule-sheet-pair">
           <section>
             <h3>{texts.thisScreen}</h3>
-            <HowTo level={level} asked={asked} />
+            <HowTo level={level} hasClients={hasClients} />
             {brief !== '' && (
               <>
                 <h3>{texts.briefing}</h3>

@@ -11,12 +11,12 @@ import type { Range } from '#shared/report/par.ts'
  */
 export function Scores({
   score: { earned, safety, inTime, p99Ms, few },
-  asked,
+  hasClients,
   over = false,
   par = null,
 }: {
   score: Score
-  asked: boolean
+  hasClients: boolean
   over?: boolean
   /** Null until the round is over and par has been computed. */
   par?: Range | null
@@ -27,7 +27,7 @@ export function Scores({
       <Meter label={texts.earned} value={String(earned)} title={texts.earnedNote} />
       {par !== null && <Meter label={texts.par} value={String(par.total)} />}
       <Meter label={texts.safety} value={safetyText(safety)} title={texts.safetyNote} />
-      {asked && (
+      {hasClients && (
         <>
           <Meter label={texts.inTime} value={inTime === null ? none : `${inTime}%`} title={texts.inTimeNote} />
           <Meter

@@ -13,10 +13,10 @@ const lateMs = 5_000
  */
 export function useSounds(game: Game, desk: Desk, clockMs: ClockMs, level: Level, on: boolean): void {
   const { student } = game
-  const last = useRef({ letter: 0, outcome: 0, knocked: new Set<number>(), asked: 0 })
+  const last = useRef({ letter: 0, outcome: 0, knocked: new Set<number>(), questionId: 0 })
   const lastMessageId = Math.max(0, ...desk.cards.map(card => card.letter.n))
   const outcome = student.outcomes.value[0]?.key ?? 0
-  const asked = student.question.value?.n ?? 0
+  const questionId = student.question.value?.n ?? 0
   const late = desk.tickets
     .filter(({ request }) => request.deadlineAtMs - clockMs < lateMs)
     .map(({ request }) => request.n)
@@ -29,7 +29,7 @@ export function useSounds(game: Game, desk: Desk, clockMs: ClockMs, level: Level
       if (outcome !== before.outcome && student.outcomes.value[0]?.how !== 'expired' && outcome !== 0) play('tock')
       if (fresh.length > 0) play('knock')
     }
-    if (asked !== 0 && asked !== before.asked) play('freeze')
-    last.current = { letter: Math.max(lastMessageId, before.letter), outcome, knocked: new Set(late), asked }
+    if (questionId !== 0 && questionId !== before.questionId) play('freeze')
+    last.current = { letter: Math.max(lastMessageId, before.letter), outcome, knocked: new Set(late), questionId }
   })
 }

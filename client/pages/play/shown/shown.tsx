@@ -27,8 +27,8 @@ export function ShownToStudent({
 }) {
   const [hiddenMs, setHiddenMs] = useState<number | null>(null)
   const content = contentOf(slide, sinceMs, lobby)
-  const isAsked = game.student.question.value !== null || isSurveyOnScreen.value
-  if (content === null || isAsked) return null
+  const hasQuestion = game.student.question.value !== null || isSurveyOnScreen.value
+  if (content === null || hasQuestion) return null
   return hiddenMs === sinceMs ? (
     <aside class="shown-again" aria-label={texts.student.label}>
       <Button kind="primary" icon="book" onClick={() => setHiddenMs(null)}>

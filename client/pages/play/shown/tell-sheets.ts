@@ -11,9 +11,9 @@ function newsOf({ link, student }: Game): ClassNews | null {
   if (lobby === null || lobby.phase === 'closed' || link.state.value === 'refused') return null
   const { shown } = lobby
   const slide = shown?.slide
-  const isAsked = student.question.value?.open === true || isSurveyOnScreen.value
+  const hasQuestion = student.question.value?.open === true || isSurveyOnScreen.value
   return {
-    calls: isAsked ? 'question' : lobby.phase === 'round' ? 'round' : null,
+    calls: hasQuestion ? 'question' : lobby.phase === 'round' ? 'round' : null,
     sheets: slide?.kind === 'sheet' ? [slide.sheet] : slide?.kind === 'home' ? slide.sheets : [],
     untilMs: shown?.slide.kind === 'sheet' ? shown.sinceMs + shown.slide.minutes * 60_000 : null,
   }

@@ -36,7 +36,7 @@ export function SurveyForm({ game, time, occasion, onLater }: SurveyFormProps) {
   const id = SURVEY_QUESTIONS[at]
   const order = orders[at]
   if (id === undefined || order === undefined) return null
-  const { ask, options } = surveyText[id]
+  const { question, options } = surveyText[id]
   const chosen = choices[at]
   const isLast = at === count - 1
 
@@ -68,7 +68,7 @@ export function SurveyForm({ game, time, occasion, onLater }: SurveyFormProps) {
     <div class="survey" onKeyDown={hear}>
       <p class="quiet">{texts.private}</p>
       <h3 ref={heading} tabIndex={-1}>
-        <small>{texts.place(at + 1, count)}</small> {ask}
+        <small>{texts.place(at + 1, count)}</small> {question}
       </h3>
       <OptionKeys
         options={order.map(option => options[option] ?? texts.unknown)}

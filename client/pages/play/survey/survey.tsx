@@ -79,7 +79,7 @@ function Solved({ right }: { right: readonly number[] }) {
     <ol class="survey-solved">
       {SURVEY_QUESTIONS.map((id, at) => (
         <li key={id}>
-          {surveyText[id].ask}
+          {surveyText[id].question}
           <b>
             <Icon name="check" /> {surveyText[id].options[right[at] ?? -1]}
           </b>

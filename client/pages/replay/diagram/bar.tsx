@@ -77,14 +77,14 @@ function Parts({
   onLights,
   onLeave,
 }: BarProps) {
-  const [asked, setAsked] = useState(0)
+  const [searchCount, setSearchCount] = useState(0)
   const kinds = Object.entries(mission.messages as { readonly [kind: string]: MessageSpec<never> })
   const keys = (event: KeyboardEvent): void => {
     if (event.key === 'Enter') {
-      setAsked(asked + 1)
+      setSearchCount(searchCount + 1)
       onMatch(event.shiftKey ? -1 : 1)
     } else if (event.key === 'Escape') {
-      search.ask('')
+      search.setQuery('')
       onLeave()
     } else return
     event.preventDefault()
@@ -142,7 +142,7 @@ function Parts({
           placeholder={texts.search}
           title={texts.searchKeys}
           value={search.query}
-          onInput={event => search.ask(event.currentTarget.value)}
+          onInput={event => search.setQuery(event.currentTarget.value)}
           onKeyDown={keys}
         />
         <output class="mono" data-matches={search.reading ? undefined : search.matches.length}>

@@ -26,21 +26,21 @@ export function contextOf(
 /** Calls `draw` on the next animation frame after a dependency changes, at most once per frame. */
 export function useDrawing(draw: () => void, depends: readonly unknown[]): void {
   const latest = useRef(draw)
-  const asked = useRef(0)
+  const frameId = useRef(0)
   latest.current = draw
   useLayoutEffect(() => {
-    if (asked.current !== 0) return
-    asked.current = requestAnimationFrame(() => {
-      asked.current = 0
+    if (frameId.current !== 0) return
+    frameId.current = requestAnimationFrame(() => {
+      frameId.current = 0
       latest.current()
     })
   }, [...depends])
   useEffect(() => {
     // Redraw text once the fonts have loaded.
     void document.fonts.ready.then(() => {
-      if (asked.current === 0) latest.current()
+      if (frameId.current === 0) latest.current()
     })
-    return () => cancelAnimationFrame(asked.current)
+    return () => cancelAnimationFrame(frameId.current)
   }, [])
 }
 

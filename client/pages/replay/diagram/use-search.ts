@@ -9,7 +9,7 @@ export interface Search {
   matches: readonly FactNo[]
   /** Whether the search index is still being built. */
   reading: boolean
-  ask(query: string): void
+  setQuery(query: string): void
 }
 
 /** Searches a round's facts. The index is built in slices, on the first query. */
@@ -27,5 +27,5 @@ export function useSearch(round: Round): Search {
     return () => mine.abort()
   }, [round, wanted])
   const matches = useMemo(() => (texts === null ? [] : matching(texts, query)), [texts, query])
-  return { query, matches, reading: wanted && texts === null, ask: setQuery }
+  return { query, matches, reading: wanted && texts === null, setQuery: setQuery }
 }

@@ -3,7 +3,7 @@ import { Button, Icon, Sheet, Tally } from '../../../components/index.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import type { Foreseen } from '../../../model/replay/predictions.ts'
 import { BOOKMARK_CHARS_MAX } from '../../../model/replay/bookmarks.ts'
-import type { Asked, Bookmark } from '../../../model/replay/bookmarks.ts'
+import type { RecordedQuestion, Bookmark } from '../../../model/replay/bookmarks.ts'
 import { texts as all } from '../../../texts/replay.ts'
 import { clockText } from '#shared/i18n/format.ts'
 
@@ -11,7 +11,7 @@ const texts = all.moments
 
 export interface MomentsProps {
   bookmarks: readonly Bookmark[]
-  asked: readonly Asked[]
+  questions: readonly RecordedQuestion[]
   /** Called only once, because it seeks through the round. */
   foreseen: () => readonly Foreseen[]
   nowMs: SimMs
@@ -26,7 +26,7 @@ export interface MomentsProps {
 /** Lists the round's bookmarks, the questions put to the class, and students' crash predictions. */
 export function Moments({
   bookmarks,
-  asked,
+  questions,
   foreseen,
   nowMs,
   errorText,
@@ -78,10 +78,10 @@ export function Moments({
         </Button>
         <p role="status">{errorText}</p>
       </section>
-      <section class="moments" aria-label={texts.asked}>
-        <h3>{texts.asked}</h3>
-        {asked.length === 0 && <p class="quiet">{texts.noneAsked}</p>}
-        {asked.map(({ n, atMs, question, answers }) => (
+      <section class="moments" aria-label={texts.questionAsked}>
+        <h3>{texts.questionAsked}</h3>
+        {questions.length === 0 && <p class="quiet">{texts.noQuestions}</p>}
+        {questions.map(({ n, atMs, question, answers }) => (
           <div key={n} class="moment-asked">
             <p>
               <button type="button" class="moment-go" onClick={() => onGo(atMs)}>

@@ -53,10 +53,10 @@ export function Walk({ round, chosen, index, onChoose, onFact, onTry, children }
             </div>
           </div>
           <div class="walk-rule">
-            <span>{texts.ask}</span>
+            <span>{texts.askClass}</span>
             <ul>
               {round.mission.lesson.questions.map(question => (
-                <li key={question.ask}>{question.ask}</li>
+                <li key={question.question}>{question.question}</li>
               ))}
             </ul>
           </div>

@@ -52,7 +52,7 @@ export function Sheets({ page, open, id, about, text, name, onClose }: SheetsPro
       {open === 'moments' && (
         <Moments
           bookmarks={moments.bookmarks}
-          asked={moments.asked}
+          questions={moments.questions}
           foreseen={() => foreseenIn(round)}
           nowMs={cursor.nowMs}
           errorText={moments.errorText}

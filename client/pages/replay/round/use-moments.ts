@@ -2,7 +2,7 @@ import { useMemo, useState } from 'preact/hooks'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import {
   allBookmarks,
-  askedIn,
+  recordedQuestions,
   keepBookmarks,
   keptBookmarks,
   momentBeside,
@@ -11,7 +11,7 @@ import {
   toggledBookmark,
   withBookmarks,
 } from '../../../model/replay/bookmarks.ts'
-import type { Asked, Bookmark, Keeping } from '../../../model/replay/bookmarks.ts'
+import type { RecordedQuestion, Bookmark, Keeping } from '../../../model/replay/bookmarks.ts'
 import type { Round } from '../../../model/replay/replay.ts'
 import { texts as all } from '../../../texts/replay.ts'
 
@@ -20,7 +20,7 @@ const texts = all.moments
 /** A round's bookmarks and questions, with operations on the bookmarks. */
 export interface MomentsHeld {
   bookmarks: readonly Bookmark[]
-  asked: readonly Asked[]
+  questions: readonly RecordedQuestion[]
   errorText: string
   toggle(ms: SimMs): void
   note(mark: Bookmark, text: string): void
@@ -40,7 +40,7 @@ const storage: Keeping = {
 export function useMoments({ replayed }: Round): MomentsHeld {
   const { digest, recording } = replayed
   const recorded = useMemo(() => recordedBookmarks(recording), [recording])
-  const asked = useMemo(() => askedIn(recording), [recording])
+  const questions = useMemo(() => recordedQuestions(recording), [recording])
   const [own, setOwn] = useState<readonly Bookmark[]>(() => keptBookmarks(digest, storage))
   const [errorText, setErrorText] = useState('')
   const keep = (marks: readonly Bookmark[] | null): void => {
@@ -51,14 +51,14 @@ export function useMoments({ replayed }: Round): MomentsHeld {
   const bookmarks = useMemo(() => allBookmarks(recorded, own), [recorded, own])
   return {
     bookmarks,
-    asked,
+    questions,
     errorText,
     toggle: ms => keep(toggledBookmark(own, ms)),
     note: (mark, text) => keep(notedBookmark(own, mark, text)),
     remove: mark => keep(own.filter(one => one !== mark)),
     beside: (ms, by) =>
       momentBeside(
-        [...bookmarks, ...asked].map(({ atMs }) => atMs),
+        [...bookmarks, ...questions].map(({ atMs }) => atMs),
         ms,
         by,
       ),

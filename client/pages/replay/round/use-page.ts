@@ -40,11 +40,11 @@ export function usePage(round: Round) {
   // The URL's hash may select a violation by its fact number, a time in ms (`#t=61500`), or a time with the what-if
   // panel open (`#what-if=61500`).
   useEffect(() => {
-    const asked = /^#breach=(\d{1,9})$/.exec(location.hash)?.[1]
+    const linkedFact = /^#breach=(\d{1,9})$/.exec(location.hash)?.[1]
     const atMs = /^#(?:t|what-if)=(\d{1,9})$/.exec(location.hash)?.[1]
     if (atMs !== undefined) seek(Number(atMs))
     if (location.hash.startsWith('#what-if=')) setBelow('whatIf')
-    const violationIndex = asked === undefined ? -1 : violations.findIndex(one => one.n === Number(asked))
+    const violationIndex = linkedFact === undefined ? -1 : violations.findIndex(one => one.n === Number(linkedFact))
     if (violationIndex >= 0) choose(violationIndex)
   }, [round])
   const parts = branch?.firstDifference ?? null

@@ -8,7 +8,7 @@ import { showAddress } from '../../../link/page/history-entry.ts'
 
 const texts = all.projector
 /** The query parameter that enables projector mode. */
-const ASKED = 'wall'
+const PROJECTOR_PARAM = 'wall'
 
 type KeyList = readonly (readonly [string | null, keyof typeof texts.does])[]
 /** The shortcuts to list for each bottom panel. Null stands for a key label that is computed or translated. */
@@ -47,13 +47,13 @@ const KEYS = {
  * Returns whether projector mode (light, large, keyboard only) is on, and a toggle. The mode is mirrored in the URL.
  */
 export function useProjectorMode(): [boolean, () => void] {
-  const [isProjector, setIsProjector] = useState(() => new URLSearchParams(location.search).has(ASKED))
+  const [isProjector, setIsProjector] = useState(() => new URLSearchParams(location.search).has(PROJECTOR_PARAM))
   // Set the theme before painting, because canvases read their colours then.
   useLayoutEffect(() => {
     document.documentElement.dataset['theme'] = isProjector ? 'light' : 'dark'
     const address = new URL(location.href)
-    if (isProjector) address.searchParams.set(ASKED, '')
-    else address.searchParams.delete(ASKED)
+    if (isProjector) address.searchParams.set(PROJECTOR_PARAM, '')
+    else address.searchParams.delete(PROJECTOR_PARAM)
     showAddress(address)
   }, [isProjector])
   return [isProjector, () => setIsProjector(now => !now)]

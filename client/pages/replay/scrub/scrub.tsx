@@ -61,10 +61,10 @@ export function Scrub({
       label: texts.mark(clockText(mark.atMs), mark.text),
       icon: 'flag' as const,
     })),
-    ...moments.asked.map(one => ({
+    ...moments.questions.map(one => ({
       key: `asked ${one.n}`,
       atMs: one.atMs,
-      label: texts.asked(clockText(one.atMs), one.question),
+      label: texts.questionAsked(clockText(one.atMs), one.question),
       icon: 'help' as const,
     })),
   ]

@@ -3,7 +3,7 @@ import type { NodeId } from '#shared/sim/model/types.ts'
 import { Button, Segmented, Slider } from '../../../components/index.ts'
 import { decidedAs } from '../../../model/what-if/alternatives.ts'
 import type { Alternative, Decision } from '../../../model/what-if/alternatives.ts'
-import type { Asked } from '../../../model/student/desk.ts'
+import type { OpenField } from '../../../model/student/desk.ts'
 import { valueText } from '../../../model/student/sliders.ts'
 import { refuserAt } from '../../../model/what-if/open-action.ts'
 import type { OpenAction, Values } from '../../../model/what-if/open-action.ts'
@@ -25,13 +25,13 @@ export interface DecisionPartProps {
 
 /** Lists upcoming decisions. Each can be omitted, replaced by another action, or given other values. */
 export function DecisionPart({ round, node, decisions, onAdd }: DecisionPartProps) {
-  const [asking, setAsking] = useState('')
+  const [expandedKey, setExpandedKey] = useState('')
   if (decisions.length === 0) return <p class="quiet">{node === null ? texts.noDecision : texts.noDecisionOf(node)}</p>
   return (
     <ul class="compose-decisions">
       {decisions.map(decision => {
         const open = decision.open.map(one => ({ one, key: `${decision.input} ${one.action.kind}` }))
-        const asked = open.find(({ key }) => key === asking)
+        const expanded = open.find(({ key }) => key === expandedKey)
         return (
           <li key={decision.input}>
             <p>
@@ -48,22 +48,22 @@ export function DecisionPart({ round, node, decisions, onAdd }: DecisionPartProp
                   type="button"
                   key={key}
                   class="button"
-                  aria-expanded={key === asking}
-                  onClick={() => setAsking(key === asking ? '' : key)}
+                  aria-expanded={key === expandedKey}
+                  onClick={() => setExpandedKey(key === expandedKey ? '' : key)}
                 >
                   {one.isSame ? texts.otherValues : `${all.whatIf.does(decision.node, one.label, decision.did)} ...`}
                 </button>
               ))}
             </div>
-            {asked !== undefined && (
+            {expanded !== undefined && (
               <ValuesForm
-                key={asked.key}
+                key={expanded.key}
                 round={round}
                 decision={decision}
-                open={asked.one}
+                open={expanded.one}
                 onAdd={part => {
                   onAdd(part)
-                  setAsking('')
+                  setExpandedKey('')
                 }}
               />
             )}
@@ -90,7 +90,7 @@ function ValuesForm({
   const refusalOf = useMemo(() => refuserAt(round, decision.input), [round, decision.input])
   const refusal = refusalOf({ ...open.action, ...values })
   const peers = round.replayed.recording.header.nodes.filter(one => one !== decision.node)
-  const input = ({ name, field }: Asked) => {
+  const input = ({ name, field }: OpenField) => {
     const set = (value: Values[string]): void => setValues({ ...values, [name]: value })
     switch (field.type) {
       case 'integer':

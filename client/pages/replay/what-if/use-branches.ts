@@ -40,7 +40,7 @@ export function useBranches(
   round: Round,
   { player, playing, nowMs, toggle }: PageCursor,
   picked: NodeId | null,
-  isAsked: boolean,
+  isEnabled: boolean,
 ): Branches {
   const [branch, setBranch] = useState<Beside | null>(null)
   const [making, setMaking] = useState<AbortController | null>(null)
@@ -53,9 +53,9 @@ export function useBranches(
   // The alternatives are frozen during playback.
   const weighed = useRef<readonly Alternative[]>([])
   const alternatives = useMemo(() => {
-    if (!playing && isAsked) weighed.current = alternativesAt(round, Math.round(nowMs), picked, selfAt)
+    if (!playing && isEnabled) weighed.current = alternativesAt(round, Math.round(nowMs), picked, selfAt)
     return weighed.current
-  }, [round, playing, nowMs, picked, isAsked])
+  }, [round, playing, nowMs, picked, isEnabled])
   const chosen = useRef<Alternative | null>(null)
   const open = (alternative: Alternative): void => {
     const mine = new AbortController()

@@ -58,12 +58,12 @@ export function WhatIfPanel({
   const chosen = alternatives.find(one => one.key === key) ?? alternatives[0]
   choice.current = chosen ?? null
   const atMs = Math.round(nowMs)
-  const asked = alternatives.map(one => one.key).join()
+  const alternativeKeys = alternatives.map(one => one.key).join()
   useEffect(() => {
     if (playing) return
     const timer = setTimeout(() => whatIf.look(atMs, alternatives, chosen?.key ?? ''), STILL_MS)
     return () => clearTimeout(timer)
-  }, [whatIf, atMs, playing, asked, chosen?.key])
+  }, [whatIf, atMs, playing, alternativeKeys, chosen?.key])
   useEffect(() => {
     if (chosen !== undefined) whatIf.draw(chosen)
   }, [whatIf, chosen?.key])

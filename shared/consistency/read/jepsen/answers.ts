@@ -1,6 +1,6 @@
 import { keywordOf, sameEdn } from '../edn-json.ts'
 import type { Edn } from '../edn-json.ts'
-import { answerOf, askedOf } from './pair.ts'
+import { answerOf, invokedValue } from './pair.ts'
 import type { Pair } from './pair.ts'
 
 /** Returns whether a response is a bare acknowledgement, such as Redis's `OK` or memcached's `STORED`. */
@@ -29,31 +29,31 @@ export function changeOf(pair: Pair, model: string): Change {
     invoke: { f },
     end,
   } = pair
-  const asked = askedOf(pair)
+  const invoked = invokedValue(pair)
   const answer = answerOf(pair)
-  if (end?.type !== 'ok') return { arg: asked ?? (keywordOf(end?.value) === null ? (end?.value ?? null) : null) }
-  if (answer === null || sameEdn(answer, asked)) return { arg: asked }
+  if (end?.type !== 'ok') return { arg: invoked ?? (keywordOf(end?.value) === null ? (end?.value ?? null) : null) }
+  if (answer === null || sameEdn(answer, invoked)) return { arg: invoked }
   if (f === 'cas' && answer === false)
     return {
-      arg: asked,
+      arg: invoked,
       refused: true,
       assumes:
         'A :cas answered false was taken to have found another value. If it may fail for other reasons, log it as :fail.',
     }
   // After an invocation with nil, `true` may be the value that the client chose rather than an acknowledgement.
-  if (isAcknowledgement(answer) && (asked !== null || answer !== true || model === 'counter'))
+  if (isAcknowledgement(answer) && (invoked !== null || answer !== true || model === 'counter'))
     return {
-      arg: asked,
+      arg: invoked,
       assumes: 'An answer such as "OK" or true was taken to mean done, with the value that was invoked.',
     }
   // An `:add` invoked with nil can only take its amount from the response.
-  if (model === 'counter' && typeof answer === 'number' && (asked !== null || f !== 'add'))
+  if (model === 'counter' && typeof answer === 'number' && (invoked !== null || f !== 'add'))
     return {
-      arg: asked,
+      arg: invoked,
       assumes:
         'The counter was taken to change by what was invoked, 1 for nil. The numbers answered were NOT judged: if they are its values, log them as reads too; if they are the amounts, put them into the :invoke.',
     }
-  if (asked === null) return { arg: answer }
+  if (invoked === null) return { arg: answer }
   return {
     arg: answer,
     assumes:

@@ -5,7 +5,7 @@ import { quoted, Unreadable } from '../text.ts'
 import { isAcknowledgement } from './answers.ts'
 import { readingOf } from './dialects.ts'
 import type { Dialect, Reading } from './dialects.ts'
-import { answerOf, askedOf, two } from './pair.ts'
+import { answerOf, invokedValue, two } from './pair.ts'
 import type { JepsenEvent, Pair, Rewritten } from './pair.ts'
 
 /** Returns whether a value is nil or `[nil nil]`, the placeholder for a version and a value. */
@@ -21,7 +21,8 @@ function showsKeys(pairs: readonly Pair[], dialect: Dialect): boolean {
   const isValueless = ({ invoke }: Pair): boolean => readingOf(dialect, invoke.f).kind !== 'sets'
   if (!pairs.every(({ invoke }) => two(invoke.value) !== null)) return false
   // A first element that appears only in the response is not a key. It may be a version.
-  if (pairs.some(pair => two(askedOf(pair))![0] === null && (two(answerOf(pair))?.[0] ?? null) !== null)) return false
+  if (pairs.some(pair => two(invokedValue(pair))![0] === null && (two(answerOf(pair))?.[0] ?? null) !== null))
+    return false
   if (pairs.some(isValueless)) return pairs.filter(isValueless).every(({ invoke }) => isBlank(two(invoke.value)![1]))
   const changes = pairs.filter(({ invoke }) => invoke.f === 'cas').map(({ invoke }) => two(invoke.value)!)
   if (changes.length === 0) return pairs.some(({ invoke: { f } }) => f !== 'write' && f !== 'enqueue')
@@ -36,7 +37,7 @@ function showsKeys(pairs: readonly Pair[], dialect: Dialect): boolean {
 function keyHints(pairs: readonly Pair[], dialect: Dialect): Note[] {
   const ofKind = (kind: Reading['kind']): Pair[] =>
     pairs.filter(({ invoke }) => invoke.key === undefined && readingOf(dialect, invoke.f).kind === kind)
-  const named = ofKind('plain').find(pair => askedOf(pair) !== null)
+  const named = ofKind('plain').find(pair => invokedValue(pair) !== null)
   if (named !== undefined)
     return [
       {
@@ -44,7 +45,7 @@ function keyHints(pairs: readonly Pair[], dialect: Dialect): Note[] {
         at: named.invoke.at,
       },
     ]
-  const tuples = ofKind('sets').map(pair => two(askedOf(pair)))
+  const tuples = ofKind('sets').map(pair => two(invokedValue(pair)))
   const allPairs = tuples.every(tuple => tuple !== null)
   if (!allPairs || ofKind('sets').every(({ invoke }) => invoke.f === 'cas')) return []
   return new Set(tuples.map(([first]) => ednText(first))).size > 1
@@ -81,15 +82,15 @@ function splitEnd(end: JepsenEvent, kind: Reading['kind']): JepsenEvent {
  */
 function splitPair(pair: Pair, kind: Reading['kind']): Pair | null {
   const { invoke } = pair
-  const asked = askedOf(pair)
-  if (kind !== 'sets' && invoke.key === undefined && isBlank(asked)) {
+  const invoked = invokedValue(pair)
+  if (kind !== 'sets' && invoke.key === undefined && isBlank(invoked)) {
     if (kind === 'reads' && pair.end?.type !== 'ok') return null
     if (pair.end?.type === 'ok') {
       const end = split(pair.end, null)
       return { ...pair, invoke: { ...invoke, key: end.key, value: null }, end }
     }
   }
-  const named = kind === 'plain' && asked !== null ? { ...invoke, key: asked, value: null } : null
+  const named = kind === 'plain' && invoked !== null ? { ...invoke, key: invoked, value: null } : null
   return { ...pair, invoke: split(invoke, named), end: pair.end && splitEnd(pair.end, kind) }
 }
 

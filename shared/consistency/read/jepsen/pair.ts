@@ -33,7 +33,7 @@ export function two(value: Edn | undefined): readonly [Edn, Edn] | null {
 }
 
 /** Returns the value of the invocation, or null if it has none. */
-export const askedOf = ({ invoke }: Pair): Edn => invoke.value ?? null
+export const invokedValue = ({ invoke }: Pair): Edn => invoke.value ?? null
 
 /** Returns the value of an `:ok` completion, or null for any other outcome. */
 export const answerOf = ({ end }: Pair): Edn => (end?.type === 'ok' ? (end.value ?? null) : null)

@@ -6,7 +6,7 @@ import { quoted, Unreadable } from '../text.ts'
 import { changeOf } from './answers.ts'
 import { readingOf } from './dialects.ts'
 import type { Dialect } from './dialects.ts'
-import { answerOf, askedOf } from './pair.ts'
+import { answerOf, invokedValue } from './pair.ts'
 import type { JepsenEvent, Pair } from './pair.ts'
 
 type Call = Pick<Operation, 'f' | 'key' | 'arg' | 'result' | 'status'>
@@ -37,14 +37,14 @@ export function callsOf(
     const { kind, f = invoke.f, nil: nothing = null, result } = readingOf(dialect, invoke.f)
     const status = end === null || end.type === 'invoke' ? 'info' : end.type
     const done = status === 'ok'
-    const asked = askedOf(pair)
+    const invoked = invokedValue(pair)
     const answer = answerOf(pair)
     switch (kind) {
       case 'plain':
         // The value of a delete is ambiguous: it could be a key or an element.
-        if (invoke.f === 'delete' && asked !== null)
-          throw new Unreadable(`expected a :delete with nil or [key nil], found ${quoted(ednText(asked))}`, invoke.at)
-        if (f === 'acquire' && answer === false && asked !== false) {
+        if (invoke.f === 'delete' && invoked !== null)
+          throw new Unreadable(`expected a :delete with nil or [key nil], found ${quoted(ednText(invoked))}`, invoke.at)
+        if (f === 'acquire' && answer === false && invoked !== false) {
           assume('An :acquire answered false was taken as failed.', pair)
           return { f, key, status: 'fail', arg: nothing, result: undefined }
         }

@@ -4,15 +4,15 @@ import { ednJson, sameEdn } from '../edn-json.ts'
 import type { Edn } from '../edn-json.ts'
 import { readingOf } from './dialects.ts'
 import type { Dialect } from './dialects.ts'
-import { answerOf, askedOf, two } from './pair.ts'
+import { answerOf, invokedValue, two } from './pair.ts'
 import type { JepsenEvent, Pair, Rewritten } from './pair.ts'
 
 /** Returns whether an update was invoked with `[nil value]` and, if it succeeded, completed with `[version value]`. */
 function asksForVersion(pair: Pair): boolean {
-  const asked = two(askedOf(pair))
+  const invoked = two(invokedValue(pair))
   const answer = two(answerOf(pair))
-  if (asked?.[0] !== null) return false
-  return pair.end?.type !== 'ok' || (answer !== null && answer[0] !== null && sameEdn(answer[1], asked[1]))
+  if (invoked?.[0] !== null) return false
+  return pair.end?.type !== 'ok' || (answer !== null && answer[0] !== null && sameEdn(answer[1], invoked[1]))
 }
 
 /** Returns a `Map` key for a version or value, scoped to the object that the operation accesses. */
@@ -27,7 +27,7 @@ function versionsRead(writes: readonly Pair[], reads: readonly Pair[]): Map<Pair
   const done = writes.filter(({ end }) => end?.type === 'ok')
   const lastFirst = writes.filter(({ ret }) => ret === null).reverse()
   const taken = new Set(done.map(write => within(write, two(answerOf(write))![0])))
-  const open = grouped(lastFirst, write => within(write, two(askedOf(write))![1]))
+  const open = grouped(lastFirst, write => within(write, two(invokedValue(write))![1]))
   const written = new Map<Pair, Edn>()
   for (const read of reads.toSorted((a, b) => a.ret! - b.ret!)) {
     const [version, value] = two(answerOf(read))!

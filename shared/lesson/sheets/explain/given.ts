@@ -22,15 +22,15 @@ function copiesOf(round: OwnRound): Given | null {
 }
 
 function shardsOf({ header, facts }: OwnRound): Given | null {
-  const asked = new Map<RequestId, number>()
+  const shardByRequest = new Map<RequestId, number>()
   const firstMs = new Map<number, number>()
   for (const fact of facts) {
     if (fact.kind === 'asked' || fact.kind === 'requested')
-      asked.set(fact.request, Number((fact.operation as Operation).key[0]))
-    const range = fact.kind === 'expired' || fact.kind === 'unreached' ? asked.get(fact.request) : undefined
+      shardByRequest.set(fact.request, Number((fact.operation as Operation).key[0]))
+    const range = fact.kind === 'expired' || fact.kind === 'unreached' ? shardByRequest.get(fact.request) : undefined
     if (range !== undefined && !firstMs.has(range)) firstMs.set(range, fact.atMs)
   }
-  if (asked.size === 0) return null
+  if (shardByRequest.size === 0) return null
   const unserved = [...firstMs].map(([range, atMs]) => ({ range, atMs })).toSorted((a, b) => a.range - b.range)
   return { kind: 'shards', nodes: header.nodes.length, ranges: RANGES.length, unserved }
 }

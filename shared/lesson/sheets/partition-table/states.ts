@@ -43,8 +43,8 @@ class Watch {
 
   take(fact: Fact): void {
     this.nowMs = fact.atMs
-    if (fact.kind === 'asked') this.asked(fact.request, fact.operation as Operation, fact.to)
-    else if (fact.kind === 'requested') this.asked(fact.request, fact.operation as Operation, fact.node)
+    if (fact.kind === 'asked') this.onRequest(fact.request, fact.operation as Operation, fact.to)
+    else if (fact.kind === 'requested') this.onRequest(fact.request, fact.operation as Operation, fact.node)
     else if (fact.kind === 'stored') this.stored(fact)
     else if (fact.kind === 'replied') this.replied(fact)
     else if (fact.kind === 'expired') this.unserved(fact.request, false)
@@ -79,7 +79,7 @@ class Watch {
     this.found.push({ ...state, newest: newest.value, other: null, isRefused: false, isExample: false, ...more })
   }
 
-  private asked(request: RequestId, operation: Operation, by: NodeId): void {
+  private onRequest(request: RequestId, operation: Operation, by: NodeId): void {
     // A request to a slow node appears in two facts. For its client it began with the first.
     if (this.writes.has(request) || this.owed.has(request)) return
     if (operation.kind === 'read') this.owed.set(request, this.promised.get(operation.key))

@@ -24,18 +24,18 @@ interface Made {
  * Returns all operations of a round in the order in which they were timestamped, each with the facts that applied it.
  */
 function madeIn(facts: readonly Fact[]): Made[] {
-  const asked = new Map<string | null, Operation>()
+  const operationByRequest = new Map<string | null, Operation>()
   const carried = new Map<string | null, string>()
   const made = new Map<string | undefined, Made>()
   for (const fact of facts) {
-    if (fact.kind === 'requested') asked.set(fact.request, fact.operation as Operation)
+    if (fact.kind === 'requested') operationByRequest.set(fact.request, fact.operation as Operation)
     if (fact.kind === 'delivered') {
       const message = fact.body as Message
       if (message.kind === 'op') carried.set(fact.message, message.entry.name)
     }
     if (fact.kind !== 'acted') continue
     const action = fact.action as Action
-    const operation = asked.get(fact.request)
+    const operation = operationByRequest.get(fact.request)
     if (action.kind === 'apply') made.get(carried.get(fact.message))?.applied.push(fact)
     if (action.kind === 'stamp' && operation?.kind === 'place')
       made.set(`${fact.node}${action.request}`, {

@@ -5,7 +5,7 @@ import { EXCHANGES_MAX } from './shape.ts'
 import type { Given, Step } from './shape.ts'
 
 interface Question {
-  asked: FactOf<'sent'>
+  requestSent: FactOf<'sent'>
   heard: FactOf<'delivered'>
 }
 
@@ -70,13 +70,13 @@ function exchangesOf(round: OwnRound, span: readonly Fact[], request: string): E
       const question = inHand.get(`${fact.node} ${subjectOf(round, fact)}`)
       if (question !== undefined) answers.set(fact.message, { ...question, answered: fact })
     } else if (fact.kind === 'delivered' && fact.n < lastNo) {
-      const asked = questions.get(fact.message)
+      const requestSent = questions.get(fact.message)
       const answer = answers.get(fact.message)
-      if (asked !== undefined) arrived.set(fact.message, { asked, heard: fact })
+      if (requestSent !== undefined) arrived.set(fact.message, { requestSent, heard: fact })
       if (answer !== undefined) exchanges.push({ ...answer, back: fact })
     }
     const taken = fact.kind === 'delivered' || fact.kind === 'acted' ? arrived.get(fact.message) : undefined
-    if (taken !== undefined) inHand.set(`${fact.node} ${subjectOf(round, taken.asked)}`, taken)
+    if (taken !== undefined) inHand.set(`${fact.node} ${subjectOf(round, taken.requestSent)}`, taken)
   }
   return exchanges
 }
@@ -111,14 +111,14 @@ function stepsOf(round: OwnRound, replied: FactOf<'replied'>, requested: Fact): 
     const leftNo: number = left.n
     const last = exchanges.findLast(({ back }) => back.n < leftNo)
     if (last === undefined) break
-    const { asked, heard, answered, back } = last
+    const { requestSent, heard, answered, back } = last
     steps.unshift(
-      flight(round, asked, heard),
+      flight(round, requestSent, heard),
       ...stay(round, heard, answered),
       flight(round, answered, back),
       ...stay(round, back, left),
     )
-    left = asked
+    left = requestSent
   }
   const way: Step = { kind: 'way', ms: replied.tookMs - (replied.atMs - requested.atMs), node: replied.node }
   return [way, ...stay(round, requested, left), ...steps].filter(({ ms }) => ms > 0)

@@ -3,7 +3,7 @@ import type { SurveyText } from '../questions.ts'
 /** Options are in the order of the answer key. They are shuffled for students. */
 export const surveyText: SurveyText = {
   silence: {
-    ask: 'A has heard nothing from B for a minute. What does A know?',
+    question: 'A has heard nothing from B for a minute. What does A know?',
     options: [
       'B has crashed.',
       'B is dead or slow.',
@@ -12,7 +12,7 @@ export const surveyText: SurveyText = {
     ],
   },
   cap: {
-    ask: 'The network works. What does CAP make a database give up now?',
+    question: 'The network works. What does CAP make a database give up now?',
     options: [
       'Some availability, if it is a consistent one.',
       'Nothing: no cut, no choice.',
@@ -21,7 +21,7 @@ export const surveyText: SurveyText = {
     ],
   },
   copies: {
-    ask: 'Each machine has all the data, and any of them may answer a read. You add machines. What grows?',
+    question: 'Each machine has all the data, and any of them may answer a read. You add machines. What grows?',
     options: [
       'The amount of data that fits.',
       'The number of writes that can be served.',
@@ -30,11 +30,11 @@ export const surveyText: SurveyText = {
     ],
   },
   lamport: {
-    ask: 'Event x has Lamport clock 4, event y has 7. What follows?',
+    question: 'Event x has Lamport clock 4, event y has 7. What follows?',
     options: ['x caused y.', 'y did not cause x.', 'x was earlier on the clock on the wall.', 'Nothing at all.'],
   },
   stamps: {
-    ask: 'Two nodes write one key. The store keeps the write with the later time stamp. What can happen?',
+    question: 'Two nodes write one key. The store keeps the write with the later time stamp. What can happen?',
     options: [
       'Nothing bad: later is newer.',
       'Nothing bad, if the clocks are set every hour.',
@@ -43,7 +43,7 @@ export const surveyText: SurveyText = {
     ],
   },
   payment: {
-    ask: 'You pay in a shop on the web. The page says “no answer in time”. Did you pay?',
+    question: 'You pay in a shop on the web. The page says “no answer in time”. Did you pay?',
     options: [
       'Perhaps: only the bank can tell.',
       'No, it failed.',
@@ -52,7 +52,7 @@ export const surveyText: SurveyText = {
     ],
   },
   lock: {
-    ask: 'A has a lock for 20 s. Just before its write it stands still for 45 s. What protects the file?',
+    question: 'A has a lock for 20 s. Just before its write it stands still for 45 s. What protects the file?',
     options: [
       'The lock, since only one node has it.',
       'A looks at the time before it writes.',
@@ -61,7 +61,8 @@ export const surveyText: SurveyText = {
     ],
   },
   tail: {
-    ask: 'Each of 100 servers is slow once in 100 times, at times of its own. A page needs all 100. How many pages are slow?',
+    question:
+      'Each of 100 servers is slow once in 100 times, at times of its own. A page needs all 100. How many pages are slow?',
     options: ['1 in 100.', 'About 63 in 100.', 'All of them.', 'Almost none: 99 are fast.'],
   },
 }

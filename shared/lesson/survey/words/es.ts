@@ -2,7 +2,7 @@ import type { SurveyText } from '../questions.ts'
 
 export const surveyText: SurveyText = {
   silence: {
-    ask: 'A lleva un minuto sin saber nada de B. ¿Qué sabe A?',
+    question: 'A lleva un minuto sin saber nada de B. ¿Qué sabe A?',
     options: [
       'B se ha caído.',
       'B está muerto o va lento.',
@@ -11,7 +11,7 @@ export const surveyText: SurveyText = {
     ],
   },
   cap: {
-    ask: 'La red funciona. Según CAP, ¿a qué debe renunciar ahora una base de datos?',
+    question: 'La red funciona. Según CAP, ¿a qué debe renunciar ahora una base de datos?',
     options: [
       'A algo de disponibilidad, si es consistente.',
       'A nada: sin corte no hay que elegir.',
@@ -20,7 +20,8 @@ export const surveyText: SurveyText = {
     ],
   },
   copies: {
-    ask: 'Cada máquina tiene todos los datos, y cualquiera puede responder a una lectura. Añades máquinas. ¿Qué crece?',
+    question:
+      'Cada máquina tiene todos los datos, y cualquiera puede responder a una lectura. Añades máquinas. ¿Qué crece?',
     options: [
       'La cantidad de datos que cabe.',
       'El número de escrituras que se pueden atender.',
@@ -29,11 +30,12 @@ export const surveyText: SurveyText = {
     ],
   },
   lamport: {
-    ask: 'El evento x tiene reloj de Lamport 4, y el evento y tiene 7. ¿Qué se deduce?',
+    question: 'El evento x tiene reloj de Lamport 4, y el evento y tiene 7. ¿Qué se deduce?',
     options: ['x causó y.', 'y no causó x.', 'x fue antes según el reloj de la pared.', 'Nada en absoluto.'],
   },
   stamps: {
-    ask: 'Dos nodos escriben la misma clave. El almacén guarda la escritura con la marca de tiempo más tardía. ¿Qué puede pasar?',
+    question:
+      'Dos nodos escriben la misma clave. El almacén guarda la escritura con la marca de tiempo más tardía. ¿Qué puede pasar?',
     options: [
       'Nada malo: más tarde es más nuevo.',
       'Nada malo, si los relojes se ajustan cada hora.',
@@ -42,7 +44,7 @@ export const surveyText: SurveyText = {
     ],
   },
   payment: {
-    ask: 'Pagas en una tienda en la web. La página dice «sin respuesta a tiempo». ¿Has pagado?',
+    question: 'Pagas en una tienda en la web. La página dice «sin respuesta a tiempo». ¿Has pagado?',
     options: [
       'Quizá: solo el banco lo sabe.',
       'No, ha fallado.',
@@ -51,7 +53,7 @@ export const surveyText: SurveyText = {
     ],
   },
   lock: {
-    ask: 'A tiene un cerrojo por 20 s. Justo antes de escribir se queda parado 45 s. ¿Qué protege el archivo?',
+    question: 'A tiene un cerrojo por 20 s. Justo antes de escribir se queda parado 45 s. ¿Qué protege el archivo?',
     options: [
       'El cerrojo, porque solo un nodo lo tiene.',
       'A mira la hora antes de escribir.',
@@ -60,7 +62,8 @@ export const surveyText: SurveyText = {
     ],
   },
   tail: {
-    ask: 'Cada uno de 100 servidores va lento una de cada 100 veces, cada cual en su momento. Una página necesita los 100. ¿Cuántas páginas van lentas?',
+    question:
+      'Cada uno de 100 servidores va lento una de cada 100 veces, cada cual en su momento. Una página necesita los 100. ¿Cuántas páginas van lentas?',
     options: ['1 de cada 100.', 'Unas 63 de cada 100.', 'Todas.', 'Casi ninguna: 99 son rápidos.'],
   },
 }

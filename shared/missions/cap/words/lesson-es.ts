@@ -17,20 +17,20 @@ export const lesson: Lesson = {
     {
       atMs: 0,
       cue: 'CAP solo plantea su pregunta durante una partición. Con la red entera, «seguro» cuesta solo una espera corta.',
-      ask: 'Ningún enlace falla. ¿A qué obliga CAP a renunciar a este banco?',
+      question: 'Ningún enlace falla. ¿A qué obliga CAP a renunciar a este banco?',
       answers: ['A nada', 'A algunas respuestas', 'A estar seguro', 'A una de tres, a elegir'],
     },
     {
       atMs: 12_000,
       cue: 'Parte el grupo en dos. El banco se degrada: paga menos y marca sus saldos. El chat sigue.',
       does: 'partition',
-      ask: 'Estás aislado. ¿Qué petición no puedes atender, tengas lo que tengas?',
+      question: 'Estás aislado. ¿Qué petición no puedes atender, tengas lo que tengas?',
       answers: ['Un ingreso', 'Una retirada pequeña', 'Un saldo seguro', 'Un mensaje del chat'],
     },
     {
       atMs: 85_000,
       cue: 'El corte terminó y los nodos se reconcilian. Cada lista tiene un solo autor: vale la copia más larga.',
-      ask: 'Ambos lados pagaron y aceptaron mensajes. ¿Qué trabajo se descarta?',
+      question: 'Ambos lados pagaron y aceptaron mensajes. ¿Qué trabajo se descarta?',
       answers: ['El del lado menor', 'El más antiguo', 'Ninguno'],
     },
     { atMs: 145_000, cue: 'Aísla un nodo. No tiene mayoría, y aun así paga de su parte.', does: 'partition' },
@@ -38,33 +38,35 @@ export const lesson: Lesson = {
       atMs: 220_000,
       cue: 'Otra vez dos mitades. Luego cambia los precios y repite: con el rechazo a 5 y el error a 2, compensa pagar a todos.',
       does: 'partition',
-      ask: 'Un cajero pierde la conexión con su banco. Un cliente quiere 20. ¿Qué debería hacer?',
+      question: 'Un cajero pierde la conexión con su banco. Un cliente quiere 20. ¿Qué debería hacer?',
       answers: ['Rechazar siempre', 'Pagar siempre', 'Pagar hasta un límite'],
     },
   ],
   questions: [
     {
-      ask: 'El banco rechazó a clientes aunque la cuenta tenía dinero. ¿Qué ganó con eso?',
+      question: 'El banco rechazó a clientes aunque la cuenta tenía dinero. ¿Qué ganó con eso?',
       facts: 'unpaid',
       answers: ['Ningún descubierto, nunca', 'Respuestas más rápidas', 'Menos mensajes', 'Nada'],
     },
     {
-      ask: '¿Cuándo era imposible decir «seguro», por mucho que un nodo esperase?',
+      question: '¿Cuándo era imposible decir «seguro», por mucho que un nodo esperase?',
       facts: 'fresh-or-marked',
       answers: ['Siempre', 'Solo durante una partición', 'Solo en el lado menor', 'Nunca'],
     },
     {
-      ask: 'Dynamo acepta escrituras a ambos lados de una partición y las reconcilia después. ¿Qué hizo lo mismo aquí?',
+      question:
+        'Dynamo acepta escrituras a ambos lados de una partición y las reconcilia después. ¿Qué hizo lo mismo aquí?',
       facts: 'chat-open',
       answers: ['El chat', 'El saldo seguro', 'Los préstamos'],
     },
     {
-      ask: 'Kafka puede configurarse para rechazar una escritura si hay pocas copias al día. ¿Qué se le parece más aquí?',
+      question:
+        'Kafka puede configurarse para rechazar una escritura si hay pocas copias al día. ¿Qué se le parece más aquí?',
       facts: 'no-overdraft',
       answers: ['No pagar sin préstamo', 'Decir «por ahora»', 'Aceptar todo mensaje'],
     },
     {
-      ask: '¿A qué renunció el chat para seguir abierto?',
+      question: '¿A qué renunció el chat para seguir abierto?',
       facts: 'reply-after-parent',
       answers: ['A mostrar lo más reciente', 'Al orden de mensaje y respuesta', 'A algunos mensajes, para siempre'],
     },

@@ -38,13 +38,13 @@ const lesson: Lesson = {
       atMs: 40_000,
       cue: 'Cut the leader off, with a minority.',
       does: 'partition',
-      ask: 'The leader hears no majority any more. What tells it to stop stamping?',
+      question: 'The leader hears no majority any more. What tells it to stop stamping?',
       answers: ['Nothing does', 'Its lease runs out', 'A customer tells it', 'It hears a higher term'],
     },
     {
       atMs: 80_000,
       cue: 'Heal the cut, and let the old leader hear the new term.',
-      ask: 'Which message told it first?',
+      question: 'Which message told it first?',
       answers: ['A heartbeat', 'A request for a vote', 'A vote', 'An acknowledgement'],
     },
     { atMs: 100_000, cue: 'Crash the leader. What does it still know when it is back?', does: 'crash' },
@@ -52,7 +52,7 @@ const lesson: Lesson = {
       atMs: 146_000,
       cue: 'Pause the leader for 30 seconds.',
       does: 'pause',
-      ask: 'It will wake up sure that it leads. What stops it from stamping?',
+      question: 'It will wake up sure that it leads. What stops it from stamping?',
       answers: ['Nothing', 'Its lease on its own clock', 'The other nodes', 'The customer'],
     },
     {
@@ -64,22 +64,22 @@ const lesson: Lesson = {
   ],
   questions: [
     {
-      ask: 'When did two nodes believe that they led? What did each of them know?',
+      question: 'When did two nodes believe that they led? What did each of them know?',
       facts: 'two-believe',
       answers: ['During a cut', 'After a pause or a crash', 'With no fault at all', 'Never'],
     },
     {
-      ask: 'Which vote decided the first term with a leader, and could it have gone the other way?',
+      question: 'Which vote decided the first term with a leader, and could it have gone the other way?',
       facts: 'one-vote',
       answers: ['Yes, another could have won', 'No, the votes were clear', 'Nobody can know'],
     },
     {
-      ask: 'How long was nobody in charge after the first cut? What would a shorter timeout have cost?',
+      question: 'How long was nobody in charge after the first cut? What would a shorter timeout have cost?',
       facts: 'leaderless',
       answers: ['Needless elections', 'Two leaders in a term', 'Lost parcels', 'Nothing'],
     },
     {
-      ask: 'Was any parcel stamped too late? Which rule would have stopped it?',
+      question: 'Was any parcel stamped too late? Which rule would have stopped it?',
       facts: 'no-stale-serve',
       answers: ['None was', 'Yes: stamp only under lease', 'Yes: one vote a term', 'Yes: wait longer for a leader'],
     },

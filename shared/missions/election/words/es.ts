@@ -29,13 +29,13 @@ export const spanish: ElectionWords = {
         atMs: 40_000,
         cue: 'Separa al líder, con una minoría.',
         does: 'partition',
-        ask: 'El líder ya no oye a una mayoría. ¿Qué le dice que deje de sellar?',
+        question: 'El líder ya no oye a una mayoría. ¿Qué le dice que deje de sellar?',
         answers: ['Nada', 'Se acaba su permiso', 'Se lo dice un cliente', 'Oye un mandato mayor'],
       },
       {
         atMs: 80_000,
         cue: 'Cura el corte y deja que el viejo líder oiga el mandato nuevo.',
-        ask: '¿Qué mensaje se lo dijo primero?',
+        question: '¿Qué mensaje se lo dijo primero?',
         answers: ['Un latido', 'Una petición de voto', 'Un voto', 'Un acuse'],
       },
       { atMs: 100_000, cue: 'Tira al líder. ¿Qué sabe todavía cuando vuelve?', does: 'crash' },
@@ -43,7 +43,7 @@ export const spanish: ElectionWords = {
         atMs: 146_000,
         cue: 'Pausa al líder 30 segundos.',
         does: 'pause',
-        ask: 'Se despertará seguro de que manda. ¿Qué le impide sellar?',
+        question: 'Se despertará seguro de que manda. ¿Qué le impide sellar?',
         answers: ['Nada', 'Su permiso, en su propio reloj', 'Los demás nodos', 'El cliente'],
       },
       { atMs: 195_000, cue: 'Aísla al líder a solas. ¿Quién lo nota antes: el líder o los demás?', does: 'partition' },
@@ -51,22 +51,22 @@ export const spanish: ElectionWords = {
     ],
     questions: [
       {
-        ask: '¿Cuándo creyeron dos nodos que mandaban? ¿Qué sabía cada uno?',
+        question: '¿Cuándo creyeron dos nodos que mandaban? ¿Qué sabía cada uno?',
         facts: 'two-believe',
         answers: ['Durante un corte', 'Tras una pausa o una caída', 'Sin ningún fallo', 'Nunca'],
       },
       {
-        ask: '¿Qué voto decidió el primer mandato con líder, y pudo haber sido al revés?',
+        question: '¿Qué voto decidió el primer mandato con líder, y pudo haber sido al revés?',
         facts: 'one-vote',
         answers: ['Sí, pudo ganar otro', 'No, los votos eran claros', 'Nadie puede saberlo'],
       },
       {
-        ask: '¿Cuánto tiempo no mandó nadie tras el primer corte? ¿Qué habría costado una espera más corta?',
+        question: '¿Cuánto tiempo no mandó nadie tras el primer corte? ¿Qué habría costado una espera más corta?',
         facts: 'leaderless',
         answers: ['Elecciones inútiles', 'Dos líderes en un mandato', 'Paquetes perdidos', 'Nada'],
       },
       {
-        ask: '¿Se selló algún paquete demasiado tarde? ¿Qué regla lo habría impedido?',
+        question: '¿Se selló algún paquete demasiado tarde? ¿Qué regla lo habría impedido?',
         facts: 'no-stale-serve',
         answers: [
           'Ninguno',

@@ -57,14 +57,14 @@ export const lesson: Lesson = {
       atMs: 24_000,
       cue: 'Lose three messages in ten. Let a till read its three stories aloud.',
       does: 'loss',
-      ask: 'A till hears nothing. Has the money moved?',
+      question: 'A till hears nothing. Has the money moved?',
       answers: ['Yes', 'No', 'The till cannot know'],
     },
     {
       atMs: 100_000,
       cue: 'Hold back all charges, then let them go at once. Every retry now stands in the line too.',
       does: 'hold',
-      ask: 'The line is full. What helps most?',
+      question: 'The line is full. What helps most?',
       answers: ['A longer line', 'Tills try sooner', 'The bank says “busy”, tills wait longer'],
     },
     { atMs: 185_000, cue: 'Lose only the answers of the bank. It books, and no till hears of it.', does: 'one-way' },
@@ -72,7 +72,7 @@ export const lesson: Lesson = {
       atMs: 196_000,
       cue: 'Crash the bank. The retries come when it is back.',
       does: 'crash',
-      ask: 'Where must the bank keep the keys that it has booked?',
+      question: 'Where must the bank keep the keys that it has booked?',
       answers: ['In memory', 'On disk, with the booking', 'The tills keep them'],
     },
     {
@@ -83,27 +83,30 @@ export const lesson: Lesson = {
   ],
   questions: [
     {
-      ask: 'A till tries again until it hears “booked”. How often does its charge arrive?',
+      question: 'A till tries again until it hears “booked”. How often does its charge arrive?',
       facts: 'no-lost-payment',
       answers: ['At most once', 'At least once', 'Exactly once'],
     },
     {
-      ask: 'A customer comes back to another till. Which key keeps them from paying twice?',
+      question: 'A customer comes back to another till. Which key keeps them from paying twice?',
       facts: 'no-double-charge',
       answers: ['One for each try', 'One for each till', 'One for each purchase', 'Customer and amount'],
     },
     {
-      ask: 'The bank is slow, and each retry makes its line longer. What does a circuit breaker in a till do then?',
+      question:
+        'The bank is slow, and each retry makes its line longer. What does a circuit breaker in a till do then?',
       facts: 'charges',
       answers: ['It tries again sooner', 'It stops calling for a while', 'It makes a new key'],
     },
     {
-      ask: 'Kafka numbers the messages of each producer and drops a number that it has seen. What happens exactly once?',
+      question:
+        'Kafka numbers the messages of each producer and drops a number that it has seen. What happens exactly once?',
       facts: 'no-double-charge',
       answers: ['The sending', 'The arrival', 'The write to its log', 'A mail that a consumer sends'],
     },
     {
-      ask: 'Dynamo keeps both versions of a cart and merges them, so “add the hat” may come twice. Why does a bank need keys?',
+      question:
+        'Dynamo keeps both versions of a cart and merges them, so “add the hat” may come twice. Why does a bank need keys?',
       facts: 'no-double-charge',
       answers: ['Its network is worse', 'To pay 40 twice is not like paying once', 'It has more customers'],
     },

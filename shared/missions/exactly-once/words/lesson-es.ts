@@ -67,14 +67,14 @@ export const lesson: Lesson = {
       atMs: 24_000,
       cue: 'Pierde tres mensajes de cada diez. Que una caja lea en voz alta sus tres historias.',
       does: 'loss',
-      ask: 'Una caja no oye nada. ¿Se ha movido el dinero?',
+      question: 'Una caja no oye nada. ¿Se ha movido el dinero?',
       answers: ['Sí', 'No se ha movido', 'La caja no puede saberlo'],
     },
     {
       atMs: 100_000,
       cue: 'Retén todos los cobros y suéltalos de golpe. Ahora cada reintento también está en la cola.',
       does: 'hold',
-      ask: 'La cola está llena. ¿Qué ayuda más?',
+      question: 'La cola está llena. ¿Qué ayuda más?',
       answers: ['Una cola más larga', 'Reintentar antes', 'Decir «ocupado» y esperar más'],
     },
     { atMs: 185_000, cue: 'Pierde solo las respuestas del banco. Anota, y ninguna caja se entera.', does: 'one-way' },
@@ -82,7 +82,7 @@ export const lesson: Lesson = {
       atMs: 196_000,
       cue: 'Haz caer el banco. Los reintentos llegan cuando vuelve.',
       does: 'crash',
-      ask: '¿Dónde debe guardar el banco las claves que ha anotado?',
+      question: '¿Dónde debe guardar el banco las claves que ha anotado?',
       answers: ['En memoria', 'En disco, con la anotación', 'Las guardan las cajas'],
     },
     {
@@ -93,27 +93,29 @@ export const lesson: Lesson = {
   ],
   questions: [
     {
-      ask: 'Una caja reintenta hasta oír «anotado». ¿Cuántas veces llega su cobro?',
+      question: 'Una caja reintenta hasta oír «anotado». ¿Cuántas veces llega su cobro?',
       facts: 'no-lost-payment',
       answers: ['Como máximo una vez', 'Al menos una vez', 'Exactamente una vez'],
     },
     {
-      ask: 'Un cliente vuelve a otra caja. ¿Qué clave evita que pague dos veces?',
+      question: 'Un cliente vuelve a otra caja. ¿Qué clave evita que pague dos veces?',
       facts: 'no-double-charge',
       answers: ['Una por intento', 'Una por caja', 'Una por compra', 'Cliente e importe'],
     },
     {
-      ask: 'El banco va lento, y cada reintento alarga su cola. ¿Qué hace entonces el disyuntor de una caja?',
+      question: 'El banco va lento, y cada reintento alarga su cola. ¿Qué hace entonces el disyuntor de una caja?',
       facts: 'charges',
       answers: ['Reintenta antes', 'Deja de llamar un rato', 'Crea una clave nueva'],
     },
     {
-      ask: 'Kafka numera los mensajes de cada productor y descarta un número que ya vio. ¿Qué ocurre exactamente una vez?',
+      question:
+        'Kafka numera los mensajes de cada productor y descarta un número que ya vio. ¿Qué ocurre exactamente una vez?',
       facts: 'no-double-charge',
       answers: ['El envío', 'La llegada', 'La escritura en su registro', 'Un correo que envía un consumidor'],
     },
     {
-      ask: 'Dynamo guarda ambas versiones de un carrito y las une: «añade el gorro» puede llegar dos veces. ¿Por qué necesita claves un banco?',
+      question:
+        'Dynamo guarda ambas versiones de un carrito y las une: «añade el gorro» puede llegar dos veces. ¿Por qué necesita claves un banco?',
       facts: 'no-double-charge',
       answers: ['Su red es peor', 'Pagar 40 dos veces no es como una', 'Tiene más clientes'],
     },

@@ -43,21 +43,21 @@ const lesson: Lesson = {
     {
       atMs: 0,
       cue: 'All beat, with uneven gaps. With the plan of the mission, a node falls silent every half minute.',
-      ask: 'How long after the last heartbeat would you give up on a peer?',
+      question: 'How long after the last heartbeat would you give up on a peer?',
       answers: ['6 s', '12 s', '20 s', 'Never'],
     },
     {
       atMs: 66_000,
       cue: 'Crash one node for half a minute.',
       does: 'crash',
-      ask: 'What does a crashed node look like from where you are?',
+      question: 'What does a crashed node look like from where you are?',
       answers: ['It says so', 'Like a slow node', 'Like a cut link', 'Slow or cut off: no difference'],
     },
     {
       atMs: 126_000,
       cue: 'Pause one node for 30 seconds. A real process may wake, look at its timers first, and suspect everybody.',
       does: 'pause',
-      ask: 'Our node wakes, and looks at its letters before its timers. Whom does it suspect?',
+      question: 'Our node wakes, and looks at its letters before its timers. Whom does it suspect?',
       answers: ['Nobody who beats', 'Everybody', 'Only who crashed', 'It cannot know'],
     },
     {
@@ -69,22 +69,22 @@ const lesson: Lesson = {
   ],
   questions: [
     {
-      ask: 'Which silence was a crash and which was not? Could anybody have known at the time?',
+      question: 'Which silence was a crash and which was not? Could anybody have known at the time?',
       facts: 'mistake-time',
       answers: ['Yes', 'Only some nodes', 'Nobody'],
     },
     {
-      ask: 'How soon was the crash noticed, and by whom last?',
+      question: 'How soon was the crash noticed, and by whom last?',
       facts: 'detection',
       answers: ['In time, by all', 'Too late by some', 'Never by some'],
     },
     {
-      ask: 'What would a shorter timeout have gained, and what would it have cost?',
+      question: 'What would a shorter timeout have gained, and what would it have cost?',
       facts: 'accuracy',
       answers: ['Sooner alarms, more mistakes', 'Sooner alarms, at no cost', 'Fewer mistakes, later alarms', 'Nothing'],
     },
     {
-      ask: 'Did anybody suspect too soon? What gap had they seen before?',
+      question: 'Did anybody suspect too soon? What gap had they seen before?',
       facts: 'suspicion-earned',
       answers: ['Nobody did', 'Yes, after a usual gap', 'Yes, after a gap like none before'],
     },

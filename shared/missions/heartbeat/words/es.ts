@@ -36,21 +36,21 @@ export const spanish: HeartbeatWords = {
       {
         atMs: 0,
         cue: 'Todos laten, con huecos desiguales. Con el plan de la misión, cada medio minuto calla un nodo.',
-        ask: '¿Cuánto después del último latido darías por perdido a un compañero?',
+        question: '¿Cuánto después del último latido darías por perdido a un compañero?',
         answers: ['6 segundos', '12 segundos', '20 segundos', 'Nunca'],
       },
       {
         atMs: 66_000,
         cue: 'Tira un nodo medio minuto.',
         does: 'crash',
-        ask: '¿Cómo se ve un nodo caído desde donde estás?',
+        question: '¿Cómo se ve un nodo caído desde donde estás?',
         answers: ['Lo dice él', 'Como uno lento', 'Como un enlace cortado', 'Lento o cortado: igual'],
       },
       {
         atMs: 126_000,
         cue: 'Pausa un nodo 30 segundos. Un proceso real puede despertar, mirar antes sus relojes y sospechar de todos.',
         does: 'pause',
-        ask: 'Nuestro nodo despierta, y mira sus cartas antes que sus relojes. ¿De quién sospecha?',
+        question: 'Nuestro nodo despierta, y mira sus cartas antes que sus relojes. ¿De quién sospecha?',
         answers: ['De nadie que lata', 'De todos', 'Solo de quien cayó', 'No puede saberlo'],
       },
       {
@@ -62,22 +62,22 @@ export const spanish: HeartbeatWords = {
     ],
     questions: [
       {
-        ask: '¿Qué silencio fue una caída y cuál no? ¿Pudo saberlo alguien en ese momento?',
+        question: '¿Qué silencio fue una caída y cuál no? ¿Pudo saberlo alguien en ese momento?',
         facts: 'mistake-time',
         answers: ['Sí', 'Solo algunos nodos', 'Nadie'],
       },
       {
-        ask: '¿Cuánto se tardó en notar la caída, y quién fue el último?',
+        question: '¿Cuánto se tardó en notar la caída, y quién fue el último?',
         facts: 'detection',
         answers: ['A tiempo, por todos', 'Demasiado tarde por algunos', 'Nunca por algunos'],
       },
       {
-        ask: '¿Qué habría ganado una espera más corta, y qué habría costado?',
+        question: '¿Qué habría ganado una espera más corta, y qué habría costado?',
         facts: 'accuracy',
         answers: ['Alarmas antes, más errores', 'Alarmas antes, sin coste', 'Menos errores, alarmas más tarde', 'Nada'],
       },
       {
-        ask: '¿Sospechó alguien demasiado pronto? ¿Qué hueco había visto antes?',
+        question: '¿Sospechó alguien demasiado pronto? ¿Qué hueco había visto antes?',
         facts: 'suspicion-earned',
         answers: ['Nadie', 'Sí, tras un hueco normal', 'Sí, tras un hueco como ninguno antes'],
       },

@@ -22,7 +22,7 @@ export const lesson: Lesson = {
     {
       atMs: 0,
       cue: 'Let them look before they touch anything. Most pages are quick. Point at the few on the right.',
-      ask: 'Each desk is closed an eighth of the time. How many pages meet a closed desk?',
+      question: 'Each desk is closed an eighth of the time. How many pages meet a closed desk?',
       answers: ['One in 24', 'One in 8', 'About one in 3', 'Nearly all'],
     },
     { atMs: 10_000, cue: 'Make one node slow. Whose customers feel it?', does: 'slow-node' },
@@ -30,7 +30,7 @@ export const lesson: Lesson = {
       atMs: 100_000,
       cue: 'Make a few messages very late. The p50 hardly moves. Let each cluster change one number at a time.',
       does: 'latency',
-      ask: 'When should you ask the other peer?',
+      question: 'When should you ask the other peer?',
       answers: ['At once', 'When the part is later than most', 'Just before the customer leaves', 'Never'],
     },
     { atMs: 200_000, cue: 'Lose a few messages. To whoever waits, lost and slow look the same.', does: 'loss' },
@@ -42,27 +42,29 @@ export const lesson: Lesson = {
   ],
   questions: [
     {
-      ask: 'A page has three parts. One page in 100 may be late. How often may each part be late?',
+      question: 'A page has three parts. One page in 100 may be late. How often may each part be late?',
       facts: 'p99',
       answers: ['Once in 100', 'Once in 300', 'Three times in 100', 'Never'],
     },
     {
-      ask: 'Dynamo asks all copies and goes on with the first few answers, to keep its p99.9 low. What does that cost?',
+      question:
+        'Dynamo asks all copies and goes on with the first few answers, to keep its p99.9 low. What does that cost?',
       facts: 'asks',
       answers: ['Nothing', 'Work whose result nobody uses', 'Answers in part', 'A longer timeout'],
     },
     {
-      ask: 'A Kafka producer whose buffer is full makes its caller wait, then fail. What did that job in your round?',
+      question:
+        'A Kafka producer whose buffer is full makes its caller wait, then fail. What did that job in your round?',
       facts: 'short-line',
       answers: ['Saying busy', 'Asking the other', 'Answering in part', 'Nothing did'],
     },
     {
-      ask: 'A circuit breaker stops asking a peer that keeps failing. What would it have saved at a closed desk?',
+      question: 'A circuit breaker stops asking a peer that keeps failing. What would it have saved at a closed desk?',
       facts: 'bounded-wait',
       answers: ['The wait of the first page', 'The wait of the pages after it', 'Nothing'],
     },
     {
-      ask: 'Which part could a shop leave out, and what must the customer be told?',
+      question: 'Which part could a shop leave out, and what must the customer be told?',
       facts: 'whole-means-whole',
       answers: ['Any part, and nothing', 'The picture, and that it is missing', 'The prices, and nothing', 'None'],
     },

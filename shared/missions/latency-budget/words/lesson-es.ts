@@ -22,7 +22,7 @@ export const lesson: Lesson = {
     {
       atMs: 0,
       cue: 'Que miren antes de tocar nada. Casi todas las páginas son rápidas. Señala las pocas de la derecha.',
-      ask: 'Cada ventanilla cierra un octavo del tiempo. ¿Cuántas páginas dan con una cerrada?',
+      question: 'Cada ventanilla cierra un octavo del tiempo. ¿Cuántas páginas dan con una cerrada?',
       answers: ['Una de 24', 'Una de 8', 'Cerca de una de 3', 'Casi todas'],
     },
     { atMs: 10_000, cue: 'Haz lento un nodo. ¿Los clientes de quién lo notan?', does: 'slow-node' },
@@ -30,7 +30,7 @@ export const lesson: Lesson = {
       atMs: 100_000,
       cue: 'Retrasa mucho unos pocos mensajes. El p50 apenas se mueve. Que cada grupo cambie un número cada vez.',
       does: 'latency',
-      ask: '¿Cuándo conviene pedir al otro compañero?',
+      question: '¿Cuándo conviene pedir al otro compañero?',
       answers: [
         'Enseguida',
         'Cuando la parte tarda más que la mayoría',
@@ -47,27 +47,30 @@ export const lesson: Lesson = {
   ],
   questions: [
     {
-      ask: 'Una página tiene tres partes. Puede tardar una página de 100. ¿Cuántas veces puede tardar cada parte?',
+      question: 'Una página tiene tres partes. Puede tardar una página de 100. ¿Cuántas veces puede tardar cada parte?',
       facts: 'p99',
       answers: ['Una vez de 100', 'Una vez de 300', 'Tres veces de 100', 'Nunca'],
     },
     {
-      ask: 'Dynamo pregunta a todas las copias y sigue con las primeras respuestas, para bajar su p99,9. ¿Qué le cuesta?',
+      question:
+        'Dynamo pregunta a todas las copias y sigue con las primeras respuestas, para bajar su p99,9. ¿Qué le cuesta?',
       facts: 'asks',
       answers: ['Nada', 'Trabajo cuyo resultado nadie usa', 'Respuestas en parte', 'Un plazo más largo'],
     },
     {
-      ask: 'Un productor de Kafka con el búfer lleno hace esperar a quien lo llama, y luego falla. ¿Qué hizo ese papel en tu ronda?',
+      question:
+        'Un productor de Kafka con el búfer lleno hace esperar a quien lo llama, y luego falla. ¿Qué hizo ese papel en tu ronda?',
       facts: 'short-line',
       answers: ['Decir ocupado', 'Pedir al otro', 'Responder en parte', 'Nada lo hizo'],
     },
     {
-      ask: 'Un cortacircuitos deja de pedir a quien falla una y otra vez. ¿Qué habría ahorrado ante una ventanilla cerrada?',
+      question:
+        'Un cortacircuitos deja de pedir a quien falla una y otra vez. ¿Qué habría ahorrado ante una ventanilla cerrada?',
       facts: 'bounded-wait',
       answers: ['La espera de la primera página', 'La espera de las páginas siguientes', 'Nada'],
     },
     {
-      ask: '¿Qué parte podría omitir una tienda, y qué hay que decir al cliente?',
+      question: '¿Qué parte podría omitir una tienda, y qué hay que decir al cliente?',
       facts: 'whole-means-whole',
       answers: ['Cualquiera, y nada', 'La foto, y que falta', 'Los precios, y nada', 'Ninguna'],
     },

@@ -12,7 +12,15 @@ const oneLease = oneHolder({
     if (message.kind === 'free') return { change: 'left', lock: to, holder: node, grant: message.token }
     if (message.kind !== 'granted' || message.isRepeated) return null
     const { token, ask, fromMs, leaseMs } = message
-    return { change: 'taken', lock: node, holder: to, grant: token, ask, clockMs: fromMs, untilMs: fromMs + leaseMs }
+    return {
+      change: 'taken',
+      lock: node,
+      holder: to,
+      grant: token,
+      requestNumber: ask,
+      clockMs: fromMs,
+      untilMs: fromMs + leaseMs,
+    }
   },
 })
 

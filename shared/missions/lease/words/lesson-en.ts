@@ -73,35 +73,36 @@ export const lesson: Lesson = {
       atMs: 20_000,
       cue: 'Pause the holder while it works. Let the keeper of the lock say what it sees.',
       does: 'pause',
-      ask: 'The holder is silent. When may the lock go to the next worker?',
+      question: 'The holder is silent. When may the lock go to the next worker?',
       answers: ['At once', 'When the lease is over', 'Only when the holder gives it back'],
     },
     {
       atMs: 100_000,
       cue: 'Delay all that the holder sends to the file. It writes in time, and its write comes too late.',
       does: 'latency',
-      ask: 'The holder looked at its clock, and wrote in time. Who can stop the late write?',
+      question: 'The holder looked at its clock, and wrote in time. Who can stop the late write?',
       answers: ['The holder', 'The lock', 'The file'],
     },
   ],
   questions: [
     {
-      ask: 'The clocks differ by some seconds, and run at the same speed. From when must a worker count its lease?',
+      question:
+        'The clocks differ by some seconds, and run at the same speed. From when must a worker count its lease?',
       facts: 'lease-kept',
       answers: ['From its ask', 'From the arrival of the grant', 'From the time that the lock names'],
     },
     {
-      ask: 'Would a lease of ten minutes make the token needless?',
+      question: 'Would a lease of ten minutes make the token needless?',
       facts: 'fencing-monotonic',
       answers: ['Yes, nobody sleeps so long', 'No, a write can be later still', 'Yes, if the clocks are exact'],
     },
     {
-      ask: 'The file has answered a read with token 8. Then a write with token 7 comes. Why refuse it?',
+      question: 'The file has answered a read with token 8. Then a write with token 7 comes. Why refuse it?',
       facts: 'no-lost-update',
       answers: ['Its count is too low', 'The holder of 8 would write over it', 'The lock has told the file to'],
     },
     {
-      ask: 'The lock grants too early, and the file checks every token. What goes wrong?',
+      question: 'The lock grants too early, and the file checks every token. What goes wrong?',
       facts: 'one-holder',
       answers: ['Adds are lost', 'Work is refused and done again', 'Nothing at all'],
     },

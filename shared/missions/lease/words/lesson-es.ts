@@ -76,35 +76,37 @@ export const lesson: Lesson = {
       atMs: 20_000,
       cue: 'Pausa a quien tiene el cerrojo mientras trabaja. Que quien guarda el cerrojo cuente qué ve.',
       does: 'pause',
-      ask: 'Quien tiene el cerrojo calla. ¿Cuándo puede pasar al siguiente operario?',
+      question: 'Quien tiene el cerrojo calla. ¿Cuándo puede pasar al siguiente operario?',
       answers: ['Enseguida', 'Cuando acabe el permiso', 'Solo cuando lo devuelva'],
     },
     {
       atMs: 100_000,
       cue: 'Retrasa todo lo que envía al archivo quien tiene el cerrojo. Escribe a tiempo, y su escritura llega tarde.',
       does: 'latency',
-      ask: 'Miró su reloj y escribió a tiempo. ¿Quién puede parar la escritura tardía?',
+      question: 'Miró su reloj y escribió a tiempo. ¿Quién puede parar la escritura tardía?',
       answers: ['Quien la envió', 'El cerrojo', 'El archivo'],
     },
   ],
   questions: [
     {
-      ask: 'Los relojes difieren unos segundos y van al mismo ritmo. ¿Desde cuándo debe contar su permiso un operario?',
+      question:
+        'Los relojes difieren unos segundos y van al mismo ritmo. ¿Desde cuándo debe contar su permiso un operario?',
       facts: 'lease-kept',
       answers: ['Desde su petición', 'Desde que le llega el permiso', 'Desde la hora que dice el cerrojo'],
     },
     {
-      ask: 'Con un permiso de diez minutos, ¿sobraría el número de barrera?',
+      question: 'Con un permiso de diez minutos, ¿sobraría el número de barrera?',
       facts: 'fencing-monotonic',
       answers: ['Sí, nadie duerme tanto', 'No, una escritura puede tardar más', 'Sí, si los relojes son exactos'],
     },
     {
-      ask: 'El archivo respondió a una lectura con el número 8. Luego llega una escritura con el 7. ¿Por qué rechazarla?',
+      question:
+        'El archivo respondió a una lectura con el número 8. Luego llega una escritura con el 7. ¿Por qué rechazarla?',
       facts: 'no-lost-update',
       answers: ['Su cuenta es muy baja', 'Quien tiene el 8 escribiría encima', 'El cerrojo se lo ha pedido al archivo'],
     },
     {
-      ask: 'El cerrojo se concede antes de tiempo, y el archivo comprueba cada número. ¿Qué sale mal?',
+      question: 'El cerrojo se concede antes de tiempo, y el archivo comprueba cada número. ¿Qué sale mal?',
       facts: 'one-holder',
       answers: ['Se pierden sumas', 'Se rechaza trabajo y se repite', 'Nada en absoluto'],
     },

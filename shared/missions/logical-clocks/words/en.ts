@@ -41,7 +41,7 @@ const lesson: Lesson = {
     {
       atMs: 0,
       cue: 'Watch the clocks on top: all differ. Ask whose time the book should use.',
-      ask: 'Two nodes stamp at the same moment, and neither has heard of the other. Which came first?',
+      question: 'Two nodes stamp at the same moment, and neither has heard of the other. Which came first?',
       answers: ['The lower node', 'The faster clock', 'Neither', 'It cannot be known'],
     },
     {
@@ -53,7 +53,7 @@ const lesson: Lesson = {
       atMs: 135_000,
       cue: 'Cut the cluster in halves. Both sides go on: nobody needs the other to count.',
       does: 'partition',
-      ask: 'What will the two books look like after the cut heals?',
+      question: 'What will the two books look like after the cut heals?',
       answers: ['The same', 'Like the larger side', 'Like the later one', 'They stay apart'],
     },
     { atMs: 185_000, cue: 'Healed. Let them send what the others lack, and compare the books.' },
@@ -61,22 +61,22 @@ const lesson: Lesson = {
   ],
   questions: [
     {
-      ask: 'Find two operations where the lower clock did not cause the other. How could you tell?',
+      question: 'Find two operations where the lower clock did not cause the other. How could you tell?',
       facts: 'right-answer',
       answers: ['By their vectors', 'By their Lamport clocks', 'By the time of day', 'Nobody could tell'],
     },
     {
-      ask: 'Where did a clock stand still or go back? What should have been counted?',
+      question: 'Where did a clock stand still or go back? What should have been counted?',
       facts: 'clock-condition',
       answers: ['An operation of its own', 'One that it applied', 'No clock did'],
     },
     {
-      ask: 'What had to be held back, and what was it waiting for?',
+      question: 'What had to be held back, and what was it waiting for?',
       facts: 'causal-delivery',
       answers: ['For an operation before it', 'For an answer', 'For a lower clock', 'Nothing was held back'],
     },
     {
-      ask: 'How long did it take until all books were the same again?',
+      question: 'How long did it take until all books were the same again?',
       facts: 'settled',
       answers: ['Less than 10 s', 'Less than a minute', 'Longer', 'They never were'],
     },

@@ -32,7 +32,7 @@ export const spanish: ClockWords = {
       {
         atMs: 0,
         cue: 'Mirad los relojes de arriba: todos difieren. Pregunta de quién es la hora que debe usar el libro.',
-        ask: 'Dos nodos sellan en el mismo momento, y ninguno ha oído del otro. ¿Cuál fue antes?',
+        question: 'Dos nodos sellan en el mismo momento, y ninguno ha oído del otro. ¿Cuál fue antes?',
         answers: ['El nodo menor', 'El reloj adelantado', 'Ninguno', 'No se puede saber'],
       },
       {
@@ -44,7 +44,7 @@ export const spanish: ClockWords = {
         atMs: 135_000,
         cue: 'Parte el grupo en dos. Los dos lados siguen: nadie necesita al otro para contar.',
         does: 'partition',
-        ask: '¿Cómo serán los dos libros cuando se cure el corte?',
+        question: '¿Cómo serán los dos libros cuando se cure el corte?',
         answers: ['Iguales', 'Como el del lado mayor', 'Como el último', 'Seguirán distintos'],
       },
       { atMs: 185_000, cue: 'Curado. Que envíen lo que les falta a los demás, y comparen los libros.' },
@@ -52,22 +52,22 @@ export const spanish: ClockWords = {
     ],
     questions: [
       {
-        ask: 'Busca dos operaciones en que el reloj menor no causó la otra. ¿Cómo se podía saber?',
+        question: 'Busca dos operaciones en que el reloj menor no causó la otra. ¿Cómo se podía saber?',
         facts: 'right-answer',
         answers: ['Por sus vectores', 'Por sus relojes de Lamport', 'Por la hora', 'Nadie podía saberlo'],
       },
       {
-        ask: '¿Dónde se paró o retrocedió un reloj? ¿Qué había que contar?',
+        question: '¿Dónde se paró o retrocedió un reloj? ¿Qué había que contar?',
         facts: 'clock-condition',
         answers: ['Una operación propia', 'Una que aplicó', 'Ningún reloj lo hizo'],
       },
       {
-        ask: '¿Qué hubo que retener, y a qué esperaba?',
+        question: '¿Qué hubo que retener, y a qué esperaba?',
         facts: 'causal-delivery',
         answers: ['A una operación anterior', 'A una respuesta', 'A un reloj menor', 'No se retuvo nada'],
       },
       {
-        ask: '¿Cuánto tardaron todos los libros en volver a ser iguales?',
+        question: '¿Cuánto tardaron todos los libros en volver a ser iguales?',
         facts: 'settled',
         answers: ['Menos de 10 s', 'Menos de un minuto', 'Más', 'Nunca lo fueron'],
       },

@@ -22,14 +22,14 @@ export const lesson: Lesson = {
       atMs: 25_000,
       cue: 'Make one node slow. Its letters come when higher numbers have been promised.',
       does: 'latency',
-      ask: 'You promised 23. Now "accept north #14" arrives. What do you do?',
+      question: 'You promised 23. Now "accept north #14" arrives. What do you do?',
       answers: ['Accept: it was sent first', 'Accept if I have no gate yet', 'Say no'],
     },
     {
       atMs: 110_000,
       cue: 'Cut off a minority. It can ask, but it cannot choose. Afterwards it learns the gate from the promises.',
       does: 'partition',
-      ask: 'Three of five promise. They report nothing, south #14, and west #22. What do you propose?',
+      question: 'Three of five promise. They report nothing, south #14, and west #22. What do you propose?',
       answers: ['My customer’s gate', 'South', 'West'],
     },
     {
@@ -41,28 +41,29 @@ export const lesson: Lesson = {
       atMs: 210_000,
       cue: 'Make a node slow again. Look for two proposers who beat each other with higher numbers.',
       does: 'latency',
-      ask: 'Two proposers beat each other again and again. What can go wrong?',
+      question: 'Two proposers beat each other again and again. What can go wrong?',
       answers: ['Two gates are chosen', 'It takes long, perhaps for ever', 'Nothing'],
     },
   ],
   questions: [
     {
-      ask: 'One promise of three reports south. The other two nodes are silent. Why must you propose south?',
+      question: 'One promise of three reports south. The other two nodes are silent. Why must you propose south?',
       facts: 'adopt-highest',
       answers: ['South is chosen', 'South may be chosen', 'South was wanted first'],
     },
     {
-      ask: 'At which moment is a gate chosen?',
+      question: 'At which moment is a gate chosen?',
       facts: 'chosen-before-said',
       answers: ['A majority has promised', 'A majority has accepted one number', 'The proposer hears of it'],
     },
     {
-      ask: 'North is chosen with number 12. Later a proposal with number 35 is accepted too. Which gate does it have?',
+      question:
+        'North is chosen with number 12. Later a proposal with number 35 is accepted too. Which gate does it have?',
       facts: 'agreement',
       answers: ['North', 'The gate that its customer wants', 'Nobody can know'],
     },
     {
-      ask: 'Real systems elect one proposer. What happens if two believe that they are the one?',
+      question: 'Real systems elect one proposer. What happens if two believe that they are the one?',
       facts: 'tries',
       answers: ['Two values may be chosen', 'It may be slow, but it stays safe', 'Acceptors must stop'],
     },

@@ -41,14 +41,14 @@ const lesson: Lesson = {
     {
       atMs: 0,
       cue: 'A read and a write each, calm. Let them count answers aloud.',
-      ask: 'Five copies, R 3 and W 3. How many copies can be lost for good?',
+      question: 'Five copies, R 3 and W 3. How many copies can be lost for good?',
       answers: ['None', '1', '2', '3'],
     },
     {
       atMs: 55_000,
       cue: 'Cut the cluster in halves. One side still serves, the other waits.',
       does: 'partition',
-      ask: 'What should the smaller side answer?',
+      question: 'What should the smaller side answer?',
       answers: ['The newest copy it has', 'That it failed', 'Nothing yet', 'That it failed, or nothing'],
     },
     { atMs: 120_000, cue: 'Make one node slow. Do its requests suffer, or those of all?', does: 'latency' },
@@ -56,7 +56,7 @@ const lesson: Lesson = {
       atMs: 195_000,
       cue: 'Cut the power of all nodes. What was acknowledged must be there when they return.',
       does: 'power-cut',
-      ask: 'Which writes may be lost?',
+      question: 'Which writes may be lost?',
       answers: ['None', 'Those nobody was told of', 'Any of them', 'All of them'],
     },
     {
@@ -67,22 +67,22 @@ const lesson: Lesson = {
   ],
   questions: [
     {
-      ask: 'Who read something older than somebody before them, and which copies had they asked?',
+      question: 'Who read something older than somebody before them, and which copies had they asked?',
       facts: 'linearizable',
       answers: ['Too few copies', 'Enough, and took an old one', 'Only their own copy', 'Nobody did'],
     },
     {
-      ask: 'If a write is acknowledged too early, what can happen to it?',
+      question: 'If a write is acknowledged too early, what can happen to it?',
       facts: 'quorum-before-ack',
       answers: ['It could be lost', 'It could be read too early', 'Nothing, only later', 'Nothing at all'],
     },
     {
-      ask: 'How long did a read take, and how long a write? Which of R and W would you change, for whom?',
+      question: 'How long did a read take, and how long a write? Which of R and W would you change, for whom?',
       facts: 'read-time',
       answers: ['A lower R', 'A lower W', 'A higher R', 'A higher W', 'Neither'],
     },
     {
-      ask: 'What does a power cut take from a node?',
+      question: 'What does a power cut take from a node?',
       facts: 'no-lost-write',
       answers: [
         'It takes only memory',

@@ -32,14 +32,14 @@ export const spanish: QuorumWords = {
       {
         atMs: 0,
         cue: 'Una lectura y una escritura, en calma. Que cuenten las respuestas en voz alta.',
-        ask: 'Cinco copias, R 3 y W 3. ¿Cuántas copias se pueden perder para siempre?',
+        question: 'Cinco copias, R 3 y W 3. ¿Cuántas copias se pueden perder para siempre?',
         answers: ['Ninguna', 'Una', 'Dos', 'Tres'],
       },
       {
         atMs: 55_000,
         cue: 'Parte el grupo en dos. Un lado aún responde, el otro espera.',
         does: 'partition',
-        ask: '¿Qué debe responder el lado pequeño?',
+        question: '¿Qué debe responder el lado pequeño?',
         answers: ['La copia más nueva que tiene', 'Que falló', 'Nada aún', 'Que falló, o nada'],
       },
       { atMs: 120_000, cue: 'Haz lento un nodo. ¿Sufren sus peticiones, o las de todos?', does: 'latency' },
@@ -47,7 +47,7 @@ export const spanish: QuorumWords = {
         atMs: 195_000,
         cue: 'Corta la luz a todos los nodos. Lo confirmado debe estar cuando vuelvan.',
         does: 'power-cut',
-        ask: '¿Qué escrituras pueden perderse?',
+        question: '¿Qué escrituras pueden perderse?',
         answers: ['Ninguna', 'Las que nadie confirmó', 'Cualquiera de ellas', 'Todas ellas'],
       },
       {
@@ -58,22 +58,22 @@ export const spanish: QuorumWords = {
     ],
     questions: [
       {
-        ask: '¿Quién leyó algo más antiguo que otro antes, y a qué copias había preguntado?',
+        question: '¿Quién leyó algo más antiguo que otro antes, y a qué copias había preguntado?',
         facts: 'linearizable',
         answers: ['A muy pocas copias', 'A bastantes, y tomó una antigua', 'Solo a la suya', 'Nadie lo hizo'],
       },
       {
-        ask: 'Si una escritura se confirma demasiado pronto, ¿qué puede pasarle?',
+        question: 'Si una escritura se confirma demasiado pronto, ¿qué puede pasarle?',
         facts: 'quorum-before-ack',
         answers: ['Puede perderse', 'Puede leerse demasiado pronto', 'Nada, solo más tarde', 'Nada en absoluto'],
       },
       {
-        ask: '¿Cuánto tardó una lectura, y cuánto una escritura? ¿Cuál de R y W cambiarías, para quién?',
+        question: '¿Cuánto tardó una lectura, y cuánto una escritura? ¿Cuál de R y W cambiarías, para quién?',
         facts: 'read-time',
         answers: ['R más baja', 'W más baja', 'R más alta', 'W más alta', 'Ninguna'],
       },
       {
-        ask: '¿Qué le quita a un nodo un corte de luz?',
+        question: '¿Qué le quita a un nodo un corte de luz?',
         facts: 'no-lost-write',
         answers: ['Solo la memoria', 'La memoria, y lo no sincronizado', 'Todo el disco', 'Nada'],
       },

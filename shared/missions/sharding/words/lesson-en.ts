@@ -17,21 +17,21 @@ export const lesson: Lesson = {
     {
       atMs: 0,
       cue: 'Copying repeats the same keys; splitting divides them. Here they are split, and badly: B has most, the last node none.',
-      ask: 'One range is hot, and its owner has others too. Which one should it give away?',
+      question: 'One range is hot, and its owner has others too. Which one should it give away?',
       answers: ['The hot one', 'A cool one', 'None: moving costs too much'],
     },
     {
       atMs: 10_000,
       cue: 'Lose one letter in five. A range that is sent again arrives twice, and nobody serves it while it travels.',
       does: 'loss',
-      ask: 'A range that you took over comes a second time. What do you do?',
+      question: 'A range that you took over comes a second time. What do you do?',
       answers: ['Take it over again', 'Only say “have”', 'Nothing'],
     },
     {
       atMs: 140_000,
       cue: 'Crash one node. Splitting gives room, not safety: there is no copy to ask.',
       does: 'crash',
-      ask: 'What happens to the ranges of a node that is down?',
+      question: 'What happens to the ranges of a node that is down?',
       answers: ['They are lost', 'They are away until it is back', 'The others serve them'],
     },
     {
@@ -42,22 +42,25 @@ export const lesson: Lesson = {
   ],
   questions: [
     {
-      ask: 'Copying repeats the same keys; splitting divides them. What would a copy of the hot range have spared its owner?',
+      question:
+        'Copying repeats the same keys; splitting divides them. What would a copy of the hot range have spared its owner?',
       facts: 'busiest',
       answers: ['Reads', 'Writes', 'Both', 'Nothing'],
     },
     {
-      ask: 'Who paid for a move, and with what?',
+      question: 'Who paid for a move, and with what?',
       facts: 'p95',
       answers: ['Its customers, who waited', 'All customers alike', 'Nobody: the old owner serves on'],
     },
     {
-      ask: 'Kafka splits a topic into partitions, each with one leader, whose epoch grows with every change. What is the epoch for?',
+      question:
+        'Kafka splits a topic into partitions, each with one leader, whose epoch grows with every change. What is the epoch for?',
       facts: 'no-old-owner',
       answers: ['To tell an old owner from the new', 'To count the requests', 'To find the hot range'],
     },
     {
-      ask: 'Dynamo spreads keys over a ring by their hash, and copies each to the next few nodes. What does the hash not help against?',
+      question:
+        'Dynamo spreads keys over a ring by their hash, and copies each to the next few nodes. What does the hash not help against?',
       facts: 'hops',
       answers: ['Many popular keys side by side', 'One very popular key', 'An uneven first split'],
     },

@@ -17,21 +17,21 @@ export const lesson: Lesson = {
     {
       atMs: 0,
       cue: 'Copiar repite las mismas claves; partir las divide. Aquí están partidas, y mal: B es quien más tiene, y el último nodo no tiene nada.',
-      ask: 'Un rango está caliente, y su dueño tiene otros. ¿Cuál debería dar?',
+      question: 'Un rango está caliente, y su dueño tiene otros. ¿Cuál debería dar?',
       answers: ['El caliente', 'Uno frío', 'Ninguno: mover cuesta demasiado'],
     },
     {
       atMs: 10_000,
       cue: 'Pierde una carta de cada cinco. Un rango que se reenvía llega dos veces, y nadie lo atiende mientras viaja.',
       does: 'loss',
-      ask: 'Un rango que ya asumiste llega por segunda vez. ¿Qué haces?',
+      question: 'Un rango que ya asumiste llega por segunda vez. ¿Qué haces?',
       answers: ['Asumirlo otra vez', 'Decir solo «lo tengo»', 'Nada'],
     },
     {
       atMs: 140_000,
       cue: 'Haz caer un nodo. Partir da sitio, no seguridad: no hay copia a la que preguntar.',
       does: 'crash',
-      ask: '¿Qué pasa con los rangos de un nodo caído?',
+      question: '¿Qué pasa con los rangos de un nodo caído?',
       answers: ['Se pierden', 'Faltan hasta que vuelve', 'Los atienden los demás'],
     },
     {
@@ -42,22 +42,25 @@ export const lesson: Lesson = {
   ],
   questions: [
     {
-      ask: 'Copiar repite las mismas claves; partir las divide. ¿Qué le habría ahorrado a su dueño una copia del rango caliente?',
+      question:
+        'Copiar repite las mismas claves; partir las divide. ¿Qué le habría ahorrado a su dueño una copia del rango caliente?',
       facts: 'busiest',
       answers: ['Lecturas', 'Escrituras', 'Ambas', 'Nada'],
     },
     {
-      ask: '¿Quién pagó cada traslado, y con qué?',
+      question: '¿Quién pagó cada traslado, y con qué?',
       facts: 'p95',
       answers: ['Sus clientes, que esperaron', 'Todos los clientes por igual', 'Nadie: el dueño anterior sigue'],
     },
     {
-      ask: 'Kafka divide un tema en particiones, cada una con un líder cuya época crece con cada cambio. ¿Para qué sirve la época?',
+      question:
+        'Kafka divide un tema en particiones, cada una con un líder cuya época crece con cada cambio. ¿Para qué sirve la época?',
       facts: 'no-old-owner',
       answers: ['Para distinguir al dueño viejo del nuevo', 'Para contar peticiones', 'Para hallar el rango caliente'],
     },
     {
-      ask: 'Dynamo reparte las claves por un anillo según su hash, y copia cada una en los nodos siguientes. ¿Contra qué no ayuda el hash?',
+      question:
+        'Dynamo reparte las claves por un anillo según su hash, y copia cada una en los nodos siguientes. ¿Contra qué no ayuda el hash?',
       facts: 'hops',
       answers: ['Muchas claves populares seguidas', 'Una sola clave muy popular', 'Un primer reparto desigual'],
     },

@@ -167,12 +167,12 @@ export interface Lesson {
     atMs: number
     cue: string
     does?: string
-    ask?: string
+    question?: string
     answers?: readonly string[]
     table?: SmallTable
   }[]
   /** Questions for the debrief. `answers` has two to five options, for polling the class. */
-  questions: readonly { ask: string; facts: string; answers: readonly string[] }[]
+  questions: readonly { question: string; facts: string; answers: readonly string[] }[]
   glossary: { readonly [term: string]: string }
 }
 

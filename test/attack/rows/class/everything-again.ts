@@ -8,8 +8,8 @@ import { RawLine } from '../../raw-line.ts'
 const STUDENTS = 84
 const PAGES = INSTRUCTOR_PAGES_MAX - 1
 const PLAYED_MS = 4_000
-const ASKED = 36
-const ASK_EVERY_MS = 55
+const RESYNCS = 36
+const RESYNC_INTERVAL_MS = 55
 
 export const everythingAgain: Attack = {
   tried: 'somebody opens a large class of their own, and all its cockpits ask for everything again and again',
@@ -33,15 +33,15 @@ export const everythingAgain: Attack = {
     await rest(PLAYED_MS)
     const instructorViews: RawLine[] = []
     for (let n = 0; n < PAGES; n++) instructorViews.push(await join({ role: 'host', secret, device: `cockpit${n}` }))
-    for (let n = 0; n < ASKED; n++) {
+    for (let n = 0; n < RESYNCS; n++) {
       for (const one of instructorViews) one.send('resync', {})
       for (const { heard } of lines) heard.length = 0
-      await rest(ASK_EVERY_MS)
+      await rest(RESYNC_INTERVAL_MS)
     }
     // The harness checks the bystanders' latency.
     await victim.health()
     await done(instructor.command({ kind: 'end' }))
     for (const line of lines) line.end()
-    return `${PAGES * ASKED} times; each cockpit is shown everything once in five seconds`
+    return `${PAGES * RESYNCS} times; each cockpit is shown everything once in five seconds`
   },
 }

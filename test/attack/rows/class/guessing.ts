@@ -48,13 +48,13 @@ export const guessing: Attack = {
     const second = await another(first.folder)
     await guessAway(second.url)
     const answerTo = async (one: string): Promise<string> => {
-      const asked = await fetch(`${second.url}/api/classes/${one}`)
+      const lookup = await fetch(`${second.url}/api/classes/${one}`)
       const joining = await fetch(`${second.url}/matchmake/joinById/${one}`, {
         method: 'POST',
         headers: { 'content-type': 'application/json' },
         body: JSON.stringify({ role: 'student', name: 'Eve' }),
       })
-      return `${asked.status} ${await asked.text()} ${joining.status} ${await joining.text()}`
+      return `${lookup.status} ${await lookup.text()} ${joining.status} ${await joining.text()}`
     }
     foiled((await answerTo(code)) === (await answerTo('ZZZZZZ')), 'a right code is told from a wrong one')
     await joinAt(second.url, code, { role: 'host', secret })

@@ -1,5 +1,5 @@
 import { classOf, done, openAt, joinAt, startRound, until } from '../../../server/harness/classroom.ts'
-import { ask, namesIn } from '../../../server/harness/shared-class.ts'
+import { httpRequest, namesIn } from '../../../server/harness/shared-class.ts'
 import type { RecordingAbout } from '#shared/wire/about.ts'
 import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
@@ -17,7 +17,7 @@ export const otherRoom: Attack = {
     const keys = [own.secret, (await ownInstructor.first('hostWelcome')).links?.projector ?? '']
     for (const key of keys)
       foiled(
-        (await ask(url, `/api/wall/${opened.code}`, { keys: [key] })).status === 403,
+        (await httpRequest(url, `/api/wall/${opened.code}`, { keys: [key] })).status === 403,
         'a key of one class opened the wall of another',
       )
     eve.send('look', { cluster: 0, seat: 0 })
@@ -27,12 +27,14 @@ export const otherRoom: Attack = {
     const { recordings } = await instructor.first('recordings')
     const id = recordings[0]?.id ?? ''
     // Anybody with a recording's URL may watch it, but gets no names.
-    const response = await ask<RecordingAbout>(url, `/api/recordings/${id}/about`, { keys })
+    const response = await httpRequest<RecordingAbout>(url, `/api/recordings/${id}/about`, { keys })
     foiled(
       response.body.viewer === 'anyone' && namesIn(response).every(name => name === null),
       `a stranger was told ${response.text}`,
     )
-    const text = (await ask(url, `/api/recordings/${id}`)).text + (await ask(url, `/api/recordings/${id}/facts`)).text
+    const text =
+      (await httpRequest(url, `/api/recordings/${id}`)).text +
+      (await httpRequest(url, `/api/recordings/${id}/facts`)).text
     foiled(
       text.length > 1_000 && !text.includes('Student 1') && !text.includes(opened.code),
       'a recording tells who played it',

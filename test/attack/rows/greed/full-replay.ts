@@ -1,6 +1,6 @@
 import { isVouched, playableIn, replay } from '#shared/recording/replay.ts'
 import { classOf, done, joinAt, startRound } from '../../../server/harness/classroom.ts'
-import { ask } from '../../../server/harness/shared-class.ts'
+import { httpRequest } from '../../../server/harness/shared-class.ts'
 import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 
@@ -35,7 +35,7 @@ export const fullReplay: Attack = {
     const back = await joinAt(url, code, { role: 'host', secret })
     await done(back.command({ kind: 'end' }))
     const { recordings } = await ada!.first('recordings')
-    const recording = playableIn((await ask(url, `/api/recordings/${recordings[0]?.id}`)).text)
+    const recording = playableIn((await httpRequest(url, `/api/recordings/${recordings[0]?.id}`)).text)
     foiled(recording !== null, 'the recording cannot be read')
     const replayed = replay(recording)
     foiled(isVouched(replayed), `the replay is cut short: ${replayed.damage}`)

@@ -5,7 +5,7 @@ import { reportCsv } from '#shared/report/csv.ts'
 import { reportOf } from '#shared/report/index.ts'
 import { reportText } from '#shared/report/words.ts'
 import { done, joinAt, openAt, startRound } from '../../../server/harness/classroom.ts'
-import { about, ask } from '../../../server/harness/shared-class.ts'
+import { about, httpRequest } from '../../../server/harness/shared-class.ts'
 import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 import { readCsv } from '../../../shared/export/csv-reader.ts'
@@ -34,7 +34,7 @@ export const formulas: Attack = {
       recordings: [first],
     } = await instructor.first('recordings')
     const id = first?.id ?? ''
-    const read = readRecording((await ask(url, `/api/recordings/${id}`)).text)
+    const read = readRecording((await httpRequest(url, `/api/recordings/${id}`)).text)
     const mission = scenarios['election']
     if (!read.ok || mission === undefined) throw new Error('the recording cannot be read')
     const named = { report: reportOf(replay(read.recording), mission), about: (await about(url, id, secret)).body }

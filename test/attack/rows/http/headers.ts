@@ -57,7 +57,7 @@ export const headers: Attack = {
       headers: { 'content-type': 'application/json', ...more },
       body,
     })
-    const asked: [path: string, how?: RequestInit][] = [
+    const requests: [path: string, how?: RequestInit][] = [
       ...PAGES.map((path): [string] => [path]),
       [asset],
       [`${recording}`],
@@ -84,7 +84,7 @@ export const headers: Attack = {
       [asset, { headers: { range: 'bytes=0-5' } }],
     ]
     const statuses = new Set<number>()
-    for (const [path, how] of asked) {
+    for (const [path, how] of requests) {
       const answer = await fetch(url + path, how)
       const header = (name: string): string => answer.headers.get(name) ?? ''
       const where = `${how?.method ?? 'GET'} ${path.replace(first?.id ?? '-', 'ID')} (${answer.status})`
@@ -109,6 +109,6 @@ export const headers: Attack = {
         `${where} tells too much`,
       )
     }
-    return `${asked.length} answers of ${statuses.size} kinds have them all; the policy names no other site`
+    return `${requests.length} answers of ${statuses.size} kinds have them all; the policy names no other site`
   },
 }

@@ -7,7 +7,7 @@ import type { Attack } from '../../attack.ts'
 /** Valid actions, to make the recording long. */
 const CLICKS = 150
 const CLICK_EVERY_MS = 53
-const ASKED = 400
+const REQUESTS = 400
 const HANGS_UP_AFTER_MS = 50
 const WRITE_MS_MAX = 3_000
 
@@ -26,7 +26,7 @@ export const hungUp: Attack = {
     const {
       recordings: [recording],
     } = await instructor.first('recordings')
-    for (let n = 0; n < ASKED; n++) {
+    for (let n = 0; n < REQUESTS; n++) {
       const line = connect(port, '127.0.0.1').on('error', () => {})
       line.write(`GET /api/recordings/${recording?.id} HTTP/1.1\r\nHost: here\r\n\r\n`, () =>
         setTimeout(() => line.destroy(), HANGS_UP_AFTER_MS),

@@ -18,13 +18,13 @@ export const origins: Attack = {
       '',
     ]
     for (const origin of foreign) {
-      const asked = await fetch(`${url}/matchmake/joinById/${code}`, {
+      const response = await fetch(`${url}/matchmake/joinById/${code}`, {
         method: 'POST',
         headers: { 'content-type': 'application/json', origin },
         body: '{"role":"student","name":"Eve"}',
       })
-      foiled(asked.status === 403, `a page of ${JSON.stringify(origin)} was given a place`)
-      foiled(!asked.headers.has('access-control-allow-origin'), 'other sites may read the answer')
+      foiled(response.status === 403, `a page of ${JSON.stringify(origin)} was given a place`)
+      foiled(!response.headers.has('access-control-allow-origin'), 'other sites may read the answer')
       const line = await RawLine.open(url, await placeAt(url, code, { role: 'student', name: 'Eve' }), origin)
       foiled(line.status === 403, `a page of ${JSON.stringify(origin)} was given a line`)
       line.end()

@@ -12,8 +12,8 @@ import { top } from '../../../tools/top.ts'
  * one at a time on the rest.
  */
 const LINES = 400
-const ASKED = 16
-const ASK_EVERY_MS = 250
+const REQUESTS_PER_CONNECTION = 16
+const REQUEST_INTERVAL_MS = 250
 const HELD_MB_MAX = 100
 const CUT_MS_MAX = 60_000
 const LOOK_EVERY_MS = 1_000
@@ -34,10 +34,10 @@ export const slowDownloads: Attack = {
             .on('error', () => {})
             .pause(),
         )
-      for (let n = 0; n < ASKED; n++) {
+      for (let n = 0; n < REQUESTS_PER_CONNECTION; n++) {
         for (const [at, line] of lines.entries())
-          if (n === 0 || at % 2 === 0) line.write(at % 2 === 0 ? question : question.repeat(ASKED))
-        await rest(ASK_EVERY_MS)
+          if (n === 0 || at % 2 === 0) line.write(at % 2 === 0 ? question : question.repeat(REQUESTS_PER_CONNECTION))
+        await rest(REQUEST_INTERVAL_MS)
       }
       let peakMb = 0
       for (let held = Infinity; held > before.lines; await rest(LOOK_EVERY_MS)) {

@@ -1,6 +1,6 @@
 import { scenarios } from '#shared/missions/index.ts'
 import { classOf, done, startRound } from '../../../server/harness/classroom.ts'
-import { ask } from '../../../server/harness/shared-class.ts'
+import { httpRequest } from '../../../server/harness/shared-class.ts'
 import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 
@@ -25,11 +25,11 @@ export const nextRound: Attack = {
         const { seed, plans } = (await instructor.first('cockpit', message => message.round === round)).clusters[0]!
         seeds.push(seed)
         times.add(plans.flatMap(({ steps }) => steps.map(({ atMs }) => atMs)).join())
-        const asked = [
-          await ask(url, `/api/classes/${code}`),
-          await ask(url, `/api/wall/${code}`, { keys: [projectorKey] }),
+        const responses = [
+          await httpRequest(url, `/api/classes/${code}`),
+          await httpRequest(url, `/api/wall/${code}`, { keys: [projectorKey] }),
         ]
-        const known = JSON.stringify([eve!.heard, eve!.lobby, asked])
+        const known = JSON.stringify([eve!.heard, eve!.lobby, responses])
         await done(instructor.command({ kind: 'end' }))
         const { id } = (await instructor.first('recordings', message => message.round === round)).recordings[0]!
         foiled(!known.includes(String(seed)), `${mission} tells its seed while it is played`)

@@ -1,6 +1,6 @@
 import { isVouched, playableIn, replay } from '#shared/recording/replay.ts'
 import { done } from '../../../server/harness/classroom.ts'
-import { allAnswers, ask, playedClass, share } from '../../../server/harness/shared-class.ts'
+import { allAnswers, httpRequest, playedClass, share } from '../../../server/harness/shared-class.ts'
 import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 
@@ -24,7 +24,7 @@ export const typedNames: Attack = {
     foiled(await tells(await link(true)), 'a link with names lacks the question')
     foiled(!(await tells(nameless)) && !(await tells(nameless, secret)), 'a link without names tells one')
     foiled(!(await tells(id)) && !(await tells(id, 'guessed')), 'the address of the round tells a name to anybody')
-    const recording = playableIn((await ask(url, `/api/recordings/${nameless}`)).text)
+    const recording = playableIn((await httpRequest(url, `/api/recordings/${nameless}`)).text)
     foiled(recording !== null && isVouched(replay(recording)), 'without names it is another round')
     return 'strangers read numbers for questions and answers, and the digests are the same'
   },

@@ -6,7 +6,7 @@ import { Others } from '../../others.ts'
 
 /** About 12 MB as text. */
 const ENTRIES = 150_000
-const ASKED_FOR_MS = 15_000
+const DURATION_MS = 15_000
 /** Limit on the bystanders' p99 latency. */
 const WAITED_MS_MAX = 150
 
@@ -38,15 +38,15 @@ export const readingAgain: Attack = {
     await lengthen(first.folder, opened.code)
     const { url } = await another(first.folder)
     const others = await Others.join(url)
-    const endMs = performance.now() + ASKED_FOR_MS
-    const askOn = async (path: string): Promise<string> => {
+    const endMs = performance.now() + DURATION_MS
+    const fetchRepeatedly = async (path: string): Promise<string> => {
       let text = ''
       while (performance.now() < endMs)
         text = await (await fetch(`${url}/api/recordings/${recordings[0]?.id}${path}`)).text()
       return text
     }
     try {
-      const [text = ''] = await Promise.all(['', '', '/about', '/facts', '/shares'].map(askOn))
+      const [text = ''] = await Promise.all(['', '', '/about', '/facts', '/shares'].map(fetchRepeatedly))
       const { p99Ms } = await others.collectStats()
       foiled(text.split('\n').length > ENTRIES, 'the recording did not come whole')
       foiled(p99Ms < WAITED_MS_MAX, `another class waited ${p99Ms.toFixed(0)} ms for its answers`)

@@ -5,7 +5,7 @@ import { frameOf, OPCODE, placeAt, RawLine } from '../../raw-line.ts'
 
 /** Pongs stay within the rate limit, so that the server must disconnect these pages for not reading. */
 const READERS = 12
-const ASK_EVERY_MS = 55
+const RESYNC_INTERVAL_MS = 55
 const LIFE_EVERY = 18
 const LOOK_AFTER_MS = 4_000
 /** The server pings every 3 s and tolerates two missed pongs. */
@@ -39,13 +39,13 @@ export const slowReaders: Attack = {
     }
     await startRound(instructor, 7)
     let turn = 0
-    const asking = setInterval(() => {
+    const resyncTimer = setInterval(() => {
       turn++
       for (const line of lines) {
         line.send('resync', {})
         if (turn % LIFE_EVERY === 0) line.write(frameOf(OPCODE.pong, Buffer.alloc(0)))
       }
-    }, ASK_EVERY_MS)
+    }, RESYNC_INTERVAL_MS)
     // Measure while most of them are still connected.
     await new Promise(wake => {
       setTimeout(wake, LOOK_AFTER_MS)
@@ -58,7 +58,7 @@ export const slowReaders: Attack = {
           `${lines.filter(({ ended }) => !ended).length} of ${READERS} were still served after ${CUT_MS_MAX / 1_000} s`,
         )
       })
-      .finally(() => clearInterval(asking))
+      .finally(() => clearInterval(resyncTimer))
     const tookS = (performance.now() - beganMs) / 1_000
     const grownMb = (await victim.health()).heapMb - before.heapMb
     for (const line of lines) line.end()

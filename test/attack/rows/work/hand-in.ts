@@ -1,7 +1,7 @@
 import type { Json } from '#shared/sim/model/types.ts'
 import type { GivenSeat } from '#shared/wire/work.ts'
 import { openAt } from '../../../server/harness/classroom.ts'
-import { ask } from '../../../server/harness/shared-class.ts'
+import { httpRequest } from '../../../server/harness/shared-class.ts'
 import type { Answered } from '../../../server/harness/shared-class.ts'
 
 export const SHEET = 'sheet.explain.r0'
@@ -10,7 +10,7 @@ export const SHEET = 'sheet.explain.r0'
 export async function adaAndEve(url: string) {
   const { code, secret } = await openAt(url)
   const at = <T>(key: string, method: string, path: string, body?: unknown): Promise<Answered<T>> =>
-    ask(url, `/api/classes/${code}/work${path}`, { keys: key === '' ? [] : [key], method, body })
+    httpRequest(url, `/api/classes/${code}/work${path}`, { keys: key === '' ? [] : [key], method, body })
   const seat = async (name: string): Promise<GivenSeat> => (await at<GivenSeat>('', 'POST', '/students', { name })).body
   return { code, secret, at, ada: await seat('Ada'), eve: await seat('Eve') }
 }

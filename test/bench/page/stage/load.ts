@@ -7,9 +7,9 @@ import type { StageNode, StagePacket, StageScene } from '#client/stage/scene.ts'
  * `?viewport=student|above&renderer=webgl|canvas`.
  */
 
-const asked = new URLSearchParams(location.search)
-const viewport = asked.get('viewport') === 'student' ? 'student' : 'above'
-const renderer = asked.get('renderer') === 'webgl' ? 'webgl' : 'canvas'
+const params = new URLSearchParams(location.search)
+const viewport = params.get('viewport') === 'student' ? 'student' : 'above'
+const renderer = params.get('renderer') === 'webgl' ? 'webgl' : 'canvas'
 const ids = ['A', 'B', 'C', 'D', 'E', 'F', 'G']
 const PACKET_COUNT = 60
 const flightMs = 1_500

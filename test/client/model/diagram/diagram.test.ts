@@ -96,12 +96,12 @@ describe('range queries', () => {
       expect(found).toEqual(
         all.flatMap((one, index) => (one.to >= one.from && one.from <= to && one.to >= from ? [index] : [])),
       )
-      let asked = 0
+      let visitCount = 0
       tree.touching(from, to, () => {
-        asked++
+        visitCount++
         return 'stop'
       })
-      expect(asked).toBe(Math.min(1, found.length))
+      expect(visitCount).toBe(Math.min(1, found.length))
     }
   })
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Asked } from '#client/link/api/http.ts'
+import type { ApiResult } from '#client/link/api/http.ts'
 import { Outbox } from '#client/model/marks/outbox.ts'
 import type { Post } from '#client/model/marks/outbox.ts'
 import { nextWaiting, pilesOf } from '#client/model/marks/piles.ts'
@@ -28,7 +28,7 @@ test('finds the next ungraded or resubmitted work, wrapping around but skipping 
 test('shows a grade at once, sends corrections in order, and reports a failed save', async () => {
   const outbox = new Outbox()
   const ada = piece('ada', 1)
-  const answers: ((result: Asked<Marked>) => void)[] = []
+  const answers: ((result: ApiResult<Marked>) => void)[] = []
   const post: Post = { send: () => new Promise(answer => void answers.push(answer)), refresh: async () => {} }
   const first = outbox.give(post, ada, { of: 2, level: 'minimum', line: '' })
   const second = outbox.give(post, ada, { of: 2, level: 'target', line: '' })

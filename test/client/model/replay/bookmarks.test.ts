@@ -4,7 +4,7 @@ import {
   BOOKMARKS_MAX,
   BOOKMARK_CHARS_MAX,
   allBookmarks,
-  askedIn,
+  recordedQuestions,
   keepBookmarks,
   keptBookmarks,
   momentBeside,
@@ -55,14 +55,14 @@ describe('bookmarks and questions', () => {
       { kind: 'bookmark', atMs: 12_000, text: 'Here' },
       prediction(30_000, 2, 2, 'yes', 100),
     ])
-    expect(askedIn(recording)).toEqual([
+    expect(recordedQuestions(recording)).toEqual([
       { n: 1, atMs: 9_000, question: 'Question 1?', answers: [{ answer: 'D leads', count: 3, surePercent: 70 }] },
       { n: 2, atMs: 30_000, question: 'Question 2?', answers: [{ answer: 'yes', count: 1, surePercent: 100 }] },
     ])
     expect(recordedBookmarks(recording)).toEqual([{ atMs: 12_000, text: 'Here', own: false }])
     // Questions and bookmarks do not affect the digest.
     expect(replay(recording).digest).toBe(replay(recordingOf([])).digest)
-    expect([askedIn(recordingOf([])), recordedBookmarks(recordingOf([]))]).toEqual([[], []])
+    expect([recordedQuestions(recordingOf([])), recordedBookmarks(recordingOf([]))]).toEqual([[], []])
   })
 
   test('toggles a bookmark at a nearby time and enforces the limit', () => {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { localLink } from '#client/link/room/local-link.ts'
 import { foreseenIn } from '#client/model/replay/predictions.ts'
-import { askedIn } from '#client/model/replay/bookmarks.ts'
+import { recordedQuestions } from '#client/model/replay/bookmarks.ts'
 import { settingsFor } from '#shared/recording/header.ts'
 import { CRASH_QUESTIONS_FROM } from '#shared/seat/prediction.ts'
 import { replay } from '#shared/recording/replay.ts'
@@ -35,14 +35,17 @@ function found(more: readonly Input[], mission: Mission = election) {
   const replayed = replay(
     play(election, { seed: 2, level: 'L2', who: 'idle', minutes: 1, chaos: false, more }).recording,
   )
-  return { all: foreseenIn({ replayed, mission, cursor: cursorOf(replayed) }), asked: askedIn(replayed.recording) }
+  return {
+    all: foreseenIn({ replayed, mission, cursor: cursorOf(replayed) }),
+    questions: recordedQuestions(replayed.recording),
+  }
 }
 
 describe('crashPredictions', () => {
   test("grades the last answer against the node's state, and is not listed as a class question", () => {
-    const { all, asked } = found([crash, prediction(22_000, 'Term', 50), prediction(23_000, 'Timeout', 95)])
+    const { all, questions } = found([crash, prediction(22_000, 'Term', 50), prediction(23_000, 'Timeout', 95)])
     expect(all).toEqual([{ atMs: 23_000, node: 'A', asks: 'gone', answer: 'Timeout', right: true, surePercent: 95 }])
-    expect(asked).toEqual([])
+    expect(questions).toEqual([])
     expect(found([crash, prediction(22_000, 'Term', 50)]).all).toMatchObject([{ answer: 'Term', right: false }])
   })
 

@@ -50,7 +50,7 @@ const open = (slot = browser(), fresh = beginWork('explain')): SheetKeeper =>
   new SheetKeeper(fresh, slot, {
     piece: ownPiece(server.piece),
     remote: {
-      ask: () => Promise.resolve({ ok: true, value: ownPiece(server.piece) }),
+      fetch: () => Promise.resolve({ ok: true, value: ownPiece(server.piece) }),
       writerFrom: base => pieceWriter({ code: 'ABC234', key: 'token' }, item, base),
     },
   })

@@ -260,7 +260,7 @@ describe('buildActionPanel', () => {
     const self = withRequests(selfWith([]), 1)
     const redirect = (target: string | null): Choice | undefined =>
       deskOf(mission, self, 'L2', none, target).tickets[0]?.choices.find(choice => choice.action.kind === 'redirect')
-    expect(redirect(null)?.asks.map(asked => asked.name)).toEqual(['to'])
+    expect(redirect(null)?.asks.map(openField => openField.name)).toEqual(['to'])
     Object.assign(self.memory, {
       heard: { C: { atMs: 58_000, term: 1, says: 'beat' }, D: { atMs: 59_000, term: 1, says: 'vote' } },
     })

@@ -234,7 +234,7 @@ describe('SliderController', () => {
 
 describe('choice field with few options', () => {
   /** Returns A's state when a client asks which of two operations came first. */
-  function asked(): Self {
+  function stateWithOrderingRequest(): Self {
     const mission = named('logical-clocks')
     const sim = start(
       { mission, faults, sink() {} },
@@ -252,7 +252,7 @@ describe('choice field with few options', () => {
     deskOf(named('logical-clocks'), self, 'L2', none, null).tickets.find(({ choices }) => choices.length === 3)
 
   test('gets one numbered button per option', () => {
-    const self = asked()
+    const self = stateWithOrderingRequest()
     const ticket = ticketOf(self)
     const [first = '', second = ''] = /(\w+) or (\w+) first/.exec(ticket?.command ?? '')?.slice(1) ?? []
     expect(
@@ -276,7 +276,7 @@ describe('choice field with few options', () => {
   })
 
   test('gets new button ids when the question is about other events', () => {
-    const self = asked()
+    const self = stateWithOrderingRequest()
     const later = structuredClone(self)
     const { log } = later.disk as { log: { name: string; node: string; stamp: number[] }[] }
     const last = log.at(-1)

@@ -227,10 +227,10 @@ describe("changing a decision's values", () => {
   })
 
   test('offers other actions on the same request that need a value, such as a redirect', () => {
-    const asked = replay(play(election, { seed: 5, level: 'L1', who: 'idle' }).recording).facts.find(
+    const request = replay(play(election, { seed: 5, level: 'L1', who: 'idle' }).recording).facts.find(
       fact => fact.kind === 'requested' && fact.node === 'A',
     )!
-    const atMs = asked.atMs + 500
+    const atMs = request.atMs + 500
     const played = replay(
       play(election, {
         seed: 5,
@@ -241,7 +241,7 @@ describe("changing a decision's values", () => {
             kind: 'act',
             atMs,
             seat: 0,
-            action: { kind: 'serve', request: asked.kind === 'requested' ? asked.request : '' },
+            action: { kind: 'serve', request: request.kind === 'requested' ? request.request : '' },
           },
         ],
       }).recording,

@@ -34,10 +34,10 @@ const round: Round = runThrough(roundSteps(replayed))
 /** Returns a round in which the student at A only grants one vote request, half a second after it arrives. */
 function grantingOne(): { round: Round; no: number; atMs: number } {
   const idle = { seed: 5, level: 'L1', who: 'idle' } as const
-  const asked = replay(play(election, idle).recording).facts.find(
+  const voteRequest = replay(play(election, idle).recording).facts.find(
     fact => fact.kind === 'delivered' && fact.node === 'A' && fact.body.kind === 'ask-vote',
   )!
-  const atMs = asked.atMs + 500
+  const atMs = voteRequest.atMs + 500
   const played = replay(
     play(election, {
       ...idle,
@@ -46,7 +46,7 @@ function grantingOne(): { round: Round; no: number; atMs: number } {
           kind: 'act',
           atMs,
           seat: 0,
-          action: { kind: 'grant', letter: asked.kind === 'delivered' ? asked.message : '', durable: true },
+          action: { kind: 'grant', letter: voteRequest.kind === 'delivered' ? voteRequest.message : '', durable: true },
         },
       ],
     }).recording,
@@ -63,7 +63,7 @@ const at = (ms: number, picked: string | null = null) =>
 
 /** A worker that records its requests and responds on demand. */
 class FakeHand implements Hand {
-  readonly asked: Extract<ToWorker, { kind: 'run' }>[] = []
+  readonly requests: Extract<ToWorker, { kind: 'run' }>[] = []
   /** The futures that it has simulated. */
   readonly played: number[] = []
   rounds = 0
@@ -75,10 +75,10 @@ class FakeHand implements Hand {
   }
   post(message: ToWorker): void {
     if (message.kind === 'round') this.rounds++
-    else this.asked.push(message)
+    else this.requests.push(message)
   }
   answer(error: string | null = null): boolean {
-    const one = this.asked.shift()
+    const one = this.requests.shift()
     if (one === undefined) return false
     this.played.push(...one.futures)
     this.onAnswer(
@@ -122,11 +122,11 @@ test('runs the chosen estimate, then the curve, then the rest, and drops outdate
   whatIf.draw(asPlayed!)
   whatIf.look(200_000, [other!, asPlayed!], asPlayed!.key)
   const seen: string[] = []
-  const atOnce = hand.asked[0]?.futures.length ?? 0
+  const atOnce = hand.requests[0]?.futures.length ?? 0
   const own = FUTURES / atOnce
   const first = FIRST_FUTURES / atOnce
   for (let n = 0; n < 2 * own + CURVE_TIMES; n++) {
-    seen.push(`${hand.asked[0]!.plan.atMs} ${hand.asked[0]!.plan.changes.length}`)
+    seen.push(`${hand.requests[0]!.plan.atMs} ${hand.requests[0]!.plan.changes.length}`)
     hand.answer()
     await settle()
   }
@@ -143,7 +143,7 @@ test('runs the chosen estimate, then the curve, then the rest, and drops outdate
   whatIf.look(110_000, [asPlayed!], asPlayed!.key)
   hand.answer()
   await settle()
-  expect(hand.asked[0]!.plan.atMs).toBe(110_000)
+  expect(hand.requests[0]!.plan.atMs).toBe(110_000)
   expect(whatIf.shares.value.size).toBe(0)
 })
 
@@ -164,7 +164,7 @@ test('reports progress, can be stopped, reports worker errors and terminates its
   whatIf.stop()
   hand.answer()
   await settle()
-  expect([whatIf.stopped.value, hand.asked.length, whatIf.curve.value.length]).toEqual([true, 0, CURVE_TIMES])
+  expect([whatIf.stopped.value, hand.requests.length, whatIf.curve.value.length]).toEqual([true, 0, CURVE_TIMES])
   expect(whatIf.done.value).toBeCloseTo(0.05)
   whatIf.look(0, [asPlayed!], asPlayed!.key)
   hand.answer('it stumbled')

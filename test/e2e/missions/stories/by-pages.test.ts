@@ -83,7 +83,7 @@ describe.skipIf(needs('chromium'))('missions played through the UI', () => {
     const { instructor, students } = await begin('quorum-store', 'L2')
     await instructor.getByRole('radio', { name: '2x' }).click()
     // Use whichever student gets a request first; clients may go to the bots for a while.
-    const asked = await Promise.any(
+    const coordinator = await Promise.any(
       students.map(async page => {
         await page
           .getByRole('button', { name: /Ask for copies/ })
@@ -92,22 +92,22 @@ describe.skipIf(needs('chromium'))('missions played through the UI', () => {
         return page
       }),
     )
-    const command = await asked.locator('.ticket-hot code').innerText()
-    await asked
+    const command = await coordinator.locator('.ticket-hot code').innerText()
+    await coordinator
       .getByRole('button', { name: /Ask for copies/ })
       .first()
       .click()
-    await asked.locator('.ticket-hot', { hasText: /(3 of 3|[45]) answered/ }).waitFor()
+    await coordinator.locator('.ticket-hot', { hasText: /(3 of 3|[45]) answered/ }).waitFor()
     if (command.startsWith('write')) {
-      await asked.getByRole('button', { name: /^\d?\s*Store as version/ }).click()
-      await asked.locator('.ticket-hot', { hasText: /(3 of 3|[45]) stored/ }).waitFor()
-      await asked.getByRole('button', { name: /Say: stored/ }).click()
+      await coordinator.getByRole('button', { name: /^\d?\s*Store as version/ }).click()
+      await coordinator.locator('.ticket-hot', { hasText: /(3 of 3|[45]) stored/ }).waitFor()
+      await coordinator.getByRole('button', { name: /Say: stored/ }).click()
     } else {
-      await asked.getByRole('button', { name: /^\d?\s*Answer/ }).click()
-      await asked.waitForTimeout(CONFIRM_MS_MIN)
+      await coordinator.getByRole('button', { name: /^\d?\s*Answer/ }).click()
+      await coordinator.waitForTimeout(CONFIRM_MS_MIN)
     }
-    await asked.locator('.answers li').first().waitFor()
-    const replay = await end(instructor, asked)
+    await coordinator.locator('.answers li').first().waitFor()
+    const replay = await end(instructor, coordinator)
     expect(await replay.locator('body').innerText()).not.toContain('undefined')
   })
   test(
@@ -127,7 +127,7 @@ describe.skipIf(needs('chromium'))('missions played through the UI', () => {
        * Timestamps both students' operations until a client asks one of them which of two came first. Returns that
        * student's page.
        */
-      const untilAsked = async (): Promise<Page> => {
+      const playUntilOrderQuery = async (): Promise<Page> => {
         for (const untilMs = Date.now() + 70_000; Date.now() < untilMs;) {
           for (const page of [ada, bo]) {
             if ((await row(page).count()) === 3) return page
@@ -167,20 +167,20 @@ describe.skipIf(needs('chromium'))('missions played through the UI', () => {
       const wrongs = (): Promise<number> => instructor.locator('.feed .breach', { hasText: 'right-answer' }).count()
       const slow = (): Promise<void> => instructor.getByRole('radio', { name: '0.5x' }).click()
 
-      let asked = await untilAsked()
+      let coordinator = await playUntilOrderQuery()
       await slow()
       // A button ignores presses just after it appears.
-      await asked.waitForTimeout(STEADY_MS)
-      expect(await answer(asked, true)).toMatch(/is (before|after)|are concurrent/)
+      await coordinator.waitForTimeout(STEADY_MS)
+      expect(await answer(coordinator, true)).toMatch(/is (before|after)|are concurrent/)
       await instructor.waitForTimeout(500)
       expect(await wrongs()).toBe(0)
       await instructor.locator('.lamp-kept', { hasText: 'right-answer' }).waitFor()
 
       await instructor.getByRole('radio', { name: '4x' }).click()
-      asked = await untilAsked()
+      coordinator = await playUntilOrderQuery()
       await slow()
-      await asked.waitForTimeout(STEADY_MS)
-      expect(await answer(asked, false)).toMatch(/is (before|after)|are concurrent/)
+      await coordinator.waitForTimeout(STEADY_MS)
+      expect(await answer(coordinator, false)).toMatch(/is (before|after)|are concurrent/)
       await instructor.locator('.lamp-broken', { hasText: 'right-answer' }).waitFor()
       expect(await wrongs()).toBe(1)
       const replay = await end(instructor, ada)

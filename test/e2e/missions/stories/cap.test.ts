@@ -13,12 +13,12 @@ import { fitsAt, laptop, low, site } from '../../browser.ts'
 const SEED = 39
 
 /** Steps the paused simulation until each of `nodes` has received a bank request. */
-async function stepUntilAsked(instructor: TestPage, nodes: readonly string[]): Promise<void> {
-  const isAsked = (node: string): boolean =>
+async function stepUntilRequested(instructor: TestPage, nodes: readonly string[]): Promise<void> {
+  const hasRequest = (node: string): boolean =>
     factsOf(instructor, 0).some(
       fact => fact.kind === 'requested' && fact.node === node && ['withdraw', 'balance'].includes(fact.operation.kind),
     )
-  while (!nodes.every(isAsked)) await done(instructor.command({ kind: 'step', cluster: 0 }))
+  while (!nodes.every(hasRequest)) await done(instructor.command({ kind: 'step', cluster: 0 }))
 }
 
 async function press(page: Page, label: RegExp): Promise<void> {
@@ -47,7 +47,7 @@ describe.skipIf(needs('chromium'))('cap', () => {
     await done(
       instructor.command({ kind: 'fault', cluster: 0, type: 'partition', params: { side: ['A'] }, durationMs: null }),
     )
-    await stepUntilAsked(instructor, ['A', 'B'])
+    await stepUntilRequested(instructor, ['A', 'B'])
     for (const page of [ann, bo]) await page.locator('.drawing').getByText('One account, 3 parts').waitFor()
     await ann.locator('.ticket-hot').getByText('−9 if overdrawn').waitFor()
     await ann.locator('.drawing').getByText('15 more').waitFor()

@@ -6,7 +6,7 @@ import { classOf, done, joinAt, openAt, serve, startRound, until } from '../../h
 import type { Served, TestPage } from '../../harness/classroom.ts'
 import { dropFrames, framesOf, keepFrames } from '../../harness/frames.ts'
 import { Programs } from '../../harness/program.ts'
-import { ask } from '../../harness/shared-class.ts'
+import { httpRequest } from '../../harness/shared-class.ts'
 
 beforeAll(keepFrames)
 afterAll(dropFrames)
@@ -49,7 +49,7 @@ describe('class questions', () => {
     expect(await answer(bob, 3, 9, 1)).toEqual({ ok: false, reason: 'This question is closed.' })
     await until("the tally on the host's page", () => lastQuestion(instructor)?.answered === 2)
     expect(lastQuestion(instructor)).toMatchObject({
-      asked: 3,
+      participantCount: 3,
       tally: [
         { count: 0, confidence: null },
         { count: 2, confidence: 60 },
@@ -79,7 +79,7 @@ describe('class questions', () => {
     await done(answer(students[0]!, 1, n, 1, 95))
     await done(instructor.command({ kind: 'end' }))
     const { recordings } = await instructor.first('recordings')
-    const { text } = await ask(served.url, `/api/recordings/${recordings[0]!.id}`, { keys: [opened.secret] })
+    const { text } = await httpRequest(served.url, `/api/recordings/${recordings[0]!.id}`, { keys: [opened.secret] })
     const inputs = text.split('\n').filter(line => line.includes('"prediction"'))
     expect(inputs).toHaveLength(1)
     expect(JSON.parse(inputs[0]!)).toMatchObject([
@@ -103,9 +103,12 @@ describe('class questions', () => {
     expect(lastQuestion(ann)).toMatchObject({ own: { option: 1, confidence: 50 }, tally: null })
     expect(lastQuestion(bob)).toMatchObject({ own: null, tally: null })
     await until("the tally on the host's page", () => lastQuestion(instructor)?.answered === 1)
-    expect(lastQuestion(instructor)).toMatchObject({ asked: 2, tally: [{ count: 0 }, { count: 1, confidence: 50 }] })
+    expect(lastQuestion(instructor)).toMatchObject({
+      participantCount: 2,
+      tally: [{ count: 0 }, { count: 1, confidence: 50 }],
+    })
     await joinAt(served.url, opened.code, { role: 'student', name: 'Cyd' })
-    await until('one more to be waited for', () => lastQuestion(instructor)?.asked === 3)
+    await until('one more to be waited for', () => lastQuestion(instructor)?.participantCount === 3)
     await done(instructor.command({ kind: 'close-question' }))
     await until('the tally everywhere', () => students.every(one => lastQuestion(one)?.tally?.[1]?.count === 1))
     await done(instructor.command({ kind: 'brief' }))

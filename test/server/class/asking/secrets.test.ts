@@ -2,14 +2,14 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { askedIn } from '#client/model/replay/bookmarks.ts'
+import { recordedQuestions } from '#client/model/replay/bookmarks.ts'
 import { RIGHT_OPTIONS } from '#shared/lesson/survey/key.ts'
 import { readRecording } from '#shared/recording/replay.ts'
 import type { OpenedClass } from '#shared/wire/messages.ts'
 import { classOf, done, joinAt, serve, startRound, until } from '../../harness/classroom.ts'
 import type { Served, TestPage } from '../../harness/classroom.ts'
 import { dropFrames, framesOf, keepFrames, textOf } from '../../harness/frames.ts'
-import { ask } from '../../harness/shared-class.ts'
+import { httpRequest } from '../../harness/shared-class.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'netsplit-asking-'))
 let served: Served
@@ -51,7 +51,7 @@ test.each(['lobby', 'round'])(
     const [ann, bob] = students as [TestPage, TestPage]
     if (phase === 'round') await startRound(instructor, 3)
     const projectorText = async () =>
-      (await ask(served.url, `/api/wall/${opened.code}`, { keys: [opened.secret] })).text
+      (await httpRequest(served.url, `/api/wall/${opened.code}`, { keys: [opened.secret] })).text
     const heard = async (page: TestPage) => textOf(framesOf(page.room.sessionId)) + (await projectorText())
     await done(
       instructor.command({
@@ -92,9 +92,9 @@ test.each(['lobby', 'round'])(
 
     await done(instructorAgain.command({ kind: 'end' }))
     const { recordings } = await instructorAgain.first('recordings')
-    const { text } = await ask(served.url, `/api/recordings/${recordings[0]!.id}`, { keys: [opened.secret] })
+    const { text } = await httpRequest(served.url, `/api/recordings/${recordings[0]!.id}`, { keys: [opened.secret] })
     const read = readRecording(text)
-    expect(read.ok && askedIn(read.recording).map(({ answers }) => answers)).toMatchObject([
+    expect(read.ok && recordedQuestions(read.recording).map(({ answers }) => answers)).toMatchObject([
       [{ answer: 'A', count: 2 }],
       [{ answer: 'B', count: 1 }],
     ])
@@ -105,7 +105,7 @@ test('counts each survey response once across a restart, discloses nothing early
   const { opened, instructor, students } = await classOf(served.url, 5)
   const [ann] = students as [TestPage]
   const { token } = await ann.first('welcome')
-  const fetchSurvey = (key: string) => ask(served.url, `/api/classes/${opened.code}/survey`, { keys: [key] })
+  const fetchSurvey = (key: string) => httpRequest(served.url, `/api/classes/${opened.code}/survey`, { keys: [key] })
   const before = (choices: readonly number[]) => ({ time: 'before', choices })
   await done(instructor.command({ kind: 'survey', time: 'before', open: true }))
   await Promise.all([...students, ann].map(page => done(send(page, 'survey', before(RIGHT_OPTIONS)))))

@@ -258,17 +258,17 @@ describe('an exhausted budget gives unknown, never a wrong verdict', () => {
 
   test('minimisation ends when the violation test reports that it has stopped', () => {
     const operations = operationsOf(...upTo(400).map(i => ['write', i, undefined, 2 * i, 2 * i + 1] as const))
-    let asked = 0
+    let calls = 0
     const left = relax(
       operations,
       () => {
-        asked++
+        calls++
         return 'stopped'
       },
       { idle: () => false, helpful: all => all },
     )
     expect(left).toEqual(operations)
-    expect(asked).toBeLessThanOrEqual(3)
+    expect(calls).toBeLessThanOrEqual(3)
   })
 
   test('one hard key does not hide a violation of another', () => {

@@ -46,8 +46,8 @@ export function roundOf(
   const at = (atMs: number, run: () => void): void => {
     queue.push({ atMs, n: n++, run })
   }
-  const ask = (): Pick<Operation, 'f' | 'arg'> => {
-    const { f, arg } = toy.ask(random)
+  const randomRequest = (): Pick<Operation, 'f' | 'arg'> => {
+    const { f, arg } = toy.randomRequest(random)
     return { f, arg: f === 'write' || f === 'enqueue' ? id : f === 'put' || f === 'append' ? `${id},` : arg }
   }
   const begin = (client: number, callMs: number): void =>
@@ -57,7 +57,7 @@ export function roundOf(
       const lost = random(100) < lostPercent
       const tookMs = min + random(max - min)
       const operation: Operation = {
-        ...ask(),
+        ...randomRequest(),
         id: id++,
         client,
         key: `k${key}`,

@@ -16,9 +16,9 @@ describe.each(checks)('%s: step budget', (id, check) => {
   })
 
   test('stops early when the caller asks it to', () => {
-    let asked = 0
+    let polls = 0
     const history = replicaHistory(1, { clients: 30, operations: 5_000, keys: 1, values: null, lostIn100: 3 }, true)
-    expect(check.run(history, { steps: Number.MAX_SAFE_INTEGER, spent: () => ++asked > 0 }).verdict).toBe('unknown')
+    expect(check.run(history, { steps: Number.MAX_SAFE_INTEGER, spent: () => ++polls > 0 }).verdict).toBe('unknown')
   })
 
   test('returns a valid witness if the budget runs out during minimisation', () => {

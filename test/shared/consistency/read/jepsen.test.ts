@@ -22,8 +22,8 @@ function operationsOf(text: string, options: Partial<ReadOptions> = {}): readonl
 }
 
 /** Formats an invocation that is immediately followed by its completion. */
-const whole = (process: number, f: string, asked: string, answered: string, type = 'ok'): string =>
-  `${line(process, 'invoke', f, asked)}\n${line(process, type, f, answered)}\n`
+const whole = (process: number, f: string, invoked: string, answered: string, type = 'ok'): string =>
+  `${line(process, 'invoke', f, invoked)}\n${line(process, type, f, answered)}\n`
 
 const sample = [
   line(0, 'invoke', 'write', '1', ', :time 1500000'),
@@ -94,7 +94,7 @@ describe('values', () => {
       ),
     ).toEqual([4, 5])
   })
-  test.each<[f: string, asked: string, answered: string, model: string, call: object]>([
+  test.each<[f: string, invoked: string, answered: string, model: string, call: object]>([
     ['acquire', ':me', ':token', 'mutex', { f: 'acquire', arg: null, result: undefined }],
     ['enqueue', '{:a 1}', '{:a 1}', 'queue', { f: 'enqueue', arg: literal('{:a 1}') }],
     ['dequeue', 'nil', '"x"', 'queue', { f: 'dequeue', arg: null, result: 'x' }],
@@ -102,8 +102,8 @@ describe('values', () => {
     ['add', '3', '3', 'counter', { f: 'increment', arg: 3 }],
     ['increment', 'nil', 'nil', 'counter', { f: 'increment', arg: null }],
     ['decrement', '2', '2', 'counter', { f: 'decrement', arg: 2 }],
-  ])('infers the model of :%s %s, completed with %s, as %s', (f, asked, answered, model, call) => {
-    const text = whole(0, f, asked, answered)
+  ])('infers the model of :%s %s, completed with %s, as %s', (f, invoked, answered, model, call) => {
+    const text = whole(0, f, invoked, answered)
     expect(read(text)).toMatchObject({ history: { model: { type: model } } })
     expect(operationsOf(text)).toMatchObject([call])
   })

@@ -12,7 +12,7 @@ import { judged, violationErrors } from '../contract.ts'
 import type { RunFacts } from '../stage.ts'
 
 interface Any extends Shape {
-  operation: { kind: 'any'; asked: Pick<Operation, 'f' | 'key' | 'arg'> }
+  operation: { kind: 'any'; request: Pick<Operation, 'f' | 'key' | 'arg'> }
   reply: { kind: 'any'; response: Pick<Operation, 'status' | 'result'> }
 }
 
@@ -21,7 +21,7 @@ export function genericInvariant(type: string, init: Json, limits: OnlineLimits 
   const spec: HistorySpec<Any> = {
     model: type,
     init,
-    call: ({ asked }) => asked,
+    call: ({ request }) => request,
     answer: (_operation, { response }) => response,
   }
   return linearizable(spec, {}, limits) as unknown as Invariant
@@ -43,7 +43,7 @@ function factsOf(events: readonly Event[]): Fact[] {
     }
     const fact =
       event.kind === 'call'
-        ? { ...head, kind: 'requested', hop: 0, deadlineAtMs: 0, operation: { kind: 'any', asked: { f, key, arg } } }
+        ? { ...head, kind: 'requested', hop: 0, deadlineAtMs: 0, operation: { kind: 'any', request: { f, key, arg } } }
         : event.status === 'info'
           ? { ...head, kind: 'expired' }
           : {

@@ -236,7 +236,7 @@ describe('linearizable', () => {
 
 describe('random client histories with minimal retention', () => {
   interface Any extends Shape {
-    operation: { kind: 'any'; asked: Pick<Operation, 'f' | 'key' | 'arg'> }
+    operation: { kind: 'any'; request: Pick<Operation, 'f' | 'key' | 'arg'> }
     reply: { kind: 'any'; replied: Pick<Operation, 'status' | 'result'> }
   }
 
@@ -254,7 +254,7 @@ describe('random client histories with minimal retention', () => {
       const history: HistorySpec<Any> = {
         model: type,
         init,
-        call: ({ asked }) => asked,
+        call: ({ request }) => request,
         answer: (_operation, { replied }) => replied,
       }
       const one = linearizable(history, {}, { ...ONLINE_LIMITS, kept: 2 })
@@ -286,7 +286,7 @@ describe('random client histories with minimal retention', () => {
                 kind: 'requested',
                 hop: 0,
                 deadlineAtMs: 0,
-                operation: { kind: 'any', asked: { f, key, arg } },
+                operation: { kind: 'any', request: { f, key, arg } },
               }
             : event.status === 'info'
               ? { ...head, kind: 'expired' }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { answerAfter, ask, closeQuestion, markAnswer, voteAgain } from '#shared/classroom/asking/questions.ts'
+import { answerAfter, openQuestion, closeQuestion, markAnswer, voteAgain } from '#shared/classroom/asking/questions.ts'
 import { newClass } from '#shared/classroom/class-record.ts'
 import type { Change, ClassRecord } from '#shared/classroom/class-record.ts'
 import { adviceOn } from '#shared/lesson/asking/advice.ts'
@@ -18,17 +18,17 @@ const refusal = (change: Change): string | null => (change.ok ? null : change.re
 describe('a question with a correct answer', () => {
   const question = { n: 1, text: 'Who leads?', options: ['A', 'B'] }
   const right = { option: 1, why: 'It has the lease.' }
-  const asked = must(ask(newClass('Class'), question))
+  const withQuestion = must(openQuestion(newClass('Class'), question))
 
   test('requires the correct answer to be an option, and to be set before disclosure', () => {
     const wrong = { option: 2, why: '' }
-    expect(refusal(ask(newClass('Class'), { ...question, right: wrong }))).toMatch(/one of the answers/)
-    expect(refusal(markAnswer(asked, wrong))).toMatch(/one of the answers/)
-    expect(refusal(closeQuestion(asked, 'answer'))).toBe('Mark the right answer first.')
+    expect(refusal(openQuestion(newClass('Class'), { ...question, right: wrong }))).toMatch(/one of the answers/)
+    expect(refusal(markAnswer(withQuestion, wrong))).toMatch(/one of the answers/)
+    expect(refusal(closeQuestion(withQuestion, 'answer'))).toBe('Mark the right answer first.')
   })
 
   test('never hides what was disclosed, but needs a new disclosure after the answer is cleared', () => {
-    const shown = must(closeQuestion(must(markAnswer(asked, right)), 'answer'))
+    const shown = must(closeQuestion(must(markAnswer(withQuestion, right)), 'answer'))
     expect(must(closeQuestion(shown, 'nothing'))).toBe(shown)
     expect(must(markAnswer(must(markAnswer(shown, null)), right)).question?.shows).toBe('votes')
     expect(refusal(voteAgain(shown, {}))).toMatch(/has seen the answer/)
@@ -36,7 +36,7 @@ describe('a question with a correct answer', () => {
 
   test('allows one second vote, which starts empty and rejects late answers to the first', () => {
     const answer = { option: 0, confidence: 75 }
-    const second = must(voteAgain(must(closeQuestion(must(answerAfter(asked, 'ann', 1, answer)))), {}))
+    const second = must(voteAgain(must(closeQuestion(must(answerAfter(withQuestion, 'ann', 1, answer)))), {}))
     expect(second.question).toEqual({ ...question, n: 2, open: true, answers: {}, first: { ann: answer } })
     expect(second.questions).toBe(2)
     expect(refusal(answerAfter(second, 'bob', 1, answer))).toBe('This question is closed.')

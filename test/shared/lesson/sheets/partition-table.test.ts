@@ -47,10 +47,10 @@ function holds(state: State, facts: readonly Fact[], nodes: readonly string[]): 
       .at(-1) ?? null
   const having = (value = '') => nodes.filter(node => on(node) === value).join('')
   const nodeIdsIn = (names = '') => names.replace(/and|[, ]/g, '')
-  const asked = (value = '') =>
+  const requestOf = (value = '') =>
     all(facts, 'requested').find(({ operation }) => 'value' in operation && operation.value === value)
   const end = (value = '') =>
-    [...all(facts, 'replied'), ...all(facts, 'expired')].find(({ request }) => request === asked(value)?.request)
+    [...all(facts, 'replied'), ...all(facts, 'expired')].find(({ request }) => request === requestOf(value)?.request)
   const heard = (value = '') => {
     const fact = end(value)
     return fact?.kind === 'replied' ? `${fact.node} ${fact.reply.kind}` : fact?.kind
@@ -94,11 +94,11 @@ function holds(state: State, facts: readonly Fact[], nodes: readonly string[]): 
     [/^The customer was still waiting$/, () => heard(about) === undefined],
     [
       /^(.) had to write (\d+), but no disk took it$/,
-      (who, value) => asked(value)?.node === who && !stored.map(valueIn).includes(value),
+      (who, value) => requestOf(value)?.node === who && !stored.map(valueIn).includes(value),
     ],
     [
       /^(.) wrote (\d+), (.) wrote (\d+)$/,
-      (a, x, b, y) => asked(x)?.node === a && asked(y)?.node === b && having(x) !== '' && having(y) !== '',
+      (a, x, b, y) => requestOf(x)?.node === a && requestOf(y)?.node === b && having(x) !== '' && having(y) !== '',
     ],
     [
       /^Neither write knew of the other$/,

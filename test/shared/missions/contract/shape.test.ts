@@ -48,7 +48,7 @@ describe.each(Object.entries(scenarios))('%s', (id, mission) => {
     for (const question of questions) expect(known).toContain(question.facts)
     // Put to a class, a question is asked at once: nobody types answers while forty wait.
     for (const answers of [
-      ...runbook.flatMap(({ ask, answers = [] }) => (ask === undefined ? [] : [answers])),
+      ...runbook.flatMap(({ question, answers = [] }) => (question === undefined ? [] : [answers])),
       ...questions.map(question => question.answers),
     ]) {
       expect(new Set(answers).size).toBe(answers.length)

@@ -18,7 +18,7 @@ const CANVAS = { width: 700, height: 260, isCompact: false }
 function till() {
   const scenario: Mission = {
     ...mission,
-    workload: { ...mission.workload, clientCount: () => 1, gapMs: () => [1_000, 1_000], seats: () => ['B'] },
+    workload: { ...mission.workload, clientCount: () => 1, gapMs: () => [1_000, 1_000], contactNodes: () => ['B'] },
   }
   const settings = settingsFor(scenario, 1, 3, 60_000, 'L2', ['bot', 'student', 'bot'])
   const sim = start({ mission: scenario, faults, sink: () => {} }, 1, {

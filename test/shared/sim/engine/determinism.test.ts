@@ -136,10 +136,10 @@ test.each(Object.entries(missions))(
 
 test('detects a mission that keeps state outside the world', () => {
   const serve = probe.rules['serve']! as unknown as Rule<Shape>
-  const asked = new WeakMap<object, number>()
+  const callCounts = new WeakMap<object, number>()
   const act: Rule<Shape>['act'] = (self, event, rng) => {
-    const times = (asked.get(self.memory) ?? 0) + 1
-    asked.set(self.memory, times)
+    const times = (callCounts.get(self.memory) ?? 0) + 1
+    callCounts.set(self.memory, times)
     return times === 5 ? [] : serve.act(self, event, rng)
   }
   const forgetful = { ...missions['probe']!, rules: { ...missions['probe']!.rules, serve: { ...serve, act } } }

@@ -43,14 +43,14 @@ describe('a cluster', () => {
   })
 
   test('receives requests at the nodes that the mission names, or at all by default', () => {
-    const asked = (seats?: Mission['workload']['seats']) => {
-      const workload = { ...probe.workload, stickyPercent: 0, ...(seats === undefined ? {} : { seats }) }
+    const contactedNodes = (seats?: Mission['workload']['contactNodes']) => {
+      const workload = { ...probe.workload, stickyPercent: 0, ...(seats === undefined ? {} : { contactNodes: seats }) }
       const plain = bench({ customers: true, mission: { cast, workload } as unknown as Partial<Mission> })
       plain.sim.runUntil(60_000)
       return new Set(plain.of('requested').map(({ node }) => node))
     }
-    expect(asked()).toEqual(new Set(['A', 'B', 'C']))
-    expect(asked(roles => Object.keys(roles).filter(id => roles[id] === 'worker')).size).toBe(2)
+    expect(contactedNodes()).toEqual(new Set(['A', 'B', 'C']))
+    expect(contactedNodes(roles => Object.keys(roles).filter(id => roles[id] === 'worker')).size).toBe(2)
   })
 
   test('can begin in a start position, whose disks appear as the first facts', () => {

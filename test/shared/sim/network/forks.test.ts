@@ -114,7 +114,7 @@ function withoutOne(
 
 /** Returns faults that add a delay based on the number of earlier calls, as draws from one sequential stream would. */
 function drawnInTurn(): FaultRegistry {
-  let asked = 0
+  let calls = 0
   return Object.fromEntries(
     Object.entries(faults as FaultRegistry).map(([id, fault]) => [
       id,
@@ -124,7 +124,7 @@ function drawnInTurn(): FaultRegistry {
             ...fault,
             link: (...given) => {
               const effect = fault.link?.(...given) ?? null
-              return effect === null ? null : { ...effect, latency: { shape: 'constant', ms: 1 + (asked++ % 997) } }
+              return effect === null ? null : { ...effect, latency: { shape: 'constant', ms: 1 + (calls++ % 997) } }
             },
           },
     ]),

@@ -116,9 +116,9 @@ test('rules that were already active do not run again on a level change', () => 
 test('a bot that takes over a seat serves its pending requests', () => {
   const { sim, of } = bench({ customers: true })
   sim.runUntil(2_000)
-  const asked = of('requested')[0]
-  sim.submit({ kind: 'seat', atMs: 2_000, seat: sim.ids.indexOf(asked?.node ?? ''), playedBy: 'bot' })
-  expect(of('replied')).toMatchObject([{ request: asked?.request, node: asked?.node, atMs: 2_000 }])
+  const request = of('requested')[0]
+  sim.submit({ kind: 'seat', atMs: 2_000, seat: sim.ids.indexOf(request?.node ?? ''), playedBy: 'bot' })
+  expect(of('replied')).toMatchObject([{ request: request?.request, node: request?.node, atMs: 2_000 }])
 })
 
 test('a misconception that removes a rule removes it only from the bot that holds it', () => {

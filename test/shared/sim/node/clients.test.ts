@@ -16,9 +16,9 @@ const lastRequest = (one: Bench): string => {
 test('an unanswered request expires exactly at its deadline and is removed from its node', () => {
   const one = bench({ customers: true })
   one.sim.runUntil(6_500)
-  const [asked, expired] = [one.of('requested')[0], one.of('expired')[0]]
-  expect(expired).toMatchObject({ request: 'c0/1', node: asked?.node, atMs: asked?.deadlineAtMs, local: 1 })
-  expect((asked?.deadlineAtMs ?? 0) - (asked?.atMs ?? 0)).toBe(5_000)
+  const [request, expired] = [one.of('requested')[0], one.of('expired')[0]]
+  expect(expired).toMatchObject({ request: 'c0/1', node: request?.node, atMs: request?.deadlineAtMs, local: 1 })
+  expect((request?.deadlineAtMs ?? 0) - (request?.atMs ?? 0)).toBe(5_000)
   expect(one.sim.world.nodes.map(node => node.self.requests.length)).toEqual([0, 0, 0])
 })
 
@@ -35,7 +35,7 @@ test('a reply ends the request, and after trying every node the client stays wit
 })
 
 test('the round-robin order does not depend on whether requests were answered', () => {
-  const asked = (by: 'bot' | 'student'): string[] => {
+  const request = (by: 'bot' | 'student'): string[] => {
     const one = bench({
       customers: true,
       by,
@@ -45,7 +45,7 @@ test('the round-robin order does not depend on whether requests were answered', 
     one.sim.runUntil(300_000)
     return one.of('requested').map(({ node }) => node)
   }
-  const [answered, ignored] = [asked('bot'), asked('student')]
+  const [answered, ignored] = [request('bot'), request('student')]
   const both = Math.min(answered.length, ignored.length)
   expect(both).toBeGreaterThan(40)
   const moved = Array.from({ length: both }, (_, n) => n).filter(n => answered[n] !== answered[n - 1])
@@ -143,8 +143,8 @@ test('a request to a paused node has one fact for its start and one for its acce
   const one = bench({ customers: true })
   one.fault(500, 'p', 'pause', { nodes: ['A', 'B', 'C'] }, 3_000)
   one.sim.runUntil(3_500)
-  const [asked, requested] = [one.of('asked')[0], one.of('requested')[0]]
-  expect(asked).toMatchObject({
+  const [request, requested] = [one.of('asked')[0], one.of('requested')[0]]
+  expect(request).toMatchObject({
     atMs: 1_000,
     node: null,
     request: 'c0/1',
@@ -157,8 +157,8 @@ test('a request to a paused node has one fact for its start and one for its acce
   // The node learns of the request only now, but the earlier fact still precedes this one in the client's session.
   expect(requested).toMatchObject({
     atMs: 3_500,
-    before: expect.arrayContaining([asked?.n]) as unknown,
-    because: [asked?.n],
+    before: expect.arrayContaining([request?.n]) as unknown,
+    because: [request?.n],
   })
   expect(one.of('asked')).toHaveLength(1)
 })
@@ -213,9 +213,9 @@ test('a timer that waits for no pending requests fires when the last one expires
     mission: { timers: self => ({ ring: self.requests.length > 0 ? null : 13_000 }) },
   })
   sim.runUntil(6_500)
-  const asked = of('requested')[0]?.node
+  const request = of('requested')[0]?.node
   expect(of('timer').map(fact => [fact.node, fact.atMs])).toEqual([
-    ...sim.ids.filter(id => id !== asked).map(id => [id, 3_000]),
-    [asked, 6_000],
+    ...sim.ids.filter(id => id !== request).map(id => [id, 3_000]),
+    [request, 6_000],
   ])
 })

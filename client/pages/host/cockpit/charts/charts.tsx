@@ -22,7 +22,7 @@ export function Charts({ session, cluster }: { session: Session; cluster: Cluste
   return (
     <>
       <section class="charts" aria-label={texts.label}>
-        {cluster.asked && (
+        {cluster.hasClients && (
           <>
             <Latency metrics={metrics} marks={marks} />
             <Errors metrics={metrics} />
@@ -31,11 +31,11 @@ export function Charts({ session, cluster }: { session: Session; cluster: Cluste
         {metrics.behind !== null && (
           <Behind title={texts.behind(metrics.behind.unit)} nodes={nodes} values={metrics.behind.by} />
         )}
-        {cluster.asked && <Queue metrics={metrics} nodes={nodes} marks={marks} />}
+        {cluster.hasClients && <Queue metrics={metrics} nodes={nodes} marks={marks} />}
         {metrics.missed !== null && <Missed nodes={nodes} values={metrics.missed} />}
         <Skew nodes={nodes} offsetsMs={nodes.map(node => cluster.above.offsetMs(node, nowMs))} />
       </section>
-      {cluster.asked && (
+      {cluster.hasClients && (
         <p class="charts-key" aria-hidden="true">
           {percents.map(percent => (
             <span key={percent}>

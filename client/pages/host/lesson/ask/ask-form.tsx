@@ -10,7 +10,7 @@ import { missionAnswers } from './mission-answers.ts'
 import { RightField } from './right-field.tsx'
 import type { Marked } from './right-field.tsx'
 
-const t = texts.ask
+const t = texts.poll
 type Sort = 'nodes' | 'yes-no' | 'free'
 
 const unmarked: Marked = { option: null, why: '' }
@@ -19,10 +19,10 @@ const unmarked: Marked = { option: null, why: '' }
  * Form for polling the class with one of the mission's questions or a custom one. `initialText` selects the question to
  * start with.
  */
-export function AskForm({ session, ready, inRound }: { session: Session; ready: string; inRound: boolean }) {
+export function PollForm({ session, ready, inRound }: { session: Session; ready: string; inRound: boolean }) {
   const mission = session.mission()
   const atHand = mission === null ? [] : questionsOf(mission, missionAnswers)
-  const named = (asked: string): ReadyQuestion | undefined => atHand.find(one => one.text === asked)
+  const named = (questionText: string): ReadyQuestion | undefined => atHand.find(one => one.text === questionText)
   const [text, setText] = useState(ready === '' ? (atHand[0]?.text ?? '') : ready)
   const [sort, setSort] = useState<Sort>('free')
   const [free, setFree] = useState(named(text)?.options ?? ['', ''])

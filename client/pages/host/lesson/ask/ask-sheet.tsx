@@ -4,18 +4,18 @@ import { Segmented, Sheet } from '../../../../components/index.ts'
 import { texts } from '../../../../texts/direct.ts'
 import { texts as voteTexts } from '../../../../texts/vote.ts'
 import type { Session } from '../../state/session.ts'
-import { AskForm } from './ask-form.tsx'
+import { PollForm } from './ask-form.tsx'
 import { VotePanel } from './vote-panel.tsx'
 import './ask.css'
 
-const t = texts.ask
+const t = texts.poll
 const { kinds } = voteTexts
 
 /**
  * Modal sheet for polling the class: first the form, then the vote. Between rounds it also offers the pre- and
  * post-course surveys.
  */
-export function AskSheet({ session, ready, inRound }: { session: Session; ready: string; inRound: boolean }) {
+export function PollSheet({ session, ready, inRound }: { session: Session; ready: string; inRound: boolean }) {
   const question = session.question.value
   const [kind, setKind] = useState<'one' | 'survey'>('one')
   const isSurvey = kind === 'survey' && !inRound
@@ -49,7 +49,7 @@ export function AskSheet({ session, ready, inRound }: { session: Session; ready:
             {isSurvey ? (
               survey !== null && <survey.SurveyPanel session={session} />
             ) : (
-              <AskForm session={session} ready={ready} inRound={inRound} />
+              <PollForm session={session} ready={ready} inRound={inRound} />
             )}
           </>
         )}

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
-import type { AskedQuestion } from '#shared/wire/question.ts'
+import type { QuestionView } from '#shared/wire/question.ts'
 import { Button } from '../../../../components/index.ts'
 import { texts as direct } from '../../../../texts/direct.ts'
 import { texts } from '../../../../texts/vote.ts'
@@ -9,11 +9,11 @@ import { RightField } from './right-field.tsx'
 import type { Marked } from './right-field.tsx'
 import { adviceNow, VoteState } from './vote-state.tsx'
 
-const t = direct.ask
+const t = direct.poll
 
 interface VotePanelProps {
   session: Session
-  question: AskedQuestion
+  question: QuestionView
   inRound: boolean
 }
 

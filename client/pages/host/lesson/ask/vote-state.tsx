@@ -1,26 +1,26 @@
 import { adviceOn } from '#shared/lesson/asking/advice.ts'
 import type { Advice } from '#shared/lesson/asking/advice.ts'
-import type { AskedQuestion } from '#shared/wire/question.ts'
+import type { QuestionView } from '#shared/wire/question.ts'
 import { VoteResult } from '../../../../components/class/vote-result.tsx'
 import { texts as direct } from '../../../../texts/direct.ts'
 import { texts } from '../../../../texts/vote.ts'
 import './ask.css'
 
 /** Advice waits until voting closes or more than half have answered. Before that it would change with every vote. */
-const isAdviceDue = ({ open, shows, answered, asked }: AskedQuestion): boolean =>
-  shows !== 'answer' && (!open || 2 * answered > asked)
+const isAdviceDue = ({ open, shows, answered, participantCount }: QuestionView): boolean =>
+  shows !== 'answer' && (!open || 2 * answered > participantCount)
 
 /** Returns the advice on the next step, or null if there is none yet. */
-export const adviceNow = (question: AskedQuestion): Advice | null => (isAdviceDue(question) ? adviceOn(question) : null)
+export const adviceNow = (question: QuestionView): Advice | null => (isAdviceDue(question) ? adviceOn(question) : null)
 
 /** Shows the instructor the incoming votes, what the class can see of them, and advice on the next step. */
-export function VoteState({ question }: { question: AskedQuestion }) {
+export function VoteState({ question }: { question: QuestionView }) {
   const advice = adviceNow(question)
   return (
     <>
       <VoteResult question={question} withConfidence withoutWhy />
       <p role="status">
-        <span>{direct.ask.answered(question.answered, question.asked)}</span>.{' '}
+        <span>{direct.poll.answered(question.answered, question.participantCount)}</span>.{' '}
         <span class="quiet">{texts.sees[question.shows]}</span>
         <b class="ask-advice">
           {advice !== null

@@ -4,7 +4,7 @@ export const english = {
   definition: {
     idea: ['Each node can fail alone, and sees only a part.', 'Together they keep one promise.'],
     speakerNotes: 'Nobody in the cluster knows how the cluster is. Each node knows what has reached it.',
-    ask: 'One program with two threads on one laptop. Is it distributed?',
+    question: 'One program with two threads on one laptop. Is it distributed?',
     answer:
       'No. The threads share memory, and they die together. Two programs that only send messages, and can crash one by one, are a distributed system, even on one laptop.',
     vote: { options: ['Yes: two things run at once', 'No', 'Only if the laptop has two cores'], right: 1 },
@@ -27,7 +27,7 @@ export const english = {
     idea: ['Fast memory, one clock, one order, no failure:', 'a network gives you none of them.'],
     speakerNotes:
       'Think of a band that plays over bad telephone lines. Each player hears the others late, or not at all, and the song must go on.',
-    ask: 'A program reads x. Now x is on another machine. What can go wrong?',
+    question: 'A program reads x. Now x is on another machine. What can go wrong?',
     answer:
       'The value can come late, be old when it comes, or never come. The network can delay or lose a message, and x can change while its value travels.',
     vote: {

@@ -4,7 +4,7 @@ export const spanish: typeof english = {
   definition: {
     idea: ['Cada nodo puede fallar solo, y ve una parte.', 'Juntos cumplen una promesa.'],
     speakerNotes: 'Nadie en el clúster sabe cómo está el clúster. Cada nodo sabe lo que le ha llegado.',
-    ask: 'Un programa con dos hilos en un portátil. ¿Es distribuido?',
+    question: 'Un programa con dos hilos en un portátil. ¿Es distribuido?',
     answer:
       'No. Los hilos comparten memoria y mueren juntos. Dos programas que solo se envían mensajes, y pueden caer uno a uno, son un sistema distribuido, incluso en un portátil.',
     vote: { options: ['Sí: dos cosas corren a la vez', 'No', 'Solo si el portátil tiene dos núcleos'], right: 1 },
@@ -27,7 +27,7 @@ export const spanish: typeof english = {
     idea: ['Memoria rápida, un reloj, un orden, sin fallos:', 'una red no te da nada de eso.'],
     speakerNotes:
       'Piensa en una banda que toca por malas líneas de teléfono. Cada músico oye a los demás tarde, o no los oye, y la canción debe seguir.',
-    ask: 'Un programa lee x. Ahora x está en otra máquina. ¿Qué puede salir mal?',
+    question: 'Un programa lee x. Ahora x está en otra máquina. ¿Qué puede salir mal?',
     answer:
       'El valor puede llegar tarde, ser antiguo al llegar, o no llegar nunca. La red puede retrasar o perder un mensaje, y x puede cambiar mientras su valor viaja.',
     vote: {

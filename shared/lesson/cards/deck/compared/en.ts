@@ -84,7 +84,7 @@ export const english = {
     idea: ['Quorums are safe without clocks.', 'Leases are not.'],
     speakerNotes:
       'Safety: nothing wrong happens. Progress: things get done. The left three are safe because quorums share a node (the store: R + W > N, and readers write back). A lease trusts clocks, so as not to ask each time.',
-    ask: 'Each message now takes a minute. Which of the five become unsafe?',
+    question: 'Each message now takes a minute. Which of the five become unsafe?',
     answer:
       'None. They get slow, or stop: timeouts keep interrupting proposers and leaders, and a lease is over before it arrives.',
     vote: { options: ['None', 'Election and lease', 'Paxos and the log', 'All five'], right: 0 },

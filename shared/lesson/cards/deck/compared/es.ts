@@ -90,7 +90,7 @@ export const spanish: typeof english = {
     idea: ['Un quórum es seguro sin relojes.', 'Un permiso, no.'],
     speakerNotes:
       'Seguridad: nada sale mal. Progreso: algo se hace. Los tres primeros son seguros porque los quórums se tocan (el almacén: R + W > N, y quien lee reescribe). Un permiso se fía del reloj para no preguntar cada vez.',
-    ask: 'Cada mensaje tarda ahora un minuto. ¿Cuáles dejan de ser seguros?',
+    question: 'Cada mensaje tarda ahora un minuto. ¿Cuáles dejan de ser seguros?',
     answer:
       'Ninguno. Van lentos o se paran: las esperas vencidas interrumpen a proponentes y líderes, y un permiso caduca antes de llegar.',
     vote: { options: ['Ninguno', 'La elección y el permiso', 'Paxos y el registro', 'Los cinco'], right: 0 },

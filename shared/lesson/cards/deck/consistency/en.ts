@@ -4,7 +4,7 @@ export const english = {
   cap: {
     idea: ['Cut off, a node can answer now,', 'or be sure. Not both.'],
     speakerNotes: 'No cut, no choice. During a cut you choose again for each kind of request.',
-    ask: 'A cash machine is cut off from its bank. You want 20. What should it do?',
+    question: 'A cash machine is cut off from its bank. You want 20. What should it do?',
     answer: 'Each answer has a price. Many machines pay up to a limit, and the bank settles later.',
     vote: { options: ['Pay', 'Refuse', 'Pay, up to a limit', 'Wait until the bank answers'], right: null },
     heard: [
@@ -32,7 +32,7 @@ export const english = {
   degrade: {
     idea: ['In a cut, decide for each kind of request:', 'go on, wait, or go on and repair later.'],
     speakerNotes: 'Decide this before the cut. During it nobody has time to ask the product owner.',
-    ask: 'The cut heals. Both sides changed one cart. Which cart is right?',
+    question: 'The cut heals. Both sides changed one cart. Which cart is right?',
     answer: 'Neither alone. Merge them: keep what either side added, and ask the customer where the two disagree.',
     vote: { options: ['The newer one', 'The one of the larger side', 'Neither alone'], right: 2 },
     heard: [

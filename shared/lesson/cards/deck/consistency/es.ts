@@ -4,7 +4,7 @@ export const spanish: typeof english = {
   cap: {
     idea: ['Aislado, un nodo puede responder ya,', 'o estar seguro. No las dos cosas.'],
     speakerNotes: 'Sin corte no hay que elegir. Durante un corte eliges de nuevo para cada clase de petición.',
-    ask: 'Un cajero queda aislado de su banco. Quieres 20. ¿Qué debe hacer?',
+    question: 'Un cajero queda aislado de su banco. Quieres 20. ¿Qué debe hacer?',
     answer: 'Cada respuesta tiene un precio. Muchos cajeros pagan hasta un límite, y el banco ajusta cuentas después.',
     vote: { options: ['Pagar', 'Negarse', 'Pagar, hasta un límite', 'Esperar a que el banco responda'], right: null },
     heard: [
@@ -33,7 +33,7 @@ export const spanish: typeof english = {
     idea: ['En un corte, decide por clase de petición:', 'seguir, esperar, o seguir y reparar luego.'],
     speakerNotes:
       'Decídelo antes del corte. Durante el corte nadie tiene tiempo de preguntar al responsable del producto.',
-    ask: 'Acaba el corte. Ambos lados cambiaron un carrito. ¿Cuál es el bueno?',
+    question: 'Acaba el corte. Ambos lados cambiaron un carrito. ¿Cuál es el bueno?',
     answer: 'Ninguno por sí solo. Únelos: conserva lo que añadió cada lado, y pregunta al cliente donde no coincidan.',
     vote: { options: ['El más nuevo', 'El del lado más grande', 'Ninguno por sí solo'], right: 2 },
     heard: [

@@ -5,12 +5,12 @@ import type { Pictures } from '../../card.ts'
 import type { english } from './en.ts'
 
 /** Draws a node on one side of the partition, with a client's request and the node's reply. */
-function desk(nodeId: 'A' | 'B', y: number, asked: string, answer: string, look: { hollow?: true } = {}): CardMark[] {
+function desk(nodeId: 'A' | 'B', y: number, request: string, answer: string, look: { hollow?: true } = {}): CardMark[] {
   const side = nodeId === 'A' ? -1 : 1
   const x = 550 + side * 286
   return [
     node([550 + side * 130, y], nodeId, { radius: 38 }),
-    slip([x, y - 25], 176, 'customer', asked),
+    slip([x, y - 25], 176, 'customer', request),
     slip([x, y + 25], 176, 'answer', answer, nodeId === 'A' ? { ...look, back: true } : look),
   ]
 }

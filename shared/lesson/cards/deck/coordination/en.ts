@@ -5,7 +5,7 @@ export const english = {
     idea: ['Merge, lease, or agree: each step costs more.', 'Take the lowest that keeps your promise.'],
     speakerNotes:
       'Merge when every order of changes gives a good result. Use a lease when one node at a time should do the work. Agree when two answers would break a promise for ever.',
-    ask: 'A nightly job, a unique user name, likes. Which step for each?',
+    question: 'A nightly job, a unique user name, likes. Which step for each?',
     answer: 'Job: lease, with fencing if two runs would do harm. Name: agree. Likes: merge.',
     vote: {
       options: ['Agree, lease, merge', 'Lease, merge, agree', 'Lease, agree, merge', 'Agree for all three'],
@@ -30,7 +30,7 @@ export const english = {
     idea: ['Every read group and write group share a copy.', 'That copy knows the last finished write.'],
     speakerNotes:
       'With N copies, a read asks R and a write waits for W. The groups always meet if R + W is more than N.',
-    ask: 'Five copies. A write waits for 4. How many must a read ask?',
+    question: 'Five copies. A write waits for 4. How many must a read ask?',
     answer: '2. With R + W > N every read meets the last finished write, and 2 + 4 > 5.',
     vote: { options: ['At least 1', 'At least 2', 'At least 3', 'At least 4'], right: 1 },
     heard: [
@@ -50,7 +50,7 @@ export const english = {
     idea: ['A lease ends by itself.', 'Nobody has to reach its holder.'],
     speakerNotes:
       'The holder counts from the moment when it asked. The giver counts from the moment when it gave. So the holder stops first. A green traffic light is a lease too.',
-    ask: 'The holder is cut off. When may another node have the lock?',
+    question: 'The holder is cut off. When may another node have the lock?',
     answer:
       'When the lease is over by the giver’s clock, and a little later: the two clocks may run at different speeds.',
     vote: {
@@ -77,7 +77,7 @@ export const english = {
   fencing: {
     idea: ['Each new lease has a higher number.', 'The store refuses any lower than it has seen.'],
     speakerNotes: 'The old holder may not know that it is old. So the store must know.',
-    ask: 'B has 34, but has not used it yet. Does the store take A’s write?',
+    question: 'B has 34, but has not used it yet. Does the store take A’s write?',
     answer:
       'Yes, since it has not seen 34. That does no harm if B shows its 34 when it reads: B then sees A’s write, and from there on 33 is refused.',
     vote: { options: ['Yes', 'No: 33 is lower than 34', 'No: the lease of A is over'], right: 0 },
@@ -93,7 +93,7 @@ export const english = {
   idempotency: {
     idea: ['If doing it twice is like doing it once,', 'you may safely try again.'],
     speakerNotes: 'No answer does not mean “not done”. So decide early which requests can be repeated.',
-    ask: '“Set the price to 20” or “add 20”: which can you send twice?',
+    question: '“Set the price to 20” or “add 20”: which can you send twice?',
     answer: '“Set”, if nobody else sets it in between. “Add” needs a key, and the bank books each key once.',
     vote: { options: ['“Set the price to 20”', '“Add 20”', 'Both', 'Neither'], right: 0 },
     heard: [
@@ -111,7 +111,7 @@ export const english = {
   backpressure: {
     idea: ['Work that comes too late helps nobody.', 'Say “busy” early, so that senders slow down.'],
     speakerNotes: 'Turning work away is load shedding. Making the sender slow down is backpressure. You need both.',
-    ask: 'One request takes 3 s. Customers leave after 30 s. How long a line?',
+    question: 'One request takes 3 s. Customers leave after 30 s. How long a line?',
     answer:
       'Ten at most, the one at the desk included: the eleventh would be done after 33 s. Fewer is better, since messages need time too.',
     vote: { options: ['3 at most', '10 at most', '30 at most', 'As long as memory allows'], right: 1 },
@@ -131,7 +131,7 @@ export const english = {
     idea: ['After many failures, stop calling for a while.', 'Then let one call through as a test.'],
     speakerNotes:
       'This helps two sides. Your customers do not wait for nothing, and the sick service gets time to recover.',
-    ask: 'You have stopped calling. What do your customers get now?',
+    question: 'You have stopped calling. What do your customers get now?',
     answer:
       'Something at once: an older value, the page without that part, or “not now”. Choose it before the failure.',
     vote: null,

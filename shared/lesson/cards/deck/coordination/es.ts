@@ -5,7 +5,7 @@ export const spanish: typeof english = {
     idea: ['Unir, permiso o acuerdo: cada paso cuesta más.', 'Toma el más bajo que cumpla tu promesa.'],
     speakerNotes:
       'Une cuando cualquier orden de los cambios dé un buen resultado. Usa un permiso cuando el trabajo deba hacerlo un solo nodo cada vez. Acuerda cuando dos respuestas romperían una promesa para siempre.',
-    ask: 'Una tarea nocturna, un nombre único, los «me gusta». ¿Qué paso usas?',
+    question: 'Una tarea nocturna, un nombre único, los «me gusta». ¿Qué paso usas?',
     answer:
       'La tarea: permiso, con número de barrera si dos ejecuciones harían daño. El nombre: acuerdo. Los «me gusta»: unir.',
     vote: {
@@ -31,7 +31,7 @@ export const spanish: typeof english = {
     idea: ['Cada lectura y escritura comparten una copia.', 'Esa copia sabe la última escritura acabada.'],
     speakerNotes:
       'Con N copias, una lectura pregunta a R y una escritura espera a W. Los grupos siempre se tocan si R + W es mayor que N.',
-    ask: 'Cinco copias. Una escritura espera a 4. ¿Cuántas hay que leer?',
+    question: 'Cinco copias. Una escritura espera a 4. ¿Cuántas hay que leer?',
     answer: '2. Con R + W > N cada lectura toca la última escritura acabada, y 2 + 4 > 5.',
     vote: { options: ['Al menos 1', 'Al menos 2', 'Al menos 3', 'Al menos 4'], right: 1 },
     heard: [
@@ -54,7 +54,7 @@ export const spanish: typeof english = {
     idea: ['Un permiso se acaba solo.', 'Nadie tiene que alcanzar a quien lo tiene.'],
     speakerNotes:
       'Quien lo tiene cuenta desde que lo pidió. Quien lo da cuenta desde que lo dio. Así quien lo tiene para primero. Un semáforo en verde también es un permiso.',
-    ask: 'Quien lo tiene está aislado. ¿Cuándo puede otro tomar el cerrojo?',
+    question: 'Quien lo tiene está aislado. ¿Cuándo puede otro tomar el cerrojo?',
     answer:
       'Cuando el permiso acaba según el reloj de quien lo dio, y un poco después: los dos relojes pueden ir a distinto ritmo.',
     vote: {
@@ -81,7 +81,7 @@ export const spanish: typeof english = {
   fencing: {
     idea: ['Cada permiso nuevo tiene un número mayor.', 'El almacén rechaza los menores que el ya visto.'],
     speakerNotes: 'Quien tuvo el permiso puede no saber que ya no lo tiene. Así que debe saberlo el almacén.',
-    ask: 'B tiene el 34, pero aún no lo ha usado. ¿Se acepta la escritura de A?',
+    question: 'B tiene el 34, pero aún no lo ha usado. ¿Se acepta la escritura de A?',
     answer:
       'Sí, porque el almacén no ha visto el 34. No hace daño si B muestra su 34 al leer: B ve entonces la escritura de A, y desde ahí el 33 se rechaza.',
     vote: { options: ['Sí', 'No: 33 es menor que 34', 'No: el permiso de A se acabó'], right: 0 },
@@ -106,7 +106,7 @@ export const spanish: typeof english = {
   idempotency: {
     idea: ['Si hacerlo dos veces es como hacerlo una,', 'puedes reintentar sin miedo.'],
     speakerNotes: 'Sin respuesta no quiere decir «no hecho». Así que decide pronto qué peticiones se pueden repetir.',
-    ask: '«Pon el precio a 20» o «suma 20»: ¿cuál puedes enviar dos veces?',
+    question: '«Pon el precio a 20» o «suma 20»: ¿cuál puedes enviar dos veces?',
     answer:
       '«Pon», si nadie más lo cambia entre medias. «Suma» necesita una clave, y el banco anota cada clave una vez.',
     vote: { options: ['«Pon el precio a 20»', '«Suma 20»', 'Los dos', 'Ninguno'], right: 0 },
@@ -129,7 +129,7 @@ export const spanish: typeof english = {
     idea: ['El trabajo que llega tarde no ayuda a nadie.', 'Di «ocupado» pronto, para que envíen menos.'],
     speakerNotes:
       'Rechazar trabajo es descarte de carga. Hacer que quien envía frene es contrapresión. Necesitas las dos cosas.',
-    ask: 'Una petición tarda 3 s. Los clientes se van a los 30 s. ¿Cuánta cola?',
+    question: 'Una petición tarda 3 s. Los clientes se van a los 30 s. ¿Cuánta cola?',
     answer:
       'Diez como mucho, contando al que está siendo atendido: el undécimo acabaría a los 33 s. Mejor menos, porque los mensajes también tardan.',
     vote: { options: ['3 como mucho', '10 como mucho', '30 como mucho', 'Tanta como quepa en memoria'], right: 1 },
@@ -149,7 +149,7 @@ export const spanish: typeof english = {
     idea: ['Tras muchos fallos, deja de llamar un rato.', 'Luego deja pasar una llamada de prueba.'],
     speakerNotes:
       'Ayuda a los dos lados. Tus clientes no esperan en vano, y el servicio enfermo tiene tiempo de recuperarse.',
-    ask: 'Has dejado de llamar. ¿Qué reciben ahora tus clientes?',
+    question: 'Has dejado de llamar. ¿Qué reciben ahora tus clientes?',
     answer: 'Algo al instante: un valor más antiguo, la página sin esa parte, o «ahora no». Elígelo antes del fallo.',
     vote: null,
     heard: [

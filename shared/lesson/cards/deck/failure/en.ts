@@ -4,7 +4,7 @@ export const english = {
   silence: {
     idea: ['A silent node is dead, or slow,', 'or its messages do not arrive.'],
     speakerNotes: 'From where you stand, all three look the same.',
-    ask: 'You call a friend. No answer. What do you know for sure?',
+    question: 'You call a friend. No answer. What do you know for sure?',
     answer:
       'Only that no answer has reached you so far. A lost call, a busy friend and a lost answer all look the same from here.',
     vote: {
@@ -31,7 +31,7 @@ export const english = {
   'slow-or-dead': {
     idea: ['Wait too short, and you suspect the living.', 'Wait too long, and you trust the dead.'],
     speakerNotes: 'No timeout avoids both errors. Choose the error that costs you less.',
-    ask: 'Beats come every 6 s, one took 14 s. How long do you wait?',
+    question: 'Beats come every 6 s, one took 14 s. How long do you wait?',
     answer:
       'More than 14 s, for example 18 s. A false alarm that costs much asks for more; a dead node that costs much asks for less.',
     vote: { options: ['7 s', '12 s', '18 s', '5 min'], right: 2 },
@@ -51,7 +51,7 @@ export const english = {
     idea: ['Name a failure by what the others see:', 'silence, gaps, late answers, or wrong answers.'],
     speakerNotes:
       'The four names are crash, omission, timing and Byzantine failure. The name says nothing about the cause.',
-    ask: 'A node stands still for 45 s, then goes on. Which kind is it?',
+    question: 'A node stands still for 45 s, then goes on. Which kind is it?',
     answer: 'Timing: its answers come, but too late. While the pause lasts, the others cannot tell it from a crash.',
     vote: { options: ['Crash', 'Omission', 'Timing', 'Byzantine'], right: 2 },
     heard: [

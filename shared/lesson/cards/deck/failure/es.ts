@@ -4,7 +4,7 @@ export const spanish: typeof english = {
   silence: {
     idea: ['Un nodo callado está muerto, o va lento,', 'o sus mensajes no llegan.'],
     speakerNotes: 'Desde donde estás, los tres casos se ven igual.',
-    ask: 'Llamas a una amiga. No contesta. ¿Qué sabes con certeza?',
+    question: 'Llamas a una amiga. No contesta. ¿Qué sabes con certeza?',
     answer:
       'Solo que hasta ahora no te ha llegado ninguna respuesta. Una llamada perdida, un amigo ocupado y una respuesta perdida se ven igual desde aquí.',
     vote: {
@@ -31,7 +31,7 @@ export const spanish: typeof english = {
   'slow-or-dead': {
     idea: ['Si esperas poco, sospechas de los vivos.', 'Si esperas mucho, confías en los muertos.'],
     speakerNotes: 'Ninguna espera evita los dos errores. Elige el que te cueste menos.',
-    ask: 'Hay un latido cada 6 s, y uno tardó 14 s. ¿Cuánto esperas?',
+    question: 'Hay un latido cada 6 s, y uno tardó 14 s. ¿Cuánto esperas?',
     answer: 'Más de 14 s, por ejemplo 18 s. Una falsa alarma cara pide más; un nodo muerto que sale caro pide menos.',
     vote: { options: ['7 s', '12 s', '18 s', '5 min'], right: 2 },
     heard: [
@@ -47,7 +47,7 @@ export const spanish: typeof english = {
     idea: ['Nombra un fallo por lo que ven los demás:', 'silencio, huecos, retrasos o respuestas falsas.'],
     speakerNotes:
       'Los cuatro nombres son fallo por caída, por omisión, de tiempo y bizantino. El nombre no dice nada de la causa.',
-    ask: 'Un nodo se detiene 45 s y luego sigue. ¿Qué clase de fallo es?',
+    question: 'Un nodo se detiene 45 s y luego sigue. ¿Qué clase de fallo es?',
     answer:
       'De tiempo: sus respuestas llegan, pero tarde. Mientras dura la pausa, los demás no la distinguen de una caída.',
     vote: { options: ['Caída', 'Omisión', 'Tiempo', 'Bizantino'], right: 2 },

@@ -5,7 +5,7 @@ export const english = {
     idea: ['A clock that knows its greatest error', 'can wait until the doubt is over.'],
     speakerNotes:
       'Three questions for a seller of “exact order, worldwide, in 5 ms”: whose clock, which majority, and what happens in a cut? Light in a glass fibre needs at least 57 ms from Paris to New York and back.',
-    ask: 'Your clock is wrong by 4 ms at most. When is 12:00 surely past?',
+    question: 'Your clock is wrong by 4 ms at most. When is 12:00 surely past?',
     answer:
       'When it shows more than 4 ms after 12:00. Spanner stamps a write with the latest time that it can be now, so it waits about twice the error before it answers.',
     vote: {
@@ -40,7 +40,7 @@ export const english = {
   crdt: {
     idea: ['Choose data that can be merged in any order,', 'with the same result for everybody.'],
     speakerNotes: 'Nobody waits for anybody. The price is paid in the design of the data.',
-    ask: 'Only one list has milk. Was it removed here, or added there?',
+    question: 'Only one list has milk. Was it removed here, or added there?',
     answer:
       'The two lists alone cannot tell. Each added item needs a name of its own, and each side must remember which names it has known.',
     vote: { options: ['A added it', 'B removed it', 'The two lists cannot tell'], right: 2 },
@@ -59,7 +59,7 @@ export const english = {
     idea: ['A message can come twice.', 'Its effect can still count once.'],
     speakerNotes:
       'There is no magic here. Each message has a number. A message whose number was seen before is dropped. Messages that belong together are written together, or not at all.',
-    ask: 'A Kafka program mails each buyer. Can a buyer get two mails?',
+    question: 'A Kafka program mails each buyer. Can a buyer get two mails?',
     answer:
       'Yes. Kafka makes the effect count once where input and output are both in Kafka, in one transaction. A mail is outside, and needs its own key.',
     vote: { options: ['Yes', 'No: Kafka says exactly once', 'Only if Kafka has a bug'], right: 0 },
@@ -83,7 +83,7 @@ export const english = {
     idea: ['Take every write, even in a cut.', 'Put the versions together when somebody reads.'],
     speakerNotes:
       'Amazon wanted a cart that always takes one more item. Cassandra took over much of the design, but keeps the value with the latest time.',
-    ask: 'You took a book out of your cart. Later it is back. Why?',
+    question: 'You took a book out of your cart. Later it is back. Why?',
     answer:
       'Two versions were merged, and the merge kept whatever was in either. Amazon accepted that, so that no added item is lost.',
     vote: null,

@@ -5,7 +5,7 @@ export const spanish: typeof english = {
     idea: ['Un reloj que conoce su error máximo', 'puede esperar a que pase la duda.'],
     speakerNotes:
       'Tres preguntas para quien venda «orden exacto, mundial, en 5 ms»: ¿qué reloj, qué mayoría, y qué pasa en un corte? La luz en una fibra necesita al menos 57 ms para ir de París a Nueva York y volver.',
-    ask: 'Tu reloj falla en 4 ms como mucho. ¿Cuándo pasaron seguro las 12:00?',
+    question: 'Tu reloj falla en 4 ms como mucho. ¿Cuándo pasaron seguro las 12:00?',
     answer:
       'Cuando marca más de 4 ms después de las 12:00. Spanner sella una escritura con la hora más tardía que puede ser ahora, así que espera cerca del doble del error antes de responder.',
     vote: {
@@ -40,7 +40,7 @@ export const spanish: typeof english = {
   crdt: {
     idea: ['Elige datos que se unan en cualquier orden,', 'con el mismo resultado para todos.'],
     speakerNotes: 'Nadie espera a nadie. El precio se paga en el diseño de los datos.',
-    ask: 'Solo una lista tiene leche. ¿Se quitó aquí, o se añadió allí?',
+    question: 'Solo una lista tiene leche. ¿Se quitó aquí, o se añadió allí?',
     answer:
       'Las dos listas solas no lo dicen. Cada cosa añadida necesita un nombre propio, y cada lado debe recordar qué nombres ha conocido.',
     vote: { options: ['A la añadió', 'B la quitó', 'Las dos listas no lo dicen'], right: 2 },
@@ -60,7 +60,7 @@ export const spanish: typeof english = {
     idea: ['Un mensaje puede llegar dos veces.', 'Aun así, su efecto puede contar una.'],
     speakerNotes:
       'Aquí no hay magia. Cada mensaje tiene un número. Un mensaje cuyo número ya se vio se descarta. Los mensajes que van juntos se escriben juntos, o no se escriben.',
-    ask: 'Un programa de Kafka manda un correo por compra. ¿Pueden llegar dos?',
+    question: 'Un programa de Kafka manda un correo por compra. ¿Pueden llegar dos?',
     answer:
       'Sí. Kafka hace que el efecto cuente una vez cuando la entrada y la salida están en Kafka, en una transacción. Un correo queda fuera, y necesita su propia clave.',
     vote: { options: ['Sí', 'No: Kafka dice exactamente una vez', 'Solo si Kafka tiene un error'], right: 0 },
@@ -85,7 +85,7 @@ export const spanish: typeof english = {
     idea: ['Acepta cada escritura, incluso en un corte.', 'Junta las versiones cuando alguien lea.'],
     speakerNotes:
       'Amazon quería un carrito que siempre aceptara una cosa más. Cassandra heredó gran parte del diseño, pero guarda el valor con la hora más tardía.',
-    ask: 'Sacaste un libro de tu carrito. Más tarde ha vuelto. ¿Por qué?',
+    question: 'Sacaste un libro de tu carrito. Más tarde ha vuelto. ¿Por qué?',
     answer:
       'Se unieron dos versiones, y la unión conservó lo que había en cualquiera de ellas. Amazon lo aceptó para no perder nada añadido.',
     vote: null,

@@ -4,7 +4,7 @@ export const english = {
   tail: {
     idea: ['A page that needs 100 answers', 'is as slow as the slowest of them.'],
     speakerNotes: 'Look at p99, the time within which 99 of 100 requests are answered. An average hides the slow ones.',
-    ask: 'Each answer is slow once in 100 times. How many pages are slow?',
+    question: 'Each answer is slow once in 100 times. How many pages are slow?',
     answer:
       '63 in 100, if the slow ones do not come together: 0.99 to the power of 100 is 0.37, and only those pages are fast.',
     vote: { options: ['1 in 100', 'About 10 in 100', 'About 63 in 100', 'All of them'], right: 2 },
@@ -23,7 +23,7 @@ export const english = {
     idea: ['First measure what customers get.', 'Then measure what can explain it.'],
     speakerNotes:
       'What explains it: errors by cause, how far copies are behind, waiting requests, missed heartbeats, clocks that differ.',
-    ask: 'You may measure one thing on the first day. Which one?',
+    question: 'You may measure one thing on the first day. Which one?',
     answer:
       'The share of requests that were answered rightly and in time. A time alone is not enough: “failed” is a very fast answer.',
     vote: {
@@ -51,7 +51,7 @@ export const english = {
     idea: ['Detect, decide, converge, recover.', 'Look for these four steps in each protocol.'],
     speakerNotes:
       'Somebody notices. Enough nodes decide. All nodes come to the same state. What was broken comes back and catches up. Your body does the same when it is too hot.',
-    ask: 'In our election a leader crashes. Which of the four steps takes longest?',
+    question: 'In our election a leader crashes. Which of the four steps takes longest?',
     answer:
       'Mostly “detect”: nodes wait 18 to 40 s before they stand, and a vote needs about two messages. Check it in the replay.',
     vote: { options: ['Detect', 'Decide', 'Converge', 'Recover'], right: 0 },

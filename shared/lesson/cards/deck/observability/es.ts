@@ -4,7 +4,7 @@ export const spanish: typeof english = {
   tail: {
     idea: ['Una página que necesita 100 respuestas', 'es tan lenta como la más lenta de ellas.'],
     speakerNotes: 'Mira el p99, el tiempo en que se responden 99 de 100 peticiones. Un promedio esconde las lentas.',
-    ask: 'Cada respuesta es lenta 1 vez de 100. ¿Cuántas páginas son lentas?',
+    question: 'Cada respuesta es lenta 1 vez de 100. ¿Cuántas páginas son lentas?',
     answer: '63 de 100, si las lentas no vienen juntas: 0,99 elevado a 100 es 0,37, y solo esas páginas son rápidas.',
     vote: { options: ['1 de 100', 'Unas 10 de 100', 'Unas 63 de 100', 'Todas'], right: 2 },
     heard: [
@@ -22,7 +22,7 @@ export const spanish: typeof english = {
     idea: ['Mide primero lo que reciben los clientes.', 'Luego mide lo que puede explicarlo.'],
     speakerNotes:
       'Lo que lo explica: errores por causa, el retraso de las copias, peticiones en cola, latidos perdidos, relojes que difieren.',
-    ask: 'El primer día puedes medir una sola cosa. ¿Cuál?',
+    question: 'El primer día puedes medir una sola cosa. ¿Cuál?',
     answer:
       'La parte de las peticiones respondidas bien y a tiempo. Un tiempo solo no basta: «falló» es una respuesta muy rápida.',
     vote: {
@@ -50,7 +50,7 @@ export const spanish: typeof english = {
     idea: ['Detectar, decidir, converger, recuperarse.', 'Busca estos cuatro pasos en cada protocolo.'],
     speakerNotes:
       'Alguien lo nota. Deciden bastantes nodos. Todos llegan al mismo estado. Lo que se rompió vuelve y se pone al día. Tu cuerpo hace lo mismo cuando tiene calor.',
-    ask: 'En nuestra elección cae un líder. ¿Cuál de los cuatro pasos dura más?',
+    question: 'En nuestra elección cae un líder. ¿Cuál de los cuatro pasos dura más?',
     answer:
       'Casi siempre «detectar»: los nodos esperan de 18 a 40 s antes de presentarse, y un voto necesita unos dos mensajes. Compruébalo en la repetición.',
     vote: { options: ['Detectar', 'Decidir', 'Converger', 'Recuperarse'], right: 0 },

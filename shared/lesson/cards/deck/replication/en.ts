@@ -4,7 +4,7 @@ export const english = {
   'replication-sharding': {
     idea: ['Replication copies the same keys.', 'Sharding splits them.'],
     speakerNotes: 'Copy, because nodes die. Split, because data grows.',
-    ask: 'B dies. Which keys can nobody read?',
+    question: 'B dies. Which keys can nobody read?',
     answer: 'Left: none, because A and C hold every key too. Right: 3 and 4, because only B held them.',
     vote: {
       options: [
@@ -31,7 +31,7 @@ export const english = {
     idea: ['Copy first, because nodes die.', 'Split when one machine is too small.'],
     speakerNotes:
       'A split costs at once: requests must find their shard, data must move, and one popular key can still fill one machine. Most large systems do both: they split, and copy each part.',
-    ask: 'A shop has 10 GB, many readers, few writers. Copy or split?',
+    question: 'A shop has 10 GB, many readers, few writers. Copy or split?',
     answer:
       'Copy. The data fits on one machine, and the copies share the reads. Split when the data or the writes are too much for one machine.',
     vote: { options: ['Copy', 'Split', 'Both'], right: 0 },

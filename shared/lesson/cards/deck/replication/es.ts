@@ -4,7 +4,7 @@ export const spanish: typeof english = {
   'replication-sharding': {
     idea: ['La replicación copia las mismas claves.', 'La fragmentación las reparte.'],
     speakerNotes: 'Copia, porque los nodos mueren. Parte, porque los datos crecen.',
-    ask: 'B muere. ¿Qué claves no puede leer nadie?',
+    question: 'B muere. ¿Qué claves no puede leer nadie?',
     answer: 'Izquierda: ninguna, porque A y C también tienen todas. Derecha: 3 y 4, porque solo las tenía B.',
     vote: {
       options: [
@@ -34,7 +34,7 @@ export const spanish: typeof english = {
     idea: ['Copia primero, porque los nodos mueren.', 'Parte cuando una máquina se quede pequeña.'],
     speakerNotes:
       'Partir cuesta desde el principio: las peticiones deben hallar su fragmento, los datos deben moverse, y una clave popular aún puede llenar una máquina. Casi todos los sistemas grandes parten, y copian cada parte.',
-    ask: 'Una tienda: 10 GB, muchos leen, pocos escriben. ¿Copiar o partir?',
+    question: 'Una tienda: 10 GB, muchos leen, pocos escriben. ¿Copiar o partir?',
     answer:
       'Copiar. Los datos caben en una máquina, y las copias se reparten las lecturas. Parte cuando los datos o las escrituras sean demasiado para una máquina.',
     vote: { options: ['Copiar', 'Partir', 'Las dos cosas'], right: 0 },

@@ -4,7 +4,7 @@ export const english = {
   clocks: {
     idea: ['No two clocks agree exactly.', 'So times alone cannot prove what came first.'],
     speakerNotes: 'A clock is good for people and for timeouts. For order, use a counter.',
-    ask: 'The store keeps the later time. Which colour stays? Is that right?',
+    question: 'The store keeps the later time. Which colour stays? Is that right?',
     answer: 'Red stays. That is wrong: B knew of red when it wrote blue.',
     vote: {
       options: [
@@ -39,7 +39,7 @@ export const english = {
   lamport: {
     idea: ['Count your events. If a message brings', 'a higher count, go on from there.'],
     speakerNotes: 'So an effect always has a higher number than its cause.',
-    ask: 'One event has 3, another has 5. Did the first cause the second?',
+    question: 'One event has 3, another has 5. Did the first cause the second?',
     answer:
       'The numbers alone do not tell. The boxes are A 3, B 3 and 4, C 1 and 5: B’s 3 led to the 5, A’s 3 did not. Sure is only that the event with 5 caused neither.',
     vote: { options: ['Yes', 'No', 'The numbers alone do not tell'], right: 2 },
@@ -62,7 +62,7 @@ export const english = {
     idea: ['Keep one count for each node.', 'Then you see if one event knew of the other.'],
     speakerNotes:
       'Compare place by place. If each stamp is higher somewhere, neither event knew of the other: they are concurrent.',
-    ask: '(2 1 0) and (1 1 3): did one of the two know of the other?',
+    question: '(2 1 0) and (1 1 3): did one of the two know of the other?',
     answer: 'No. The first is higher for A, the second for C. They are concurrent.',
     vote: {
       options: [

@@ -4,7 +4,7 @@ export const spanish: typeof english = {
   clocks: {
     idea: ['No hay dos relojes que coincidan del todo.', 'La hora sola no prueba qué fue primero.'],
     speakerNotes: 'Un reloj sirve para las personas y para las esperas. Para el orden, usa un contador.',
-    ask: 'El almacén guarda la hora más tardía. ¿Qué color queda? ¿Está bien?',
+    question: 'El almacén guarda la hora más tardía. ¿Qué color queda? ¿Está bien?',
     answer: 'Queda el rojo. Está mal: B sabía del rojo cuando escribió azul.',
     vote: { options: ['Rojo, y está bien', 'Rojo, y está mal', 'Azul, y está bien', 'Azul, y está mal'], right: 1 },
     heard: [
@@ -31,7 +31,7 @@ export const spanish: typeof english = {
   lamport: {
     idea: ['Cuenta tus sucesos. Si un mensaje trae', 'una cuenta mayor, sigue desde ahí.'],
     speakerNotes: 'Así un efecto siempre tiene un número mayor que su causa.',
-    ask: 'Un suceso tiene el 3 y otro el 5. ¿Causó el primero al segundo?',
+    question: 'Un suceso tiene el 3 y otro el 5. ¿Causó el primero al segundo?',
     answer:
       'Los números solos no lo dicen. Las casillas son A 3, B 3 y 4, C 1 y 5: el 3 de B llevó al 5; el de A, no. Solo es seguro que el suceso con el 5 no causó ninguno de los dos.',
     vote: { options: ['Sí', 'No', 'Los números solos no lo dicen'], right: 2 },
@@ -55,7 +55,7 @@ export const spanish: typeof english = {
     idea: ['Lleva una cuenta por cada nodo.', 'Así ves si un suceso sabía del otro.'],
     speakerNotes:
       'Compara sitio por sitio. Si cada sello es mayor en alguno, ningún suceso sabía del otro: son concurrentes.',
-    ask: '(2 1 0) y (1 1 3): ¿sabía alguno de los dos del otro?',
+    question: '(2 1 0) y (1 1 3): ¿sabía alguno de los dos del otro?',
     answer: 'No. El primero es mayor en A; el segundo, en C. Son concurrentes.',
     vote: {
       options: [

@@ -91,7 +91,7 @@ export async function searchMisconceptions(crew: Crew, id: string, ideasMax = In
       const seed = firstSeed(totals, failure)
       if (seed === null) return expect.fail(`no seed up to ${SEEDS_MAX} shows ${failure.id} with ${rules}`)
       const plan = { ...planOf(id, rules), seed }
-      const shrunk = await crew.ask({ kind: 'shrink', scenario: id, plan, failure, runsMax: SHRINK_RUNS_MAX })
+      const shrunk = await crew.run({ kind: 'shrink', scenario: id, plan, failure, runsMax: SHRINK_RUNS_MAX })
       if (shrunk === null) return expect.fail(`${failure.id} does not show when it is shrunk: ${repeat(id, plan)}`)
       hunted.push({ rules, failure, seed, shrunk })
     }
