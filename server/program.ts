@@ -4,7 +4,7 @@
 import { reachableAddresses } from './infra/reachable-hosts.ts'
 import { logger } from './infra/journal.ts'
 import { trustIn } from './infra/proxies.ts'
-import { KEEP_DAYS_MAX, DEFAULT_RETENTION_DAYS } from './ownership/retention.ts'
+import { RETENTION_DAYS_MAX, DEFAULT_RETENTION_DAYS } from './ownership/retention.ts'
 import { startServer } from './start.ts'
 import type { Running } from './start.ts'
 import { StoreError } from './store/types.ts'
@@ -58,10 +58,10 @@ function basePathOf(text = ''): string | undefined {
   return path
 }
 
-function keepDaysOf(text: string): number {
+function parseRetentionDays(text: string): number {
   const days = /^\d{1,5}$/.test(text) ? Number(text) : NaN
-  if (!(days >= 1 && days <= KEEP_DAYS_MAX))
-    fail(`KEEP_DAYS must be a whole number of days from 1 to ${KEEP_DAYS_MAX}, not "${text.slice(0, 40)}".`)
+  if (!(days >= 1 && days <= RETENTION_DAYS_MAX))
+    fail(`KEEP_DAYS must be a whole number of days from 1 to ${RETENTION_DAYS_MAX}, not "${text.slice(0, 40)}".`)
   return days
 }
 
@@ -98,7 +98,7 @@ const host = process.env['HOST'] ?? '0.0.0.0'
 // An empty value means unset, because Compose files cannot omit a variable conditionally.
 const trustedProxies = proxiesOf(process.env['TRUSTED_PROXIES'])
 const address = addressOf(process.env['PEER_ADDRESS'])
-const keepDays = keepDaysOf(process.env['KEEP_DAYS'] || String(DEFAULT_RETENTION_DAYS))
+const retentionDays = parseRetentionDays(process.env['KEEP_DAYS'] || String(DEFAULT_RETENTION_DAYS))
 const basePath = basePathOf(process.env['BASE_PATH'])
 const databaseUrl = process.env['DATABASE_URL'] === '' ? undefined : process.env['DATABASE_URL']
 
@@ -110,7 +110,7 @@ try {
     databaseUrl,
     address,
     trustedProxies,
-    keepDays,
+    retentionDays,
     basePath,
   })
   printStartupMessage(running, await reachableAddresses(host), basePath)

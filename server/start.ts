@@ -48,7 +48,7 @@ export interface StartOptions {
   basePath?: string | undefined
   store?: Store
   /** Whole days after which an unused class is deleted. Default: 30. */
-  keepDays?: number
+  retentionDays?: number
   dropMs?: number
   /** Supplies the seeds of new rounds, to make them reproducible. Default: random seeds. */
   newSeed?: () => Seed
@@ -93,7 +93,7 @@ export async function startServer(options: StartOptions): Promise<Running> {
       ...(options.newSeed === undefined ? {} : { newSeed: options.newSeed }),
     },
     lease,
-    options.keepDays,
+    options.retentionDays,
     clock,
   )
   const others = lease === null ? null : forwarder(classes, store, trust)

@@ -29,7 +29,7 @@ export interface PlateProps {
     label: ComponentChildren
     value: ComponentChildren
     note?: ComponentChildren
-    keptIn?: 'disk' | 'memory' | null
+    storedIn?: 'disk' | 'memory' | null
   }[]
 }
 
@@ -40,8 +40,8 @@ export function Plate({ items }: PlateProps) {
       {items.map(item => (
         <div>
           <dt>
-            {item.keptIn && (
-              <Icon name={item.keptIn} sizePx={14} label={item.keptIn === 'disk' ? texts.onDisk : texts.inMemory} />
+            {item.storedIn && (
+              <Icon name={item.storedIn} sizePx={14} label={item.storedIn === 'disk' ? texts.onDisk : texts.inMemory} />
             )}
             {item.label}
           </dt>

@@ -1,6 +1,6 @@
 import { encodeRecording, inputsOf } from '#shared/recording/format.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { keepInTab, keptInTab } from '../link/storage/tab.ts'
+import { setTabItem, getTabItem } from '../link/storage/tab.ts'
 import { choiceIn, searchOf } from './choice-address.ts'
 import { startSolo } from './solo-game.ts'
 import type { Solo, SoloChoice } from './solo-game.ts'
@@ -40,19 +40,19 @@ export function roundInText(text: string, choice: Omit<SoloChoice, 'seed' | 'lev
   )
 }
 
-export function keepRound(solo: Solo): void {
-  keepInTab('practice', `${searchOf(solo.choice)}\n${textOfRound(solo)}`)
+export function saveRound(solo: Solo): void {
+  setTabItem('practice', `${searchOf(solo.choice)}\n${textOfRound(solo)}`)
 }
 
 export function forgetRound(): void {
-  keepInTab('practice', null)
+  setTabItem('practice', null)
 }
 
 /**
  * Resumes the round that this tab saved for this query string. Returns null if there is none or it cannot be restored.
  */
 export function resumeRound(search: string, missions: { readonly [id: string]: Mission }): Solo | null {
-  const [address, ...lines] = (keptInTab('practice') ?? '').split('\n')
+  const [address, ...lines] = (getTabItem('practice') ?? '').split('\n')
   const { mission, minutes, chaos = false, hidden = false, role } = choiceIn(search, missions)
   if (address !== search || mission === undefined || minutes === undefined) return null
   return roundInText(lines.join('\n'), { mission, minutes, chaos, hidden, role })

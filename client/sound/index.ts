@@ -8,11 +8,11 @@ import type { ReadonlySignal } from '@preact/signals'
 export type SoundName = 'tick' | 'tock' | 'knock' | 'freeze' | 'tear' | 'glass'
 
 const storageKey = 'netsplit-sound'
-const on = signal(keptOn())
+const on = signal(loadSoundSetting())
 export const soundOn: ReadonlySignal<boolean> = on
 let context: AudioContext | null = null
 
-function keptOn(): boolean {
+function loadSoundSetting(): boolean {
   try {
     return typeof localStorage !== 'undefined' && localStorage.getItem(storageKey) === 'on'
   } catch {

@@ -203,12 +203,12 @@ export const english = {
   /** A fault's effects so far and its current state. */
   done: {
     lost: (lost: number): string => `${lost} lost`,
-    keptBack: (keeps: number): string => `${keeps} kept back`,
+    held: (keeps: number): string => `${keeps} kept back`,
     lostOf: (lost: number, sent: number): string => `${lost} of ${sent} lost`,
     doubledOf: (doubled: number, sent: number): string => `${doubled} of ${sent} doubled`,
     damagedOf: (lost: number, sent: number): string => `${lost} of ${sent} damaged`,
     narrow: (keeps: number, lost: number): string => `${keeps} ${keeps === 1 ? 'waits' : 'wait'}, ${lost} dropped`,
-    overtakenOf: (kept: number, sent: number): string => `${kept} of ${sent} overtaken`,
+    overtakenOf: (overtaken: number, sent: number): string => `${overtaken} of ${sent} overtaken`,
     got: (seconds: string): string => `got ${seconds} one way`,
     handled: (count: number, seconds: string): string => `${count} handled, each after ${seconds}`,
     ahead: 'ahead now',

@@ -60,7 +60,7 @@ export const english = {
   close: 'Close',
   copyLink: { copy: 'Copy', copied: 'Copied.', select: 'Marked. Press Ctrl and C.' },
   /** Text for the list of classes whose keys this browser has saved. */
-  keyNotKept:
+  storageUnavailable:
     'This browser keeps nothing: are cookies blocked? The key of your class stays in the address bar. Bookmark that page, and do not project it. Reports will have no names.',
   heldHere: 'Opened in this browser',
   rounds: {

@@ -42,7 +42,7 @@ export const english = {
     answered: (answered: number, total: number): string => `${answered} of ${total} have answered`,
     show: 'Show the class',
     goOn: 'Go on with the round',
-    keepStill: 'Take it off, stay still',
+    closeAndStayPaused: 'Take it off, stay still',
     /** Variants for questions outside a round. */
     this: 'Ask on all screens',
     descriptionOutsideRound: 'The question goes to all screens and to the wall.',

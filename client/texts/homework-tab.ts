@@ -13,7 +13,7 @@ export const english = {
     button: 'Withdraw this homework',
     sure: 'Its address will lead nowhere, and codes for it will be refused. Who has begun cannot hand in.',
     yes: 'Withdraw it',
-    keep: 'Keep it',
+    cancel: 'Keep it',
   },
   form: {
     title: 'Set homework',

@@ -63,7 +63,7 @@ export const english = {
     dark: 'Dark theme',
     close: 'Close the class',
     reallyClose: 'Yes, close for everybody',
-    keepOpen: 'Keep it open',
+    cancelClose: 'Keep it open',
     closeDescription:
       'Students leave the class, and nobody can join any more. Replays and reports stay for as long as you choose here.',
   },
@@ -137,7 +137,7 @@ export const english = {
     p99: 'p99',
     replay: 'Replay',
     none: 'none',
-    kept: 'being kept',
+    saving: 'being kept',
     watch: 'Watch',
     watchOf: (cluster: string): string => `Watch ${cluster}`,
     report: 'Report',

@@ -18,14 +18,14 @@ export function languageOf(wishes: readonly (string | null | undefined)[]): Lang
 function wishes(): (string | null | undefined)[] {
   if (typeof document === 'undefined') return []
   const fromUrl = new URLSearchParams(location.search).get('lang')
-  let kept: string | null = null
+  let saved: string | null = null
   try {
     if (isLanguage(fromUrl)) localStorage.setItem(storageKey, fromUrl)
-    kept = localStorage.getItem(storageKey)
+    saved = localStorage.getItem(storageKey)
   } catch {
     /* Without storage, use the URL and the browser's preferences. */
   }
-  return [fromUrl, kept, ...navigator.languages]
+  return [fromUrl, saved, ...navigator.languages]
 }
 
 export const language: Language = languageOf(wishes())

@@ -55,7 +55,7 @@ export const english = {
   browser: {
     title: 'In your browser',
     description: 'There are no cookies. Your browser itself remembers, for this server alone:',
-    kept: [
+    storedItems: [
       'your name and your seat in each class, so that you find your way back',
       'language, colours, sound, which course you follow, and what you have practised',
       'what you typed on a worksheet: in a class until the server has it, without a class for good',
@@ -72,7 +72,7 @@ export const english = {
     description: 'This browser holds the keys of these classes.',
     gone: (title: string): string => `The class ${title} is deleted.`,
   },
-  keeping: {
+  retention: {
     title: 'Keep or delete this class',
     more: 'What is kept, and who sees it',
     on: (date: string): string =>
@@ -87,7 +87,7 @@ export const english = {
       `Nothing is deleted by date at the moment: this server's clock says ${says}, but it last ran on ${ran}.`,
     never: 'It stays until you delete it.',
     nameless: 'Its names are gone already.',
-    keep: 'Keep it',
+    retainFor: 'Keep it',
     year: 'A year',
     always: 'Until I delete it',
     names: 'Remove the names',

@@ -193,7 +193,7 @@ export const english = {
       said: (node: string, value: string): string => `${node}: ${value}`,
     },
     full: 'There are 100 bookmarks. Take one away first.',
-    notKept: 'This browser keeps nothing: the bookmarks are gone when the page is closed.',
+    storageUnavailable: 'This browser keeps nothing: the bookmarks are gone when the page is closed.',
   },
   tools: { report: 'Report', compare: 'Compare' },
   compare: {

@@ -16,7 +16,7 @@ export const english = {
     drop: 'Or drop the file here.',
   },
   again: 'Try again',
-  keeping: 'Keep or delete this class',
+  retention: 'Keep or delete this class',
   print: 'Print',
   each: 'One page for each student',
   csv: 'CSV',

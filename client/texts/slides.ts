@@ -36,7 +36,7 @@ export const english = {
     title: 'For home',
     nothing: 'Nothing today. Thank you for playing.',
     where: (address: string): string => `On your screen, and later at ${address}`,
-    keep: 'Open each sheet now and keep its address. At home, use the same browser.',
+    bookmarkHint: 'Open each sheet now and keep its address. At home, use the same browser.',
   },
   demo: {
     title: 'A cluster of bots',

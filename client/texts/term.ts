@@ -51,7 +51,7 @@ export const english = {
     from: (level: string): string => `${level} from (%)`,
     early:
       'Who skips the rest of a round lets its decisions pass, and they count. Late work is flagged, and loses nothing.',
-    kept: 'This browser remembers your numbers for this class.',
+    storageNote: 'This browser remembers your numbers for this class.',
     wrong: (max: number): string => `Type a number from 0 to ${max}, with two decimals at most.`,
     restoreDefaults: 'Back to the usual numbers',
   },

@@ -11,7 +11,7 @@ config({ jitless: true })
 export interface TermRequest {
   want: 'figures' | 'par'
   text: string
-  keptFacts?: string
+  storedFacts?: string
 }
 
 /** A field is null if it was not requested or cannot be computed. */
@@ -20,13 +20,13 @@ export interface TermResponse {
   par: Range | null
 }
 
-async function answer({ want, text, keptFacts }: TermRequest): Promise<TermResponse> {
+async function answer({ want, text, storedFacts }: TermRequest): Promise<TermResponse> {
   // Import lazily: the missions load with top-level await, and messages that arrive before the listener exists are
   // lost.
   const { clusterPar, computeRoundMetrics } = await import('#shared/lesson/term/figures.ts')
   return want === 'par'
     ? { metrics: null, par: clusterPar(text) }
-    : { metrics: computeRoundMetrics(text, keptFacts), par: null }
+    : { metrics: computeRoundMetrics(text, storedFacts), par: null }
 }
 
 addEventListener('message', ({ data }: MessageEvent<TermRequest>) => {

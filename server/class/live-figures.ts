@@ -62,7 +62,7 @@ export class LiveMetrics {
   }
 
   /** Retains the final metrics and releases the references to the clusters. */
-  keepResults(): void {
+  retainResults(): void {
     this.#clusters = this.#clusters.map(cluster => {
       const last = cluster.now()
       return { areOpen: cluster.areOpen, now: () => last }

@@ -14,7 +14,7 @@ import type { Answer, Answers, Disclosure, Question, RightAnswer } from '#shared
 import type { QuestionView, Votes } from '#shared/wire/question.ts'
 import { change, changeUnseen } from './commands/apply-change.ts'
 import type { ClassContext } from './context.ts'
-import type { Kept } from './record-store.ts'
+import type { ChangeResult } from './record-store.ts'
 import type { Page } from '../round/page.ts'
 import type { IdempotencyKey, Logged } from '../round/round-log.ts'
 
@@ -24,7 +24,7 @@ const TALLY_WALL_MS = 500
 /** An answer given outside a round, queued for writing to the class record. */
 interface Waiting {
   given: { question: number } & Answer
-  readonly kept: Promise<Kept>
+  readonly result: Promise<ChangeResult>
 }
 type Viewer = { role: 'host' } | { role: 'wall' } | { role: 'student'; id: string }
 
@@ -108,8 +108,8 @@ export class Questions {
   /** Dismisses the current question, if any. Called before the round resumes. */
   async clear(): Promise<void> {
     if (this.#context.record.question === undefined) return
-    const kept = await this.#context.recordStore.change(dismissQuestion)
-    if (kept.ok) this.sendToAll()
+    const result = await this.#context.recordStore.change(dismissQuestion)
+    if (result.ok) this.sendToAll()
   }
 
   #changed(refusal: string | null): string | null {
@@ -163,19 +163,19 @@ export class Questions {
   /** Records an answer outside a round, where a student needs no seat to answer. */
   async #answerAfter(id: string, given: { question: number } & Answer): Promise<string | null> {
     const waiting = this.#waiting.get(id)
-    const turn = waiting ?? this.#keep(id, given)
+    const turn = waiting ?? this.#enqueueAnswer(id, given)
     turn.given = given
-    const kept = await turn.kept
-    if (!kept.ok) return kept.reason
+    const result = await turn.result
+    if (!result.ok) return result.reason
     this.sendToStudent(id)
     this.#scheduleTallyUpdate()
     return null
   }
 
-  #keep(id: string, given: Waiting['given']): Waiting {
+  #enqueueAnswer(id: string, given: Waiting['given']): Waiting {
     const turn: Waiting = {
       given,
-      kept: this.#context.recordStore.change(record => {
+      result: this.#context.recordStore.change(record => {
         this.#waiting.delete(id)
         const { question, option, confidence } = turn.given
         return answerAfter(record, id, question, { option, confidence })

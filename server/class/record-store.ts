@@ -4,7 +4,7 @@ import { SerialQueue } from '../infra/serial-queue.ts'
 import { StoreError } from '../store/types.ts'
 import type { ClassRow, Store } from '../store/types.ts'
 
-export type Kept = { ok: true; record: ClassRecord } | { ok: false; reason: string }
+export type ChangeResult = { ok: true; record: ClassRecord } | { ok: false; reason: string }
 
 /** The refusal for a failed write. The change can be retried. */
 export const NOT_WRITTEN = 'The server could not write this down, so it was not done. Try again.'
@@ -55,7 +55,7 @@ export class RecordStore {
   change(
     reckon: (record: ClassRecord) => Change,
     also: (record: ClassRecord) => Promise<void> | void = () => {},
-  ): Promise<Kept> {
+  ): Promise<ChangeResult> {
     return this.#changes.run(() => this.#one(reckon, also))
   }
 
@@ -82,7 +82,7 @@ export class RecordStore {
   async #one(
     reckon: (record: ClassRecord) => Change,
     also: (record: ClassRecord) => Promise<void> | void,
-  ): Promise<Kept> {
+  ): Promise<ChangeResult> {
     const change = reckon(this.#record)
     if (!change.ok || change.record === this.#record) return change
     // A change that starts or ends a round advances the session plan in the same write.

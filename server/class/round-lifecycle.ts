@@ -5,7 +5,7 @@ import { scenarios } from '#shared/missions/index.ts'
 import { logger } from '../infra/journal.ts'
 import { runInSlices } from '../infra/time-slices.ts'
 import type { Replayer } from '../round/cluster/cluster.ts'
-import { createRecordings, keepFacts } from '../round/recordings.ts'
+import { createRecordings, cacheFacts } from '../round/recordings.ts'
 import type { OwnedClass } from '../round/recordings.ts'
 import { Round } from '../round/round.ts'
 import type { RoundPorts } from '../round/round.ts'
@@ -120,7 +120,7 @@ export class RoundLifecycle {
     const round = this.current
     if (round === null) return
     if (round.running) this.#unawaited(round.pause(null))
-    if (this.#class.record.phase === 'debrief') this.#class.scores.keepResults()
+    if (this.#class.record.phase === 'debrief') this.#class.scores.retainResults()
     else this.#class.scores.follow(null)
     round.dispose()
     this.current = null
@@ -161,7 +161,7 @@ export class RoundLifecycle {
     await this.#class.recordStore.change(debrief)
     // Update the lobby first: storing the facts of a large class takes seconds.
     this.#class.changed()
-    if (this.current !== null) await keepFacts(this.#class.store, this.#class.record.playing, this.current.clusters)
+    if (this.current !== null) await cacheFacts(this.#class.store, this.#class.record.playing, this.current.clusters)
     if (this.current !== null) await runInSlices(this.#class.scores.foldAhead(this.current))
     this.sendRecordings()
     this.#class.scores.sendToAll()

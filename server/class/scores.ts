@@ -177,9 +177,9 @@ export class Scores {
   }
 
   /** Retains the results of a finished round and releases the references to its clusters. */
-  keepResults(): void {
+  retainResults(): void {
     this.#tallies = this.#tallies.map(finalOf)
-    this.#metrics.keepResults()
+    this.#metrics.retainResults()
   }
 
   async setLive(by: Commanded, live: boolean): Promise<string | null> {

@@ -40,11 +40,11 @@ export class Survey {
    */
   async answer(page: Page, time: SurveyTime, choices: readonly number[]): Promise<string | null> {
     const receipt = this.#receiptOf(page, time)
-    const kept = await this.#context.recordStore.change(
+    const result = await this.#context.recordStore.change(
       record => answerSurvey(record, time, receipt, choices),
       () => this.#sendToInstructors(),
     )
-    if (!kept.ok) return kept.reason
+    if (!result.ok) return result.reason
     this.#sendToStudent(page)
     return null
   }

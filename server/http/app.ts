@@ -18,7 +18,7 @@ import type { Trust } from '../infra/proxies.ts'
 import { RecordingReader } from './recording-reader.ts'
 import { recordingRoutes } from './recordings.ts'
 import { refuse, TOO_MANY } from './errors.ts'
-import { keepingRoutes } from './retention-routes.ts'
+import { retentionRoutes } from './retention-routes.ts'
 import { isOurs, refuseOrigin, securityHeaders } from './site/same-origin.ts'
 import { shareRoutes } from './shares.ts'
 import { handedInOf, isProjectorKey, buildProjectorView } from './wall.ts'
@@ -146,7 +146,7 @@ export function app({ classes, store, dist, basePath, host, wallMs, trust, forwa
   roundRoutes(web, ports)
   surveyRoutes(web, ports)
   shareRoutes(web, ports)
-  keepingRoutes(web, ports)
+  retentionRoutes(web, ports)
   workRoutes(web, ports)
 
   // The `/preflight` page tests joining as a student does. Its reservation is stateless, so any server can accept the

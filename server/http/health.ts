@@ -15,7 +15,7 @@ import type { Store } from '../store/types.ts'
 
 /** Timeout for the store's readiness check, in ms. Results are cached briefly so that frequent probes are cheap. */
 const STORE_MS_MAX = 2_000
-const ANSWER_KEPT_MS = 1_000
+const CACHE_MS = 1_000
 
 /**
  * Registers the health and metrics routes. `/metrics` requires `metricsToken` as a bearer token and is disabled if that
@@ -87,7 +87,7 @@ function cachedBriefly<T>(load: () => Promise<T>): () => Promise<T> {
     (cached ??= load().finally(() => {
       setTimeout(() => {
         cached = null
-      }, ANSWER_KEPT_MS).unref()
+      }, CACHE_MS).unref()
     }))
 }
 

@@ -1,13 +1,19 @@
 import type { Express, Request, Response } from 'express'
-import { parseKeep } from '#shared/wire/parse.ts'
-import type { ClassKeeping, Keep, ServerKeeps } from '#shared/wire/keeping.ts'
+import { parseRetention } from '#shared/wire/parse.ts'
+import type { ClassRetention, RetentionOption, ServerKeeps } from '#shared/wire/keeping.ts'
 import { SHARE_DAYS_MAX } from '#shared/wire/share.ts'
 import { logger } from '../infra/journal.ts'
 import { eraseClass, eraseNames } from '../ownership/erase.ts'
 import { askerOf, turnAway } from './recording-access.ts'
 import type { RecordingPorts } from './recording-access.ts'
 import { refuse } from './errors.ts'
-import { BIN_MS, homeworkEndMs, KEEP_LONGER_DAYS, keepWorkDaysOf, linksEndMs } from '../ownership/retention.ts'
+import {
+  BIN_MS,
+  homeworkEndMs,
+  EXTENDED_RETENTION_DAYS,
+  workRetentionDays,
+  linksEndMs,
+} from '../ownership/retention.ts'
 import { DAY_MS } from '../ownership/wall-clock.ts'
 import { recordOf } from '../class/record-store.ts'
 import { WITHOUT_END_MS } from '../store/limits.ts'
@@ -19,11 +25,14 @@ import { readCode } from '#shared/classroom/class-code.ts'
  * Registers the routes that set the retention of an open or closed class, delete it and restore it. Except for
  * `/api/privacy`, they require the primary instructor's key; a co-instructor's is refused.
  */
-export function keepingRoutes(web: Express, ports: RecordingPorts): void {
+export function retentionRoutes(web: Express, ports: RecordingPorts): void {
   const { classes, store, json, wallMs } = ports
 
   web.get('/api/privacy', (_request, response) => {
-    const keeps: ServerKeeps = { keepDays: classes.keepDays, keepWorkDays: keepWorkDaysOf(classes.keepDays) }
+    const keeps: ServerKeeps = {
+      retentionDays: classes.retentionDays,
+      workRetentionDays: workRetentionDays(classes.retentionDays),
+    }
     response.setHeader('Cache-Control', 'no-store').json(keeps)
   })
 
@@ -52,7 +61,7 @@ export function keepingRoutes(web: Express, ports: RecordingPorts): void {
   web.put('/api/classes/:code/keeping', json, async (request, response) => {
     const row = await requirePrimaryInstructor(ports, request, response)
     if (row === null) return
-    const wanted = parseKeep(request.body)
+    const wanted = parseRetention(request.body)
     if (!wanted.ok) return refuse(response, 400, wanted.reason)
     // The default retention must still cover the class's share links and the submission period of its homework.
     const endsMs = [await linksEndMs(store, row.classId), homeworkEndMs(recordOf(row), wallMs())].filter(
@@ -60,10 +69,10 @@ export function keepingRoutes(web: Express, ports: RecordingPorts): void {
     )
     const untilMs = {
       usual: endsMs.length === 0 ? null : Math.max(...endsMs),
-      year: wallMs() + KEEP_LONGER_DAYS * DAY_MS,
+      year: wallMs() + EXTENDED_RETENTION_DAYS * DAY_MS,
       always: WITHOUT_END_MS,
-    } satisfies { [K in Keep]: number | null }
-    await store.keepClass(row.classId, untilMs[wanted.value.keep])
+    } satisfies { [K in RetentionOption]: number | null }
+    await store.keepClass(row.classId, untilMs[wanted.value.retention])
     await sendRetention(row, response)
   })
 
@@ -86,25 +95,25 @@ export function keepingRoutes(web: Express, ports: RecordingPorts): void {
   }
 
   async function sendRetention(row: ClassRow, response: Response): Promise<void> {
-    const keeping = await store.readKeeping(row.classId)
-    const untilMs = keeping?.keepUntilMs ?? null
+    const retention = await store.readKeeping(row.classId)
+    const untilMs = retention?.keepUntilMs ?? null
     // A date this near is reported as the default: it was set only for a share link or homework, or a chosen year has
     // almost passed.
     const isDefault =
       untilMs === null ||
       untilMs <= Math.max(wallMs() + SHARE_DAYS_MAX * DAY_MS, homeworkEndMs(recordOf(row), wallMs()) ?? 0)
     const hasWork = (await store.sizeOfWork(row.classId)).handedIn > 0
-    const keepDays = hasWork ? keepWorkDaysOf(classes.keepDays) : classes.keepDays
-    const defaultExpiryMs = (keeping?.usedAtMs ?? wallMs()) + keepDays * DAY_MS
+    const retentionDays = hasWork ? workRetentionDays(classes.retentionDays) : classes.retentionDays
+    const defaultExpiryMs = (retention?.usedAtMs ?? wallMs()) + retentionDays * DAY_MS
     response.json({
-      keepDays,
+      retentionDays,
       named: recordOf(row) !== null,
       open: row.open,
-      keep: isDefault ? 'usual' : untilMs === WITHOUT_END_MS ? 'always' : 'year',
-      backUntilMs: typeof keeping?.binnedAtMs === 'number' ? keeping.binnedAtMs + BIN_MS : null,
+      retention: isDefault ? 'usual' : untilMs === WITHOUT_END_MS ? 'always' : 'year',
+      backUntilMs: typeof retention?.binnedAtMs === 'number' ? retention.binnedAtMs + BIN_MS : null,
       doubt: classes.clock.doubt,
       deletedAtMs: untilMs === WITHOUT_END_MS ? null : Math.max(defaultExpiryMs, untilMs ?? 0),
-    } satisfies ClassKeeping)
+    } satisfies ClassRetention)
   }
 }
 

@@ -7,7 +7,7 @@ import { newSecret } from '../infra/secrets.ts'
 import { askerOf, findRecording } from './recording-access.ts'
 import type { RecordingPorts } from './recording-access.ts'
 import { refuse } from './errors.ts'
-import { keepUntil } from '../ownership/retention.ts'
+import { extendRetention } from '../ownership/retention.ts'
 import { DAY_MS } from '../ownership/wall-clock.ts'
 import type { NewRecording, Share } from '../store/types.ts'
 
@@ -42,7 +42,7 @@ export function shareRoutes(web: Express, ports: RecordingPorts): void {
       untilMs: wallMs() + wanted.value.days * DAY_MS,
     }
     // Recordings are deleted with their class, so retain the class until the link expires.
-    await keepUntil(store, stored.classId, share.untilMs)
+    await extendRetention(store, stored.classId, share.untilMs)
     await store.createShare(share)
     response.status(201).setHeader('Cache-Control', 'no-store').json(toShareResponse(share))
   })

@@ -15,7 +15,7 @@ import { whoGivesWay } from './giving-way.ts'
 import type { Lease } from './lease.ts'
 import { restoreClass } from './restore.ts'
 import { DAY_MS, WallClock } from './wall-clock.ts'
-import { forgetOldClasses, forgetOldShares, DEFAULT_RETENTION_DAYS, keepWorkDaysOf } from './retention.ts'
+import { forgetOldClasses, forgetOldShares, DEFAULT_RETENTION_DAYS, workRetentionDays } from './retention.ts'
 import type { ServerParts, Timing } from './restore.ts'
 import { StoreError } from '../store/types.ts'
 import type { Store } from '../store/types.ts'
@@ -52,7 +52,7 @@ export type Opened = { ok: true; opened: OpenedClass } | { ok: false; status: nu
  */
 export class Classes {
   /** Days after its last use until a class is deleted. */
-  readonly keepDays: number
+  readonly retentionDays: number
   /** The wall clock for retention. */
   readonly clock: WallClock
   readonly #store: Store
@@ -76,10 +76,10 @@ export class Classes {
     store: Store,
     timing: Timing,
     lease: Lease | null = null,
-    keepDays = DEFAULT_RETENTION_DAYS,
+    retentionDays = DEFAULT_RETENTION_DAYS,
     clock = new WallClock(store),
   ) {
-    this.keepDays = keepDays
+    this.retentionDays = retentionDays
     this.clock = clock
     this.#store = store
     this.#lease = lease
@@ -129,7 +129,7 @@ export class Classes {
   }
 
   /** Forgets the dormant classes that are not in `owned`: they were closed or acquired by another server. */
-  keepDormant(owned: ReadonlyMap<string, unknown>): void {
+  pruneDormant(owned: ReadonlyMap<string, unknown>): void {
     for (const classId of this.#dormant) if (!owned.has(classId)) this.#dormant.delete(classId)
   }
 
@@ -235,7 +235,7 @@ export class Classes {
     }
     for (const classId of [...this.#dormant]) await this.#sweepDormant(classId)
     if (clock.doubt === null) await forgetOldShares(this.#store, clock.nowMs())
-    await forgetOldClasses(this.#store, this.keepDays, clock)
+    await forgetOldClasses(this.#store, this.retentionDays, clock)
   }
 
   async #isOver(classId: string, createdAtMs: number, record: ClassRecord | null): Promise<boolean> {
@@ -245,7 +245,7 @@ export class Classes {
     const { usedAtMs } = (await this.#store.readKeeping(classId)) ?? { usedAtMs: null }
     // A class with submitted work or homework will meet again, so it stays open for its whole retention period.
     const hasWork = (await this.#store.sizeOfWork(classId)).handedIn > 0
-    const openDays = hasWork ? keepWorkDaysOf(this.keepDays) : hasHomework(record) ? this.keepDays : 0
+    const openDays = hasWork ? workRetentionDays(this.retentionDays) : hasHomework(record) ? this.retentionDays : 0
     return usedAtMs === null || clock.sureMs - usedAtMs >= Math.max(CLASS_EMPTY_MS, openDays * DAY_MS)
   }
 

@@ -46,7 +46,7 @@ export async function shareClasses(classes: Classes, store: Store, lease: Lease,
           if (owned.get(session.id) === session.ownerEpoch) lease.note(session.id, session.ownerEpoch)
           else session.lose('Another server serves it, because this one did not renew its lease in time.')
         }
-        classes.keepDormant(owned)
+        classes.pruneDormant(owned)
         now.looking ??= look([...owned.keys()])
       }
     },

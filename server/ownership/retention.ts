@@ -11,20 +11,20 @@ import type { WallClock } from './wall-clock.ts'
 /** Days after its last use until a class is deleted, unless `KEEP_DAYS` or its instructor overrides this. */
 export const DEFAULT_RETENTION_DAYS = 30
 /** Retention for a class with submitted work: a term, plus the weeks in which grades may be queried. */
-const KEEP_WORK_DAYS = 180
+const WORK_RETENTION_DAYS = 180
 /** Days for which a class is retained after its homework is due, to allow late submissions. */
 const LATE_DAYS = 7
 /** Upper bound for `KEEP_DAYS`: ten years. Longer retention must be chosen for each class. */
-export const KEEP_DAYS_MAX = 3_650
+export const RETENTION_DAYS_MAX = 3_650
 /** Days for which a class is retained, counted from now, when its instructor extends its retention. */
-export const KEEP_LONGER_DAYS = 365
+export const EXTENDED_RETENTION_DAYS = 365
 
 /**
  * Returns the retention in days for a class with submitted work. A `KEEP_DAYS` below the default is taken to be a
  * strict policy, and applies to these classes too.
  */
-export const keepWorkDaysOf = (keepDays: number): number =>
-  keepDays < DEFAULT_RETENTION_DAYS ? keepDays : Math.max(keepDays, KEEP_WORK_DAYS)
+export const workRetentionDays = (retentionDays: number): number =>
+  retentionDays < DEFAULT_RETENTION_DAYS ? retentionDays : Math.max(retentionDays, WORK_RETENTION_DAYS)
 
 /**
  * Extra retention for an open class. Its owner closes it long before this ends, measuring against the same confirmed
@@ -37,7 +37,7 @@ export const BIN_MS = BIN_DAYS * DAY_MS
 /** Assumed upper bound on the clock skew between servers that share a database. */
 const CLOCKS_DIFFER_MS = 3_600_000
 /** How long an expired share link is retained, so that it is reported as expired instead of unknown. */
-const EXPIRED_KEPT_MS = 30 * DAY_MS
+const EXPIRED_SHARE_RETENTION_MS = 30 * DAY_MS
 /** Pause between two batches of a deletion, because active classes write to the same disk. */
 const REST_MS = 20
 
@@ -46,10 +46,10 @@ const REST_MS = 20
  * the date is not trusted, it only finishes deletions that have already begun. Several servers may run this
  * concurrently.
  */
-export async function forgetOldClasses(store: Store, keepDays: number, clock: WallClock): Promise<void> {
+export async function forgetOldClasses(store: Store, retentionDays: number, clock: WallClock): Promise<void> {
   const nowMs = clock.nowMs()
   const isDoubted = clock.doubt !== null
-  if (!isDoubted) await binOldClasses(store, keepDays, nowMs, clock.sureMs)
+  if (!isDoubted) await binOldClasses(store, retentionDays, nowMs, clock.sureMs)
   // The week is measured against the confirmed date, so that a clock that is briefly ahead cannot shorten it.
   const binned = { nowMs, binnedBeforeMs: isDoubted ? 0 : clock.sureMs - BIN_MS }
   for (let taken = await store.takeBinned(binned); taken !== null; taken = await store.takeBinned(binned)) {
@@ -59,24 +59,24 @@ export async function forgetOldClasses(store: Store, keepDays: number, clock: Wa
   }
 }
 
-async function binOldClasses(store: Store, keepDays: number, nowMs: number, sureMs: number): Promise<void> {
+async function binOldClasses(store: Store, retentionDays: number, nowMs: number, sureMs: number): Promise<void> {
   // Dates that an instructor chose (link expiry, retention) are never shortened. A clock that is years behind also
   // becomes trusted after a few days, and clamping to it would lose them permanently. The cost is that a date chosen
   // while the clock was ahead lasts too long, until the instructor changes it.
   for (const classId of await store.mendDates(nowMs + CLOCKS_DIFFER_MS))
     logger.info({ class: classId }, 'A class is back that a clock had deleted while it was ahead.')
-  const keepMs = keepDays * DAY_MS
-  const withWorkLongerMs = keepWorkDaysOf(keepDays) * DAY_MS - keepMs
+  const retentionMs = retentionDays * DAY_MS
+  const withWorkLongerMs = workRetentionDays(retentionDays) * DAY_MS - retentionMs
   const unused = {
     nowMs,
-    closedBeforeMs: nowMs - keepMs,
-    openBeforeMs: sureMs - keepMs - OPEN_LONGER_MS,
+    closedBeforeMs: nowMs - retentionMs,
+    openBeforeMs: sureMs - retentionMs - OPEN_LONGER_MS,
     withWorkLongerMs,
   }
   for (let id = await store.binUnused(unused); id !== null; id = await store.binUnused(unused))
     logger.info(
       { class: id },
-      `A class was deleted, because nobody used it for ${keepDays} days. Whoever opened it can bring it back for ${BIN_DAYS} days.`,
+      `A class was deleted, because nobody used it for ${retentionDays} days. Whoever opened it can bring it back for ${BIN_DAYS} days.`,
     )
 }
 
@@ -123,15 +123,17 @@ export async function linksEndMs(store: Store, classId: string): Promise<number 
  */
 export function homeworkEndMs(record: ClassRecord | null, nowMs: number): number | null {
   const days = record?.exercises?.map(({ dueAtMs }) => dueAtMs) ?? []
-  return days.length === 0 ? null : Math.min(Math.max(...days) + LATE_DAYS * DAY_MS, nowMs + KEEP_LONGER_DAYS * DAY_MS)
+  return days.length === 0
+    ? null
+    : Math.min(Math.max(...days) + LATE_DAYS * DAY_MS, nowMs + EXTENDED_RETENTION_DAYS * DAY_MS)
 }
 
 /** Extends the retention of a class to at least `untilMs` (Unix ms). */
-export async function keepUntil(store: Store, classId: string, untilMs: number): Promise<void> {
+export async function extendRetention(store: Store, classId: string, untilMs: number): Promise<void> {
   if (((await store.readKeeping(classId))?.keepUntilMs ?? 0) < untilMs) await store.keepClass(classId, untilMs)
 }
 
 /** Deletes share links that expired long ago. */
 export async function forgetOldShares(store: Store, wallMs: number): Promise<void> {
-  await store.removeSharesBefore(wallMs - EXPIRED_KEPT_MS)
+  await store.removeSharesBefore(wallMs - EXPIRED_SHARE_RETENTION_MS)
 }

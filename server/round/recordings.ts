@@ -66,7 +66,7 @@ export async function createRecordings({ id, store, ownerEpoch }: OwnedClass, pl
  * as it happened. The format is the gzipped JSON array that is sent to browsers. Store errors are only logged, because
  * the facts can be derived from the recording.
  */
-export async function keepFacts(store: Store, playing: Playing | null, clusters: readonly Cluster[]): Promise<void> {
+export async function cacheFacts(store: Store, playing: Playing | null, clusters: readonly Cluster[]): Promise<void> {
   for (const [index, cluster] of clusters.entries()) {
     const recordingId = playing?.clusters[index]?.recordingId
     if (recordingId === undefined) continue

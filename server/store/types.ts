@@ -88,7 +88,7 @@ export interface Home {
  * The retention state of a class, in Unix ms. `usedAtMs` is null until the first use is recorded. `keepUntilMs` is the
  * date that the instructor chose, or null for the default retention.
  */
-export interface Keeping {
+export interface RetentionState {
   readonly usedAtMs: number | null
   readonly keepUntilMs: number | null
   /** When the class was moved to the bin (soft-deleted), or null if it is not in the bin. */
@@ -170,8 +170,8 @@ export class StoreError extends Error {
 }
 
 /** The store's calls for retention, the bin (soft deletion) and the clock history. */
-export interface KeepingStore {
-  readKeeping(classId: string): Promise<Keeping | null>
+export interface RetentionStore {
+  readKeeping(classId: string): Promise<RetentionState | null>
   /**
    * Sets the date until which a class is retained; null restores the default. It takes no epoch, because retention does
    * not depend on the owner. Rejects with 'unknown-class'.
@@ -212,7 +212,7 @@ export interface KeepingStore {
  * and rejects with 'sequence-gap' if that one failed. A write resolves only once it would survive a power failure.
  * After 'storage-failed' or 'storage-full' the outcome of the write is unknown: call `lastSeq` before continuing.
  */
-export interface Store extends KeepingStore, WorkStore {
+export interface Store extends RetentionStore, WorkStore {
   /**
    * Creates an open class with epoch 1, under the lease of `serverId` if given. Rejects with 'class-taken' if a class
    * with this id exists, even a closed one.

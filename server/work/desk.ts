@@ -89,7 +89,7 @@ export class Desk {
         const found = await this.#check(visit, item, content)
         piece = handedIn(piece, text, { atMs: nowMs, by: 'student', found })
       }
-      await this.#keep(visit, piece, 'counted')
+      await this.#persist(visit, piece, 'counted')
       return { outcome: 'kept', piece: ownHead(piece) }
     })
   }
@@ -112,7 +112,7 @@ export class Desk {
       const before = await this.read(code, id, item)
       if (text === before.content) return handedPiece(before)
       const piece = handedIn(before, text, { atMs: nowMs, by: 'instructor', found })
-      await this.#keep(visit, piece, 'counted')
+      await this.#persist(visit, piece, 'counted')
       return handedPiece(piece)
     })
   }
@@ -124,7 +124,7 @@ export class Desk {
       if (submission.handed.n !== of) return { outcome: 'changed', piece: submission }
       const piece = marked(before, level === null ? null : { level, line, of, atMs: this.#nowMs })
       // Grades are exempt from the quota, so that a student who has used it up can still be graded.
-      await this.#keep(visit, piece, 'free')
+      await this.#persist(visit, piece, 'free')
       return { outcome: 'kept', piece: handedPiece(piece) }
     })
   }
@@ -133,7 +133,7 @@ export class Desk {
     return this.#classes.clock.nowMs()
   }
 
-  async #keep(visit: Visit, piece: Piece, room: 'counted' | 'free'): Promise<void> {
+  async #persist(visit: Visit, piece: Piece, room: 'counted' | 'free'): Promise<void> {
     const row = nextRow(piece)
     const refusal = room === 'free' ? null : await this.#quota.admit(visit.code, row, visit.network)
     if (refusal !== null) throw new WorkRefused(REFUSED.full, refusal)

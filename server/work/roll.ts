@@ -121,22 +121,22 @@ export class Roll {
       )
       return gone.reduce<Change>((now, { id }) => (now.ok ? removeStudent(now.record, id) : now), yes(record))
     }
-    const kept = await (session?.recordStore.change(reckon) ??
+    const result = await (session?.recordStore.change(reckon) ??
       this.#changeEnded(visit.code, reckon, async ({ students }, ownerEpoch) => {
         const listed = students.map(({ id }) => id)
         let hasMore = true
         while (hasMore) hasMore = await this.#store.trimWork(visit.code, ownerEpoch, listed)
       }))
-    if (!kept.ok) throw refusalOf(kept.reason)
+    if (!result.ok) throw refusalOf(result.reason)
     if (session !== null) await seeOff(session, gone)
   }
 
   /** Changes the record of an open or closed class and returns it once it is persisted. */
   async change(visit: Visit, reckon: (record: ClassRecord) => Change): Promise<ClassRecord> {
     const session = await this.owner(visit)
-    const kept = await (session?.recordStore.change(reckon) ?? this.#changeEnded(visit.code, reckon))
-    if (!kept.ok) throw refusalOf(kept.reason)
-    return kept.record
+    const result = await (session?.recordStore.change(reckon) ?? this.#changeEnded(visit.code, reckon))
+    if (!result.ok) throw refusalOf(result.reason)
+    return result.record
   }
 
   /**

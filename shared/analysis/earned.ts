@@ -15,7 +15,7 @@ import type { EarnedSum } from './public-figures.ts'
  */
 
 /** Number of recent replies that a violation can identify as wrong. */
-const ANSWERS_KEPT = 64
+const RECENT_REPLIES_MAX = 64
 
 export interface Earned extends EarnedSum {
   /** `right`, minus penalties and the forfeited share. */
@@ -86,7 +86,7 @@ export function watchEarned(mission: Mission, round: RoundStart): EarnedWatch {
       if (fact.kind === 'replied' && serves(mission, fact)) {
         count('right', 1, fact.node)
         answers.push({ fact: fact.n, node: fact.node, isWrong: false })
-        if (answers.length > ANSWERS_KEPT) answers.shift()
+        if (answers.length > RECENT_REPLIES_MAX) answers.shift()
       }
       if (fact.kind !== 'breached' || fact.severity !== 'severe') return
       // Blame the last reply that the violation cites. It is penalised once, even if it violates several invariants.

@@ -49,7 +49,7 @@ export function newLoad(nodes: readonly NodeId[]): LoadState {
  * Folds in the next fact, and returns its error cause or null. `recentRepliesMax` is the number of recent replies that
  * a violation can identify as wrong.
  */
-export function foldLoad(state: LoadState, fact: Fact, mission: Measured, answersKept: number): ErrorCause | null {
+export function foldLoad(state: LoadState, fact: Fact, mission: Measured, recentRepliesMax: number): ErrorCause | null {
   switch (fact.kind) {
     case 'requested':
       wait(state, fact.request, fact.node)
@@ -61,7 +61,7 @@ export function foldLoad(state: LoadState, fact: Fact, mission: Measured, answer
       leave(state, fact.request)
       if (!serves(mission, fact)) return 'refused'
       state.answers.push(fact.n)
-      if (state.answers.length > answersKept) state.answers.shift()
+      if (state.answers.length > recentRepliesMax) state.answers.shift()
       return null
     case 'expired':
       leave(state, fact.request)

@@ -13,11 +13,11 @@ import type { NodeId, SimMs } from '../sim/model/types.ts'
 
 /** Length of a bucket. Together the retained buckets cover five minutes. */
 export const BUCKET_MS = 5_000
-export const BUCKETS_KEPT = 60
+export const BUCKETS_MAX = 60
 /** Percentiles use a one-minute sliding window, because a shorter one would hold too few requests. */
 export const WINDOW_BUCKETS = 12
 /** Number of recent replies that a violation can identify as wrong. */
-const ANSWERS_KEPT = 64
+const RECENT_REPLIES_MAX = 64
 
 interface Bucket {
   fromMs: SimMs
@@ -49,10 +49,10 @@ function bucketAt(state: MetricsState, atMs: SimMs): Bucket {
   const fromMs = atMs - (atMs % BUCKET_MS)
   let last = state.buckets.at(-1) as Bucket
   // After a long gap, create only the buckets that will be retained.
-  if (fromMs - last.fromMs > BUCKETS_KEPT * BUCKET_MS)
-    state.buckets = [(last = emptyBucket(fromMs - BUCKETS_KEPT * BUCKET_MS, state.load.queue))]
+  if (fromMs - last.fromMs > BUCKETS_MAX * BUCKET_MS)
+    state.buckets = [(last = emptyBucket(fromMs - BUCKETS_MAX * BUCKET_MS, state.load.queue))]
   while (last.fromMs < fromMs) state.buckets.push((last = emptyBucket(last.fromMs + BUCKET_MS, state.load.queue)))
-  if (state.buckets.length > BUCKETS_KEPT) state.buckets = state.buckets.slice(-BUCKETS_KEPT)
+  if (state.buckets.length > BUCKETS_MAX) state.buckets = state.buckets.slice(-BUCKETS_MAX)
   return last
 }
 
@@ -60,7 +60,7 @@ function bucketAt(state: MetricsState, atMs: SimMs): Bucket {
 export function foldMetrics(state: MetricsState, fact: Fact, mission: Measured): void {
   const bucket = bucketAt(state, fact.atMs)
   const { load } = state
-  const error = foldLoad(load, fact, mission, ANSWERS_KEPT)
+  const error = foldLoad(load, fact, mission, RECENT_REPLIES_MAX)
   if (error !== null) bucket.errors[error]++
   if (fact.kind === 'replied' && error === null) addTime(bucket.took, fact.tookMs)
   for (const id of state.nodes) bucket.queue[id] = Math.max(bucket.queue[id] ?? 0, load.queue[id] ?? 0)

@@ -109,7 +109,7 @@ interface PlayingCluster {
   turn?: number
 }
 
-const APPLIED_KEPT = 64
+const APPLIED_COMMANDS_MAX = 64
 
 export type Change = { ok: true; record: ClassRecord } | { ok: false; reason: string }
 
@@ -154,5 +154,5 @@ export const appliedMark = ({ author, seq }: Commanded): number | string =>
 
 /** Records that an instructor's command has been applied. */
 export function applied(record: ClassRecord, commanded: Commanded): ClassRecord {
-  return { ...record, applied: [...record.applied, appliedMark(commanded)].slice(-APPLIED_KEPT) }
+  return { ...record, applied: [...record.applied, appliedMark(commanded)].slice(-APPLIED_COMMANDS_MAX) }
 }

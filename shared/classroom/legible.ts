@@ -39,8 +39,8 @@ const HEAPED = /((?:[\u0300-\u036f]|[\u1ab0-\u1aff]|[\u1dc0-\u1dff]|[\u20d0-\u20
 function withoutHeap(_: string, baseChar: string, marks: string): string {
   if (baseChar.trim() === '') return baseChar
   const max = MARKS_MAX[STACKING.test(baseChar) ? 'stacking' : ACCENTED.test(baseChar) ? 'accented' : 'usual']
-  const kept = marks.replace(HEAPED, '$1').replace(/(.)\1{2,}/gu, '$1$1')
-  return baseChar + [...kept].slice(0, max).join('')
+  const reduced = marks.replace(HEAPED, '$1').replace(/(.)\1{2,}/gu, '$1$1')
+  return baseChar + [...reduced].slice(0, max).join('')
 }
 
 /**

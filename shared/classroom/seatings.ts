@@ -34,7 +34,7 @@ interface Seated {
  * Number of recent rounds whose seatings are stored in full. Older ones are packed, because the whole record is
  * rewritten on every change and must stay small.
  */
-export const SEATINGS_KEPT_MAX = 40
+export const RECENT_SEATINGS_MAX = 40
 /**
  * Maximum number of packed rounds; older ones are dropped. Ten rounds a day for twenty weeks take 160 KB for 40
  * students.
@@ -58,10 +58,10 @@ export function noteSeats<R extends Seated>(record: R, dealt?: Seating['turns'])
     ...(turns === undefined ? {} : { turns }),
   }
   const all = [...seatings.filter(one => one.round !== round), noted]
-  const leaving = all.slice(0, -SEATINGS_KEPT_MAX)
+  const leaving = all.slice(0, -RECENT_SEATINGS_MAX)
   return {
     ...record,
-    seatings: all.slice(-SEATINGS_KEPT_MAX),
+    seatings: all.slice(-RECENT_SEATINGS_MAX),
     ...(leaving.length === 0 ? {} : { earlierSeatings: packed(record, leaving) }),
   }
 }

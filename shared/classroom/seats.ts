@@ -105,15 +105,15 @@ export function formClusters(
 ): SeatedCluster[] | null {
   const needed = Math.max(1, Math.ceil(students.length / size))
   if (needed > CLUSTERS_MAX) return null
-  const kept = before
+  const retained = before
     .filter(one => one.seats.length === size)
     .map(({ name, seats }) => ({
       name,
       seats: seats.map(who => (who !== null && students.includes(who) ? who : null)),
     }))
     .filter(({ seats }) => seats.some(who => who !== null))
-  const clusters = [...kept]
-  const names = CLUSTER_NAMES.filter(name => !kept.some(one => one.name === name))
+  const clusters = [...retained]
+  const names = CLUSTER_NAMES.filter(name => !retained.some(one => one.name === name))
   while (clusters.length < needed)
     clusters.push({
       name: names.shift() ?? `Cluster ${clusters.length + 1}`,

@@ -66,7 +66,7 @@ export interface Forked {
   /** The seats that a correct bot took over from a student, and when. */
   takenOver: { seat: number; atMs: SimMs }[]
   /** The number of students' decisions after the fork time that were applied. */
-  kept: number
+  appliedCount: number
   /** The invariants violated by the end of the run, including those violated before the fork time. */
   broken: string[]
 }
@@ -192,7 +192,7 @@ class ForkRun {
     this.#recorded = inputs
     this.#endMs = endMs
     this.#aim = aim
-    this.forked = { inputs: inputs.slice(0, from), dropped: [], takenOver: [], kept: 0 }
+    this.forked = { inputs: inputs.slice(0, from), dropped: [], takenOver: [], appliedCount: 0 }
     const sim = (this.#sim = resume(
       {
         mission,
@@ -298,7 +298,7 @@ class ForkRun {
         if (no !== null && this.#replaced.has(input.seat)) return this.#drop(no, 'replaced', null)
         const why = isChanged || this.#parted.has(input.seat) ? this.#sim.refusalOf(input.seat, input.action) : null
         if (no !== null && why !== null) return this.#drop(no, 'refused', why)
-        this.forked.kept++
+        this.forked.appliedCount++
         return this.#put(input)
       }
       // Ignore seat changes once a bot has taken over: a returning student would find a different history.

@@ -190,7 +190,7 @@ export function* replaySteps(recording: Recording, damage: string | null = null)
   let inputs = 0
   let checkpointFacts = 0
   let factsApart = FACTS_PER_CHECKPOINT
-  const keepCheckpoint = (): void => {
+  const saveCheckpoint = (): void => {
     checkpointFacts = facts.length
     checkpoints.push({ atMs: sim.world.nowMs, inputs, world: JSON.stringify(sim.world) })
     while (
@@ -201,11 +201,11 @@ export function* replaySteps(recording: Recording, damage: string | null = null)
       factsApart *= 2
     }
   }
-  keepCheckpoint()
+  saveCheckpoint()
 
   function* runTo(atMs: SimMs): Generator<number, void, void> {
     while (sim.world.nowMs < atMs && !sim.world.ended) {
-      if (facts.length - checkpointFacts >= factsApart) keepCheckpoint()
+      if (facts.length - checkpointFacts >= factsApart) saveCheckpoint()
       sim.runUntil(Math.min(atMs, sim.world.nowMs + SLICE_MS))
       yield recordedMs === 0 ? 1 : sim.world.nowMs / recordedMs
     }

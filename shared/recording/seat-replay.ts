@@ -1,7 +1,7 @@
 import { missionOf } from './replay.ts'
 import type { Replayed } from './replay.ts'
 import { Runner } from './seek.ts'
-import { SEEN_KEPT, SeatView } from '../seat/seat-view.ts'
+import { RECENT_FACTS_MAX, SeatView } from '../seat/seat-view.ts'
 import type { SeatPage } from '../seat/seat-view.ts'
 import { bend, clockAt, trueClock } from '../sim/engine/clock.ts'
 import type { Fact } from '../sim/model/facts.ts'
@@ -142,7 +142,7 @@ export class SeatReplay {
       if (seen === null) continue
       past.push({ seen, atMs: fact.atMs })
       if (seen.kind !== 'restarted') continue
-      past.splice(0, past.length - SEEN_KEPT)
+      past.splice(0, past.length - RECENT_FACTS_MAX)
       // The restart sent a new snapshot, so the page rendered all these facts with the node's state at that time.
       for (const one of past) one.atMs = fact.atMs
     }

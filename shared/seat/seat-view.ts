@@ -27,7 +27,7 @@ export interface SeatPage {
 }
 
 /** The number of recent facts that a page receives when it reconnects. */
-export const SEEN_KEPT = 60
+export const RECENT_FACTS_MAX = 60
 
 /**
  * Decides what is sent to the student at one seat, and when. Updates follow only steps of the student's own node, so
@@ -50,7 +50,7 @@ export class SeatView {
   constructor(cluster: Played, seat: number, seen: readonly Seen[] = []) {
     this.#cluster = cluster
     this.#seat = seat
-    this.#seen = seen.slice(-SEEN_KEPT)
+    this.#seen = seen.slice(-RECENT_FACTS_MAX)
   }
 
   /** The state that the page holds, or null if there is no page. After a crash, it is the state from before. */
@@ -76,7 +76,7 @@ export class SeatView {
     if (seen === null) return
     this.#fresh.push(seen)
     this.#seen.push(seen)
-    if (this.#seen.length > SEEN_KEPT * 2) this.#seen = this.#seen.slice(-SEEN_KEPT)
+    if (this.#seen.length > RECENT_FACTS_MAX * 2) this.#seen = this.#seen.slice(-RECENT_FACTS_MAX)
   }
 
   /** Sends the page what happened at its node since the last flush, if anything. */
@@ -120,7 +120,7 @@ export class SeatView {
   }
 
   #sendStep(page: SeatPage, sentState: Self, seen: Seen[]): void {
-    const { patch, self } = patchOf(sentState, this.#node.self, kept => this.#selfNow(kept))
+    const { patch, self } = patchOf(sentState, this.#node.self, retained => this.#selfNow(retained))
     page.send('step', { patch, seen, clockMs: self.clockMs })
     this.#sentState = self
   }
@@ -150,7 +150,7 @@ export class SeatView {
       mission: header.scenario,
       level: node.level,
       self: this.#selfNow(),
-      seen: this.#seen.slice(-SEEN_KEPT),
+      seen: this.#seen.slice(-RECENT_FACTS_MAX),
       frozen: node.pausedAtMs !== null,
       ...(node.pausedAtMs === null
         ? {}
@@ -232,11 +232,11 @@ export function patchOf(sentState: Self, now: Self, copy: (left: Self) => Self):
       if (!there.has((before[at] as T).n)) removed.push({ op: 'remove', path: `/${name}/${at}` })
     return before.filter(({ n }) => there.has(n))
   }
-  const kept = {
+  const retained = {
     ...sentState,
     inbox: left('inbox', sentState.inbox, now.inbox),
     requests: left('requests', sentState.requests, now.requests),
   }
-  const self = copy(kept)
-  return { patch: [...removed, ...patchBetween(kept, self)], self }
+  const self = copy(retained)
+  return { patch: [...removed, ...patchBetween(retained, self)], self }
 }

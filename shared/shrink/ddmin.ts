@@ -11,7 +11,7 @@ export function ddmin<T>(items: readonly T[], test: (some: readonly T[]) => bool
   while (smallest.length >= 2) {
     const smaller = smallerOf(smallest, Math.min(chunks, smallest.length), test)
     if (smaller !== null) {
-      chunks = smaller.kept === 'chunk' ? 2 : Math.max(chunks - 1, 2)
+      chunks = smaller.source === 'chunk' ? 2 : Math.max(chunks - 1, 2)
       smallest = smaller.items
     } else {
       if (chunks >= smallest.length) break
@@ -26,16 +26,16 @@ function smallerOf<T>(
   items: readonly T[],
   chunks: number,
   test: (some: readonly T[]) => boolean,
-): { kept: 'chunk' | 'rest'; items: readonly T[] } | null {
+): { source: 'chunk' | 'rest'; items: readonly T[] } | null {
   const edge = (chunk: number): number => Math.floor((items.length * chunk) / chunks)
   for (let chunk = 0; chunk < chunks; chunk++) {
     const alone = items.slice(edge(chunk), edge(chunk + 1))
-    if (test(alone)) return { kept: 'chunk', items: alone }
+    if (test(alone)) return { source: 'chunk', items: alone }
   }
   // With two chunks, each is the other's complement and has already been tested.
   for (let chunk = 0; chunks > 2 && chunk < chunks; chunk++) {
     const rest = [...items.slice(0, edge(chunk)), ...items.slice(edge(chunk + 1))]
-    if (test(rest)) return { kept: 'rest', items: rest }
+    if (test(rest)) return { source: 'rest', items: rest }
   }
   return null
 }

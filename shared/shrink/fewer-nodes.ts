@@ -19,20 +19,20 @@ type Renamed = ReadonlyMap<NodeId, NodeId>
  */
 export function withoutSeats(mission: Mission, { seed, settings, inputs }: Round, dropped: readonly number[]): Round {
   const ids = nodeIds(settings.nodes)
-  const kept = ids.map((_, seat) => seat).filter(seat => !dropped.includes(seat))
-  const fewer = nodeIds(kept.length)
-  const renamed: Renamed = new Map(kept.map((seat, at): [NodeId, NodeId] => [ids[seat] ?? '', fewer[at] ?? '']))
-  const stays = <T>(_: T, seat: number): boolean => kept.includes(seat)
+  const remaining = ids.map((_, seat) => seat).filter(seat => !dropped.includes(seat))
+  const fewer = nodeIds(remaining.length)
+  const renamed: Renamed = new Map(remaining.map((seat, at): [NodeId, NodeId] => [ids[seat] ?? '', fewer[at] ?? '']))
+  const stays = <T>(_: T, seat: number): boolean => remaining.includes(seat)
   return {
     seed,
     settings: {
       ...settings,
-      nodes: kept.length,
+      nodes: remaining.length,
       clockOffsetsMs: settings.clockOffsetsMs.filter(stays),
       playedBy: settings.playedBy.filter(stays),
-      ...(mission.cast === undefined ? {} : { turn: Math.max(0, kept.indexOf(turnIn({ seed, settings }))) }),
+      ...(mission.cast === undefined ? {} : { turn: Math.max(0, remaining.indexOf(turnIn({ seed, settings }))) }),
       beliefs: Object.fromEntries(
-        kept.flatMap((seat, at) => {
+        remaining.flatMap((seat, at) => {
           const belief = settings.beliefs[String(seat)]
           return belief === undefined ? [] : [[String(at), belief]]
         }),
@@ -46,15 +46,15 @@ export function withoutSeats(mission: Mission, { seed, settings, inputs }: Round
         }
         case 'act': {
           const action = renameAction(mission, input.action, renamed)
-          return action === null || !kept.includes(input.seat)
+          return action === null || !remaining.includes(input.seat)
             ? []
-            : [{ ...input, seat: kept.indexOf(input.seat), action }]
+            : [{ ...input, seat: remaining.indexOf(input.seat), action }]
         }
         case 'seat':
         case 'level':
         case 'prediction':
         case 'bet':
-          return kept.includes(input.seat) ? [{ ...input, seat: kept.indexOf(input.seat) }] : []
+          return remaining.includes(input.seat) ? [{ ...input, seat: remaining.indexOf(input.seat) }] : []
         default:
           return [input]
       }

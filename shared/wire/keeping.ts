@@ -5,23 +5,23 @@
  * applies to classes with submitted work.
  */
 export interface ServerKeeps {
-  keepDays: number
-  keepWorkDays: number
+  retentionDays: number
+  workRetentionDays: number
 }
 
 /** Retention options for a class: the server's default, one year from the time of choosing, or indefinitely. */
 export const KEEPS = ['usual', 'year', 'always'] as const
-export type Keep = (typeof KEEPS)[number]
+export type RetentionOption = (typeof KEEPS)[number]
 
 /**
  * The response to `GET /api/classes/CODE/keeping`, which requires the instructor's key. `PUT` on that path with `{
  * retention }` sets the retention, and `POST /api/classes/CODE/back` restores an expired class. Both return this type
  * too.
  */
-export interface ClassKeeping {
+export interface ClassRetention {
   /** Whichever of the server's two retention periods applies to this class. */
-  keepDays: number
-  keep: Keep
+  retentionDays: number
+  retention: RetentionOption
   /** When the class will be deleted if it stays unused, in Unix ms. Null if it never expires. */
   deletedAtMs: number | null
   /** If the class has expired, the deadline for restoring it, in Unix ms. Otherwise null. */

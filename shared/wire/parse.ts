@@ -13,7 +13,7 @@ import type { InstructorCommand, JoinOptions, ToServer } from './messages.ts'
 import { line } from './line.ts'
 import { sessionCommands } from './session/shapes.ts'
 import { KEEPS } from './keeping.ts'
-import type { Keep } from './keeping.ts'
+import type { RetentionOption } from './keeping.ts'
 import { SHARE_DAYS_MAX } from './share.ts'
 import type { WantedShare } from './share.ts'
 import { CAUGHT_HOW } from '../sim/model/inputs.ts'
@@ -281,8 +281,8 @@ export function parseOpening(body: unknown): Parsed<{ title: string }> {
 }
 
 /** Validates the body of `PUT /api/classes/CODE/keeping`. */
-export function parseKeep(body: unknown): Parsed<{ keep: Keep }> {
-  const found = z.strictObject({ keep: z.enum(KEEPS) }).safeParse(body)
+export function parseRetention(body: unknown): Parsed<{ retention: RetentionOption }> {
+  const found = z.strictObject({ retention: z.enum(KEEPS) }).safeParse(body)
   return found.success
     ? { ok: true, value: found.data }
     : { ok: false, reason: `How long a class is kept needs "keep", one of ${KEEPS.join(', ')}.` }

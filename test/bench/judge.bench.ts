@@ -137,7 +137,7 @@ print(
     'Event by event, 30 clients on 10 registers, microseconds an event (median, 99 of 100, 999 of 1,000, most):',
     ...online.map(
       one =>
-        `  ${one.title}: ${[one.medianUs, one.p99Us, one.p999Us, one.maxUs].map(us).join(', ')}; ${short(one.events)} events, ${one.verdict}; at most ${one.keptKb10.toFixed(0)} KB kept in 10 minutes, ${one.keptKb60.toFixed(0)} in an hour`,
+        `  ${one.title}: ${[one.medianUs, one.p99Us, one.p999Us, one.maxUs].map(us).join(', ')}; ${short(one.events)} events, ${one.verdict}; at most ${one.stateKb10Min.toFixed(0)} KB kept in 10 minutes, ${one.stateKb60Min.toFixed(0)} in an hour`,
     ),
     '',
     ...limits.map(

@@ -43,7 +43,7 @@ async function measure(args: readonly string[]): Promise<void> {
     const join = await loading(browser, url)
     const alone = await stages(browser)
     const played = await playing(browser, url)
-    const kept = minutes === null ? null : await memory(browser, url, minutes)
+    const heapSamples = minutes === null ? null : await memory(browser, url, minutes)
     const row = (what: string, value: number, digits: number, limit: string, holds: boolean): string[] => [
       what,
       value.toFixed(digits),
@@ -52,7 +52,7 @@ async function measure(args: readonly string[]): Promise<void> {
     ]
     print(
       args.includes('--json'),
-      { bench: 'page', limits: LIMITS, join, stages: alone, played, memory: kept },
+      { bench: 'page', limits: LIMITS, join, stages: alone, played, memory: heapSamples },
       ['', 'figure', 'limit', ''],
       [
         row(
@@ -93,15 +93,15 @@ async function measure(args: readonly string[]): Promise<void> {
           `${LIMITS.frames}`,
           played.instructorView.perSecond >= LIMITS.frames,
         ),
-        ...(kept === null ? [] : growthRows(kept)),
+        ...(heapSamples === null ? [] : growthRows(heapSamples)),
       ],
       [
         '',
         "Join page: 4 times slower processor, 10 Mbit/s, 40 ms there and back, nothing cached. Stage: 7 nodes, 60 packets, 1366x768. No hardware draws here: WebGL is SwiftShader's, and pages choose Canvas then.",
-        ...(kept === null
+        ...(heapSamples === null
           ? []
           : [
-              `Heap in MB at the start, every ten minutes, and a minute before the last: student ${listed(kept.student)}; cockpit ${listed(kept.cockpit)}.`,
+              `Heap in MB at the start, every ten minutes, and a minute before the last: student ${listed(heapSamples.student)}; cockpit ${listed(heapSamples.cockpit)}.`,
             ]),
       ],
     )
@@ -119,15 +119,15 @@ function listed(values: readonly number[]): string {
  * Caches fill during the first ten minutes. After that nothing may grow, except the round's facts in the instructor
  * view.
  */
-function growthRows(kept: Memory): string[][] {
+function growthRows(heapSamples: Memory): string[][] {
   const growth = (values: readonly number[]): number => (values.at(-1) ?? NaN) - (values[1] ?? NaN)
   return [
     [
       'student page, MB more from minute 10 on',
-      growth(kept.student).toFixed(1),
+      growth(heapSamples.student).toFixed(1),
       `${LIMITS.growthMb}`,
-      growth(kept.student) <= LIMITS.growthMb ? 'holds' : 'FALLS SHORT',
+      growth(heapSamples.student) <= LIMITS.growthMb ? 'holds' : 'FALLS SHORT',
     ],
-    ['cockpit, MB more from minute 10 on', growth(kept.cockpit).toFixed(1), 'facts', ''],
+    ['cockpit, MB more from minute 10 on', growth(heapSamples.cockpit).toFixed(1), 'facts', ''],
   ]
 }

@@ -21,7 +21,7 @@ async function pressByKey(page: Page, name: string): Promise<void> {
 }
 
 describe.skipIf(needs('chromium'))('data retention and deletion', () => {
-  const at = site('privacy', () => ({ keepDays: 12 }))
+  const at = site('privacy', () => ({ retentionDays: 12 }))
 
   test("links to an accessible privacy page with this server's retention period, in both languages", async () => {
     const page = await at.visit('/')

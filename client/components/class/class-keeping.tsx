@@ -1,19 +1,19 @@
 import type { ComponentChildren } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { KEEPS } from '#shared/wire/keeping.ts'
-import type { ClassKeeping as Keeping } from '#shared/wire/keeping.ts'
+import type { ClassRetention as Keeping } from '#shared/wire/keeping.ts'
 import type { ApiResult } from '../../link/api/http.ts'
-import { fetchClassRetention, bringBack, chooseKeeping, eraseClass, eraseNames } from '../../link/api/retention.ts'
+import { fetchClassRetention, bringBack, setClassRetention, eraseClass, eraseNames } from '../../link/api/retention.ts'
 import { forgetTerm } from '../../link/storage/held-classes.ts'
 import { language } from '../../texts/language.ts'
 import { texts as all } from '../../texts/privacy.ts'
 import { Button, Segmented } from '../controls.tsx'
 import './class-keeping.css'
 
-const texts = all.keeping
+const texts = all.retention
 const dateOf = new Intl.DateTimeFormat(language, { dateStyle: 'long' })
 
-export interface ClassKeepingProps {
+export interface ClassRetentionProps {
   code: string
   /** The primary instructor's key. The server refuses any other. */
   secret: string
@@ -28,8 +28,8 @@ export interface ClassKeepingProps {
 }
 
 /** Shows and sets how long a class is retained, and deletes the class or its student names after a confirmation. */
-export function ClassKeeping({ code, secret, onDeleted, onBack, children }: ClassKeepingProps) {
-  const [keeping, setKeeping] = useState<Keeping | null>(null)
+export function ClassRetention({ code, secret, onDeleted, onBack, children }: ClassRetentionProps) {
+  const [retention, setRetention] = useState<Keeping | null>(null)
   const [refused, setRefused] = useState('')
   const [pendingDeletion, setPendingDeletion] = useState<'sureNames' | 'sureAll' | null>(null)
   const [busy, setBusy] = useState(false)
@@ -41,7 +41,7 @@ export function ClassKeeping({ code, secret, onDeleted, onBack, children }: Clas
   }
   const take = (result: ApiResult<Keeping>): void => {
     if (!result.ok) return refuse(result)
-    setKeeping(result.value)
+    setRetention(result.value)
     setRefused('')
   }
   useEffect(() => {
@@ -78,11 +78,11 @@ export function ClassKeeping({ code, secret, onDeleted, onBack, children }: Clas
   if (gone) return <>{children}</>
   return (
     <section class="class-keeping">
-      <h3>{typeof keeping?.backUntilMs === 'number' ? texts.wasDeletedTitle : texts.title}</h3>
+      <h3>{typeof retention?.backUntilMs === 'number' ? texts.wasDeletedTitle : texts.title}</h3>
       <p ref={status} tabIndex={-1} role="status">
-        {keeping !== null && describeRetention(keeping)}
+        {retention !== null && describeRetention(retention)}
       </p>
-      {keeping !== null && keeping.backUntilMs !== null && pendingDeletion === null && (
+      {retention !== null && retention.backUntilMs !== null && pendingDeletion === null && (
         <div class="class-keeping-row">
           <Button
             kind="primary"
@@ -95,32 +95,32 @@ export function ClassKeeping({ code, secret, onDeleted, onBack, children }: Clas
           <Button onClick={() => setPendingDeletion('sureAll')}>{texts.all}</Button>
         </div>
       )}
-      {keeping !== null && keeping.backUntilMs === null && pendingDeletion === null && (
+      {retention !== null && retention.backUntilMs === null && pendingDeletion === null && (
         <>
           <div class="class-keeping-row">
-            <span>{texts.keep}</span>
+            <span>{texts.retainFor}</span>
             <Segmented
-              label={texts.keep}
-              value={keeping.keep}
-              onChange={keep => {
-                void chooseKeeping(code, secret, keep).then(take)
+              label={texts.retainFor}
+              value={retention.retention}
+              onChange={policy => {
+                void setClassRetention(code, secret, policy).then(take)
               }}
               options={KEEPS.map(value => ({
                 value,
-                label: value === 'usual' ? all.days(keeping.keepDays) : texts[value],
+                label: value === 'usual' ? all.days(retention.retentionDays) : texts[value],
               }))}
             />
           </div>
           <div class="class-keeping-row">
-            {keeping.named && <Button onClick={() => setPendingDeletion('sureNames')}>{texts.names}</Button>}
+            {retention.named && <Button onClick={() => setPendingDeletion('sureNames')}>{texts.names}</Button>}
             <Button onClick={() => setPendingDeletion('sureAll')}>{texts.all}</Button>
           </div>
         </>
       )}
-      {keeping !== null && pendingDeletion !== null && (
+      {retention !== null && pendingDeletion !== null && (
         <Sure
           what={pendingDeletion}
-          open={keeping.open}
+          open={retention.open}
           onYes={() => {
             void erase(pendingDeletion)
           }}

@@ -14,7 +14,7 @@ export function HeldList({ page = '', Beside }: { page?: string; Beside?: Compon
   const held = heldClasses()
   return (
     <>
-      <KeyNotKept />
+      <StorageWarning />
       {held.length > 0 && (
         <section class="held">
           <h3>
@@ -35,7 +35,7 @@ export function HeldList({ page = '', Beside }: { page?: string; Beside?: Compon
 }
 
 /** Warns the instructor if the browser cannot store the class's key. */
-export function KeyNotKept() {
+export function StorageWarning() {
   const [isSo] = useState(keepsNothing)
-  return isSo ? <Notice kind="error">{texts.keyNotKept}</Notice> : null
+  return isSo ? <Notice kind="error">{texts.storageUnavailable}</Notice> : null
 }

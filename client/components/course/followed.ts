@@ -1,12 +1,12 @@
 import { signal } from '@preact/signals'
-import { keepCourse, keptCourse } from '../../link/storage/course.ts'
+import { saveCourse, loadCourse } from '../../link/storage/course.ts'
 import { COURSES } from '../../model/course/ready-courses.ts'
 import type { Course } from '../../model/course/ready-courses.ts'
 
 /** The preset course that is selected in this browser. Defaults to the full term. */
-export const followed = signal<Course>(COURSES.find(course => course === keptCourse()) ?? 'term')
+export const followed = signal<Course>(COURSES.find(course => course === loadCourse()) ?? 'term')
 
 export function follow(course: Course): void {
   followed.value = course
-  keepCourse(course)
+  saveCourse(course)
 }

@@ -3,7 +3,7 @@ import { exercisePath } from '#shared/wire/homework.ts'
 import type { OwnWork } from '#shared/wire/work.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { sheetPath } from '../../link/page/sheet-address.ts'
-import { keptSeat } from '../../link/storage/seats.ts'
+import { loadSeat } from '../../link/storage/seats.ts'
 import { homeworkOf, markedSheets, sheetToDo } from '../../model/sheets/own-work.ts'
 import type { MarkedSheet } from '../../model/sheets/own-work.ts'
 import { texts } from '../../texts/homework.ts'
@@ -21,7 +21,7 @@ interface Seat {
 }
 
 /** Returns the URL fragment that carries the seat token, or '' if the browser has stored the token. */
-const seatPart = ({ code, token }: Seat): string => (keptSeat(code)?.token === token ? '' : location.hash)
+const seatPart = ({ code, token }: Seat): string => (loadSeat(code)?.token === token ? '' : location.hash)
 
 /** Returns a worksheet's URL. A homework's worksheet is on the page of its exercise. */
 const pathOf = (seat: Seat, { sheet, occasion }: MarkedSheet): string =>

@@ -1,5 +1,5 @@
 import { fetchRounds } from '../../link/api/rounds.ts'
-import { keptSeat, seatInAddress } from '../../link/storage/seats.ts'
+import { loadSeat, seatInAddress } from '../../link/storage/seats.ts'
 import { useLoaded } from '../hooks/use-loaded.ts'
 
 /** Returns the mission of a seat's latest round, or null if there is none or the request fails. */
@@ -10,8 +10,8 @@ async function lastPlayed(code: string, token: string | null): Promise<string | 
 
 /** Links from a class to its worksheets. `mission` is the mission just played, if the page knows it. */
 export function ToSheets({ code, mission }: { code: string; mission?: string }) {
-  const kept = keptSeat(code)?.token ?? null
-  const token = seatInAddress(location.hash)?.token ?? kept
+  const storedToken = loadSeat(code)?.token ?? null
+  const token = seatInAddress(location.hash)?.token ?? storedToken
   const parts = useLoaded(
     () =>
       Promise.all([
@@ -24,6 +24,6 @@ export function ToSheets({ code, mission }: { code: string; mission?: string }) 
   if (parts === null) return null
   const [{ SheetLinks }, { sheetPath }, played] = parts
   // Put the seat token in the URL only if the browser has not stored it.
-  const seat = token === kept ? '' : location.hash
+  const seat = token === storedToken ? '' : location.hash
   return <SheetLinks mission={played} pathOf={sheet => sheetPath({ code, sheet }) + seat} />
 }

@@ -29,9 +29,9 @@ const storageKey = 'netsplit-spreadsheet'
 
 /** Returns the CSV dialect that was chosen last time, or the one that the browser's locale suggests. */
 function firstDialect(): DialectId {
-  const kept = attempt(() => localStorage.getItem(storageKey), null)
+  const stored = attempt(() => localStorage.getItem(storageKey), null)
   const { separator, point } = dialectOf(spreadsheetLocale())
-  return DIALECT_IDS.find(id => id === kept) ?? (point === ',' ? 'comma' : separator === ';' ? 'swiss' : 'point')
+  return DIALECT_IDS.find(id => id === stored) ?? (point === ',' ? 'comma' : separator === ';' ? 'swiss' : 'point')
 }
 
 /** A dialog that saves each table as a CSV file, in the dialect of the user's spreadsheet. */

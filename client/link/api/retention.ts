@@ -1,4 +1,4 @@
-import type { ClassKeeping, Keep, ServerKeeps } from '#shared/wire/keeping.ts'
+import type { ClassRetention, RetentionOption, ServerKeeps } from '#shared/wire/keeping.ts'
 import { fetchClassJson } from './access.ts'
 import { fetchJson } from './http.ts'
 import type { ApiResult } from './http.ts'
@@ -8,11 +8,15 @@ import type { ApiResult } from './http.ts'
 const answerMsMax = 20_000
 
 export const fetchRetentionPolicy = (): Promise<ApiResult<ServerKeeps>> => fetchJson('/api/privacy', { answerMsMax })
-export const fetchClassRetention = (code: string, key: string): Promise<ApiResult<ClassKeeping>> =>
+export const fetchClassRetention = (code: string, key: string): Promise<ApiResult<ClassRetention>> =>
   fetchClassJson({ code, key }, '/keeping', { answerMsMax })
-export const chooseKeeping = (code: string, key: string, keep: Keep): Promise<ApiResult<ClassKeeping>> =>
-  fetchClassJson({ code, key }, '/keeping', { answerMsMax, method: 'PUT', body: { keep } })
-export const bringBack = (code: string, key: string): Promise<ApiResult<ClassKeeping>> =>
+export const setClassRetention = (
+  code: string,
+  key: string,
+  option: RetentionOption,
+): Promise<ApiResult<ClassRetention>> =>
+  fetchClassJson({ code, key }, '/keeping', { answerMsMax, method: 'PUT', body: { option } })
+export const bringBack = (code: string, key: string): Promise<ApiResult<ClassRetention>> =>
   fetchClassJson({ code, key }, '/back', { answerMsMax, method: 'POST' })
 export const eraseNames = (code: string, key: string): Promise<ApiResult<null>> =>
   fetchClassJson({ code, key }, '/names', { answerMsMax, method: 'DELETE' })

@@ -14,7 +14,7 @@ interface Entry {
 export const historyEntry = (): Entry => (history.state ?? {}) as Entry
 
 /** Merges `changes` into the history state. Returns false if the browser refuses. */
-export const keepInEntry = (more: Entry): boolean =>
+export const updateHistoryState = (more: Entry): boolean =>
   attempt(() => {
     history.replaceState({ ...historyEntry(), ...more }, '')
     return true

@@ -1,6 +1,6 @@
 import { BUILD_HEADER } from '#shared/wire/headers.ts'
 import { proxyFault } from '../api/proxy-fault.ts'
-import { historyEntry, keepInEntry } from './history-entry.ts'
+import { historyEntry, updateHistoryState } from './history-entry.ts'
 import { pathTo } from './paths.ts'
 
 /** Reloads a page that was open while the server was updated. The page's URL leads back to its seat or class. */
@@ -18,7 +18,7 @@ let isLeaving = false
 /** Reloads unless the page did so recently. Returns whether it is reloading. */
 function reload(): boolean {
   const sinceMs = Math.abs(Date.now() - (historyEntry().reloadedAtMs ?? 0))
-  if (sinceMs >= reloadEveryMsMin && keepInEntry({ reloadedAtMs: Date.now() })) {
+  if (sinceMs >= reloadEveryMsMin && updateHistoryState({ reloadedAtMs: Date.now() })) {
     isLeaving = true
     location.reload()
   }

@@ -4,7 +4,7 @@ import { REFUSED } from '#shared/wire/messages.ts'
 import type { ProjectorView } from '#shared/wire/messages.ts'
 import { isDeleted } from '../api/rounds.ts'
 import { isCode } from '#shared/classroom/class-code.ts'
-import { keepInTab, keptInTab } from '../storage/tab.ts'
+import { setTabItem, getTabItem } from '../storage/tab.ts'
 import { pathTo } from '../page/paths.ts'
 import { proxyFault } from '../api/proxy-fault.ts'
 import { reloadIfOutdated } from '../page/updates.ts'
@@ -38,9 +38,9 @@ function readProjectorHash(hash: string): ProjectorKey | null {
  */
 export function takeProjectorKey(): ProjectorKey | null {
   const fromUrl = readProjectorHash(location.hash)
-  if (fromUrl !== null && keepInTab('wall', `${fromUrl.code}.${fromUrl.key}`))
+  if (fromUrl !== null && setTabItem('wall', `${fromUrl.code}.${fromUrl.key}`))
     showAddress(location.pathname + location.search)
-  return fromUrl ?? readProjectorHash(keptInTab('wall') ?? '')
+  return fromUrl ?? readProjectorHash(getTabItem('wall') ?? '')
 }
 
 export interface ProjectorConnection {

@@ -5,16 +5,16 @@ import { attempt } from './attempt.ts'
 const courseKey = 'netsplit-course'
 const practisedKey = 'netsplit-played'
 
-export const keptCourse = (): string | null => attempt(() => localStorage.getItem(courseKey), null)
+export const loadCourse = (): string | null => attempt(() => localStorage.getItem(courseKey), null)
 
-export function keepCourse(course: string): void {
+export function saveCourse(course: string): void {
   attempt(() => localStorage.setItem(courseKey, course), undefined)
 }
 
 /** Returns the ids of the missions with a finished practice round in this browser. */
-export const keptPractised = (): Set<string> =>
+export const loadPractisedMissions = (): Set<string> =>
   new Set(attempt(() => localStorage.getItem(practisedKey), null)?.split(' '))
 
-export function keepPractised(id: string): void {
-  attempt(() => localStorage.setItem(practisedKey, [...keptPractised().add(id)].join(' ')), undefined)
+export function addPractisedMission(id: string): void {
+  attempt(() => localStorage.setItem(practisedKey, [...loadPractisedMissions().add(id)].join(' ')), undefined)
 }

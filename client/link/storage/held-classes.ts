@@ -23,7 +23,7 @@ export function heldClasses(): HeldClass[] {
 
 export const heldClass = (code: string): HeldClass | undefined => heldClasses().find(one => one.code === code)
 
-const keep = (classes: readonly HeldClass[]): boolean =>
+const writeClasses = (classes: readonly HeldClass[]): boolean =>
   attempt(() => {
     localStorage.setItem(storageKey, JSON.stringify(classes))
     return true
@@ -35,7 +35,7 @@ const allBut = (code: string): HeldClass[] => heldClasses().filter(one => one.co
  * Saves a class as the newest, and returns whether that succeeded. Never evicts another class, because a key cannot be
  * recovered.
  */
-export const holdClass = (one: HeldClass): boolean => keep([one, ...allBut(one.code)])
+export const holdClass = (one: HeldClass): boolean => writeClasses([one, ...allBut(one.code)])
 
 /** Returns the storage key of a class's term table data, which is deleted with the saved class. */
 export const termKey = (code: string): string => `netsplit-term-${code}`
@@ -46,5 +46,5 @@ export function forgetTerm(code: string): void {
 
 export function dropClass(code: string): boolean {
   forgetTerm(code)
-  return keep(allBut(code))
+  return writeClasses(allBut(code))
 }

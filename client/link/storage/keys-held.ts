@@ -1,6 +1,6 @@
 import { KEYS_SHOWN_MAX } from '#shared/wire/share.ts'
 import { heldClasses } from './held-classes.ts'
-import { keptCodes, keptSeat } from './seats.ts'
+import { listSavedSeatCodes, loadSeat } from './seats.ts'
 import { KEYS_HEADER } from '#shared/wire/headers.ts'
 
 /**
@@ -9,8 +9,8 @@ import { KEYS_HEADER } from '#shared/wire/headers.ts'
  * key as a wrong guess. The server checks a limited number per request: `batch` selects the next group.
  */
 export function keysHeld(batch = 0): { [KEYS_HEADER]?: string } {
-  const seats = keptCodes().flatMap(code => {
-    const token = keptSeat(code)?.token ?? null
+  const seats = listSavedSeatCodes().flatMap(code => {
+    const token = loadSeat(code)?.token ?? null
     return token === null ? [] : [`${code}.${token}`]
   })
   const keys = [...heldClasses().map(({ code, secret }) => `${code}.${secret}`), ...seats].slice(

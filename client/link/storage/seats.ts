@@ -3,7 +3,7 @@ import { cleanCode, looksLikeCode } from '#shared/classroom/class-code.ts'
 import { pathTo } from '../page/paths.ts'
 
 /** A student's seat as the browser stores it, by class code, so that closing the tab does not lose it. */
-export interface KeptSeat {
+export interface SavedSeat {
   name: string
   token: string | null
 }
@@ -15,14 +15,14 @@ const themeKey = 'netsplit-theme'
 const isRecord = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null
 
 /** Returns the saved seat for a class, or null if there is none or it is malformed. */
-export function keptSeat(code: string): KeptSeat | null {
+export function loadSeat(code: string): SavedSeat | null {
   const found: unknown = attempt(() => JSON.parse(localStorage.getItem(keyOf(code)) ?? 'null'), null)
   if (!isRecord(found) || typeof found['name'] !== 'string') return null
   return { name: found['name'], token: typeof found['token'] === 'string' ? found['token'] : null }
 }
 
 /** Returns the codes of the classes with a saved seat, in no particular order. */
-export function keptCodes(): string[] {
+export function listSavedSeatCodes(): string[] {
   return attempt(
     () =>
       Array.from({ length: localStorage.length }, (_, at) => localStorage.key(at) ?? '')
@@ -33,7 +33,7 @@ export function keptCodes(): string[] {
 }
 
 /** Saves a seat and returns whether that succeeded. */
-export function keepSeat(code: string, seat: KeptSeat): boolean {
+export function saveSeat(code: string, seat: SavedSeat): boolean {
   return attempt(() => {
     localStorage.setItem(keyOf(code), JSON.stringify(seat))
     return true
@@ -44,22 +44,22 @@ export function keepSeat(code: string, seat: KeptSeat): boolean {
  * Returns the URL of the play page. If the seat could not be saved, the name goes in the fragment and lasts until the
  * tab closes.
  */
-export function wayToPlay(code: string, name: string, kept: boolean): string {
-  return pathTo(`/play?code=${code}${kept ? '' : `#name=${encodeURIComponent(name)}`}`)
+export function wayToPlay(code: string, name: string, isSaved: boolean): string {
+  return pathTo(`/play?code=${code}${isSaved ? '' : `#name=${encodeURIComponent(name)}`}`)
 }
 
 /**
  * Returns a URL that restores a seat in any browser. The token is in the fragment, which browsers do not send to the
  * server.
  */
-export function addressOfSeat(code: string, { name, token }: KeptSeat): string {
+export function addressOfSeat(code: string, { name, token }: SavedSeat): string {
   return pathTo(
     `/play?code=${code}${token === null ? '' : `#${new URLSearchParams({ name, seat: token }).toString()}`}`,
   )
 }
 
 /** Parses a seat, or just a name, from a URL fragment. Returns null if there is no name. */
-export function seatInAddress(hash: string): KeptSeat | null {
+export function seatInAddress(hash: string): SavedSeat | null {
   const carried = new URLSearchParams(hash.replace(/^#/, ''))
   const name = carried.get('name') ?? ''
   const token = carried.get('seat') ?? ''
@@ -73,11 +73,11 @@ export function forgetSeat(code: string): void {
 export type Theme = 'dark' | 'light'
 
 /** Returns the saved theme. Defaults to dark. */
-export function keptTheme(): Theme {
+export function loadTheme(): Theme {
   return attempt(() => localStorage.getItem(themeKey), null) === 'light' ? 'light' : 'dark'
 }
 
-export function keepTheme(theme: Theme): void {
+export function saveTheme(theme: Theme): void {
   attempt(() => localStorage.setItem(themeKey, theme), undefined)
 }
 

@@ -9,7 +9,7 @@ import { fragmentOf, textInFragment } from './packed-fragment.ts'
 const storageKey = 'netsplit-session-plans'
 const START = '#session='
 
-const keptLines = (): string[] => attempt(() => localStorage.getItem(storageKey), null)?.split('\n') ?? []
+const loadLines = (): string[] => attempt(() => localStorage.getItem(storageKey), null)?.split('\n') ?? []
 
 function planIn(line: string): SessionPlan | null {
   const read = readSession(line)
@@ -17,14 +17,14 @@ function planIn(line: string): SessionPlan | null {
 }
 
 /** Returns the saved plans that this version can parse, newest first. */
-export const keptPlans = (): SessionPlan[] => keptLines().flatMap(line => planIn(line) ?? [])
+export const loadSessionPlans = (): SessionPlan[] => loadLines().flatMap(line => planIn(line) ?? [])
 
 /**
  * Replaces the plans called `title` with `added`. Preserves lines that this version cannot parse, because another
  * version may.
  */
 function rewrite(title: string | undefined, ...added: SessionPlan[]): boolean {
-  const others = keptLines().filter(line => line !== '' && (planIn(line) ?? { title: null }).title !== title)
+  const others = loadLines().filter(line => line !== '' && (planIn(line) ?? { title: null }).title !== title)
   return attempt(() => {
     localStorage.setItem(storageKey, [...added.map(plan => JSON.stringify(plan)), ...others].join('\n'))
     return true
@@ -32,7 +32,7 @@ function rewrite(title: string | undefined, ...added: SessionPlan[]): boolean {
 }
 
 /** Saves a plan, replacing any with the same title. Returns false if storage is unavailable. */
-export const keepPlan = (plan: SessionPlan): boolean => rewrite(plan.title, plan)
+export const saveSessionPlan = (plan: SessionPlan): boolean => rewrite(plan.title, plan)
 
 export const dropPlan = ({ title }: SessionPlan): boolean => rewrite(title)
 

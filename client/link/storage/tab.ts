@@ -15,7 +15,7 @@ type Name =
   | 'typing-row'
 
 /** Stores a string, or removes it if null. Returns false if storage is blocked or full. */
-export function keepInTab(name: Name, text: string | null): boolean {
+export function setTabItem(name: Name, text: string | null): boolean {
   return attempt(() => {
     if (text === null) sessionStorage.removeItem(`netsplit-${name}`)
     else sessionStorage.setItem(`netsplit-${name}`, text)
@@ -24,6 +24,6 @@ export function keepInTab(name: Name, text: string | null): boolean {
 }
 
 /** Returns null if the item is missing or storage is blocked. */
-export function keptInTab(name: Name): string | null {
+export function getTabItem(name: Name): string | null {
   return attempt(() => sessionStorage.getItem(`netsplit-${name}`), null)
 }

@@ -30,9 +30,9 @@ import { missionHasClients } from './has-clients.ts'
 import type { Earned } from '#shared/analysis/earned.ts'
 
 /** How long packets are retained. The instructor view shows only the present. */
-const packetsKeptMs = 60_000
+const PACKET_RETENTION_MS = 60_000
 /** Facts retained per cluster for stepping through witnesses: about 15 minutes of a busy cluster. */
-const FACTS_KEPT = 4_096
+const RECENT_FACTS_MAX = 4_096
 /** Minimum interval between panel updates while facts stream in. A violation must appear within a second. */
 export const PANELS_EVERY_MS = 100
 
@@ -237,7 +237,7 @@ function foldCluster(start: InstructorCluster, mission: Mission, level: Level, w
     leaderless: nowMs => leaderless.longest(nowMs),
     leadersSinceMs: 0,
     actedMs: node => acted.get(node) ?? null,
-    above: above(nodes, mission, packetsKeptMs, start.clockOffsetsMs),
+    above: above(nodes, mission, PACKET_RETENTION_MS, start.clockOffsetsMs),
     clock: createClusterClock(start.nowMs, wallMs),
     take(facts) {
       // After a gap the server resends everything, so facts may arrive twice.
@@ -260,7 +260,7 @@ function foldCluster(start: InstructorCluster, mission: Mission, level: Level, w
         earned.take(fact)
         trials.take(fact)
         foldMetrics(metrics, fact, mission)
-        recent[fact.n % FACTS_KEPT] = fact
+        recent[fact.n % RECENT_FACTS_MAX] = fact
         foldMissionMetrics(missionMetrics, fact)
         if (fact.kind === 'ended') folded.ended = true
       }
@@ -270,7 +270,7 @@ function foldCluster(start: InstructorCluster, mission: Mission, level: Level, w
     earned: nowMs => earned.result(nowMs),
     metrics: () => metricsOf(metrics, mission),
     fact: n => {
-      const found = recent[n % FACTS_KEPT]
+      const found = recent[n % RECENT_FACTS_MAX]
       return found?.n === n ? found : null
     },
     lamps: nowMs =>

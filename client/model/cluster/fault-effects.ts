@@ -26,7 +26,7 @@ export interface Measured {
   arriving: number
   travelMs: number
   /** Copies that it has held back so far. */
-  kept: number
+  heldTotal: number
   keeps: number
   /** Messages that its nodes handled while it was active. `handlingDelayMs` sums the time from arrival to handling. */
   handled: number
@@ -84,7 +84,7 @@ export function measures(): Measures {
         doubled: 0,
         arriving: 0,
         travelMs: 0,
-        kept: 0,
+        heldTotal: 0,
         keeps: 0,
         handled: 0,
         handledMs: 0,
@@ -106,7 +106,7 @@ export function measures(): Measures {
         case 'held': {
           const one = all.get(fact.because[0] ?? -1)
           if (one === undefined) return
-          one.kept++
+          one.heldTotal++
           one.keeps++
           keeper.set(`${fact.message}.${fact.copy}`, fact.because[0] ?? -1)
           return
@@ -138,16 +138,16 @@ function describeLinkEffect(fault: FaultSeen, measured: Measured): string | null
   const first = fault.links[0]
   if (first === undefined) return null
   const effect = linkEffectOf(fault, first[0], first[1], { ids: [...new Set(fault.links.flat())].toSorted(), phase: 0 })
-  const { sent, lost, kept, keeps } = measured
+  const { sent, lost, heldTotal, keeps } = measured
   if (effect?.cut === true) return lost === 0 ? null : texts.done.lost(lost)
-  if (effect?.hold === true) return texts.done.keptBack(keeps)
+  if (effect?.hold === true) return texts.done.held(keeps)
   if (sent === 0) return null
   if (effect?.lossPpm !== undefined || effect?.burst !== undefined) return texts.done.lostOf(lost, sent)
   if (effect?.duplicatePpm !== undefined) return texts.done.doubledOf(measured.doubled, sent)
   // Undetected corruption produces no fact.
   if (effect?.corrupt !== undefined) return effect.corrupt.caught ? texts.done.damagedOf(lost, sent) : null
   if (effect?.rate !== undefined) return texts.done.narrow(keeps, lost)
-  if (effect?.overtaken !== undefined) return texts.done.overtakenOf(kept, sent)
+  if (effect?.overtaken !== undefined) return texts.done.overtakenOf(heldTotal, sent)
   return effect?.latency === undefined || measured.arriving === 0
     ? null
     : texts.done.got(secondsText(measured.travelMs / measured.arriving, 'tenths'))

@@ -96,7 +96,7 @@ const unknownBadge: Badge = { fill: 'empty', pennant: false, tab: '', summary: '
 export function above(
   nodes: readonly NodeId[],
   mission: Mission,
-  keepMs: number = Infinity,
+  retentionMs: number = Infinity,
   clockOffsetsMs: readonly number[] = [],
 ): Above {
   const inFlight = flights(mission)
@@ -204,8 +204,8 @@ export function above(
       if (endMs === undefined) return
       version++
       // Prune rarely, so that the cost is amortised.
-      if (endMs - keepMs > forgottenMs + keepMs) {
-        forgottenMs = endMs - keepMs
+      if (endMs - retentionMs > forgottenMs + retentionMs) {
+        forgottenMs = endMs - retentionMs
         inFlight.forget(forgottenMs)
       }
     },

@@ -42,7 +42,7 @@ interface Way {
   sent: FactNo
   kind: string
   ends: Map<number, Fact>
-  kept: Set<number>
+  held: Set<number>
   overtaken: Set<number>
 }
 
@@ -65,7 +65,7 @@ export function linesOf(round: Pick<Round, 'replayed' | 'above' | 'endMs'>): Lin
       // A message that arrived and was then lost in a crash counts as delivered.
       const landed = packet.fate !== 'lost' && packet.arriveMs <= round.endMs
       const late =
-        copy === 0 && (way.overtaken.has(copy) || way.kept.has(copy) || packet.arriveMs - packet.departMs > boundMs)
+        copy === 0 && (way.overtaken.has(copy) || way.held.has(copy) || packet.arriveMs - packet.departMs > boundMs)
       const fate: Fate =
         packet.fate === 'lost' ? 'lost' : packet.fate === 'kept' || !landed ? 'open' : late ? 'late' : 'delivered'
       return [
@@ -95,7 +95,7 @@ function waysOf(facts: readonly Fact[]): Map<MessageId, Way> {
         sent: fact.n,
         kind: fact.body.kind,
         ends: new Map(),
-        kept: new Set(),
+        held: new Set(),
         overtaken: new Set(),
       })
     } else if (fact.kind === 'delivered' || fact.kind === 'lost') {
@@ -107,7 +107,7 @@ function waysOf(facts: readonly Fact[]): Map<MessageId, Way> {
       const latest = reached.get(link) ?? -1
       if (latest > way.sent) way.overtaken.add(fact.copy)
       else reached.set(link, way.sent)
-    } else if (fact.kind === 'held') ways.get(fact.message)?.kept.add(fact.copy)
+    } else if (fact.kind === 'held') ways.get(fact.message)?.held.add(fact.copy)
   }
   return ways
 }

@@ -100,9 +100,9 @@ export const firstSentence = (text: string): string => /^.*?[.?!](?= |$)/.exec(t
 
 /** Drops each entry whose fault fails `isCaused`, together with the notes that follow it. */
 export function onlyCaused(due: readonly Due[], isCaused: (entry: RunbookEntry) => boolean): Due[] {
-  let isKept = true
+  let isIncluded = true
   return due.filter(({ entry }) => {
-    if (entry.does !== undefined) isKept = isCaused(entry)
-    return isKept
+    if (entry.does !== undefined) isIncluded = isCaused(entry)
+    return isIncluded
   })
 }

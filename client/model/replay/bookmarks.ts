@@ -119,14 +119,16 @@ export function momentBeside(times: readonly SimMs[], nowMs: SimMs, by: 1 | -1):
   )
 }
 
-export type Keeping = Pick<Storage, 'getItem' | 'setItem'>
+export type BookmarkStorage = Pick<Storage, 'getItem' | 'setItem'>
 const keyOf = (digest: string): string => `netsplit-bookmarks-${digest}`
-const kept = z.array(z.object({ atMs: z.number().min(0), text: z.string().max(BOOKMARK_CHARS_MAX) })).max(BOOKMARKS_MAX)
+const storedBookmarksSchema = z
+  .array(z.object({ atMs: z.number().min(0), text: z.string().max(BOOKMARK_CHARS_MAX) }))
+  .max(BOOKMARKS_MAX)
 
 /** Loads the local bookmarks of the round with this digest. Returns none if storage is unavailable or invalid. */
-export function keptBookmarks(digest: string, storage: Keeping): Bookmark[] {
+export function loadBookmarks(digest: string, storage: BookmarkStorage): Bookmark[] {
   try {
-    return kept
+    return storedBookmarksSchema
       .parse(JSON.parse(storage.getItem(keyOf(digest)) ?? '[]'))
       .map(({ atMs, text }) => ({ atMs, text, own: true }))
   } catch {
@@ -135,7 +137,7 @@ export function keptBookmarks(digest: string, storage: Keeping): Bookmark[] {
 }
 
 /** Saves the local bookmarks. Returns false if the browser refuses. */
-export function keepBookmarks(digest: string, marks: readonly Bookmark[], storage: Keeping): boolean {
+export function saveBookmarks(digest: string, marks: readonly Bookmark[], storage: BookmarkStorage): boolean {
   try {
     storage.setItem(
       keyOf(digest),

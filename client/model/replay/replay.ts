@@ -110,7 +110,7 @@ function bandsOf(seen: Above, endMs: SimMs): TimeBand[] {
   const rows = bandRows(all)
   const fits = (at: number): boolean => (rows[at] ?? 0) < BAND_ROWS_MAX - 1
   if (all.every((_, at) => (rows[at] ?? 0) < BAND_ROWS_MAX)) return all
-  const kept = all.filter((_, at) => fits(at))
+  const separate = all.filter((_, at) => fits(at))
   const rest = all.filter((_, at) => !fits(at))
   const merged: TimeBand[] = []
   for (const band of rest) {
@@ -121,7 +121,7 @@ function bandsOf(seen: Above, endMs: SimMs): TimeBand[] {
       last.label = `${last.label}, ${band.label}`
     }
   }
-  return [...kept, ...merged].sort((a, b) => a.fromMs - b.fromMs)
+  return [...separate, ...merged].sort((a, b) => a.fromMs - b.fromMs)
 }
 
 /** Describes the nodes in a fault's parameters, e.g. `A B`. */

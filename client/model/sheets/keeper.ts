@@ -19,7 +19,7 @@ export interface Remote {
 }
 
 /** Where the latest edits are stored. `saving`: a write is pending. `nowhere`: only in this page's memory. */
-export type Kept = 'untouched' | 'saving' | 'server' | 'browser' | 'nowhere'
+export type SaveState = 'untouched' | 'saving' | 'server' | 'browser' | 'nowhere'
 
 /**
  * Saves a worksheet as it is edited: to browser storage at once, and to the server shortly after, at which point the
@@ -38,7 +38,7 @@ export class SheetKeeper {
   readonly isAhead = signal(false)
   /** Whether those edits are in browser storage. */
   readonly isInBrowser = signal(false)
-  readonly kept = computed((): Kept => {
+  readonly saveState = computed((): SaveState => {
     if (!this.isAhead.value) return (this.head.value?.revision ?? 0) > 0 ? 'server' : 'untouched'
     if (this.remote !== null && this.trouble.value === null && this.rival.value === null) return 'saving'
     return this.isInBrowser.value ? 'browser' : 'nowhere'
@@ -99,8 +99,8 @@ export class SheetKeeper {
     if (this.handIn.value === 'on-its-way') return Promise.resolve()
     this.handIn.value = 'on-its-way'
     return this.inTurn(async () => {
-      const isKept = await this.send((writer, work) => writer.handIn(work as unknown as Json))
-      this.handIn.value = isKept ? 'idle' : 'failed'
+      const isSaved = await this.send((writer, work) => writer.handIn(work as unknown as Json))
+      this.handIn.value = isSaved ? 'idle' : 'failed'
     })
   }
 

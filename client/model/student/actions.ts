@@ -153,11 +153,11 @@ export function deskOf(mission: Mission, self: Self, level: Level, before: Picke
     .map(request => ({ request, choices: offered('request', request), ...mission.describeRequest(self, request) }))
   const dock = offered(null, null)
 
-  const kept = messages.find(
+  const stillSelected = messages.find(
     each =>
       each.letter.n === before.letter && each.choices.length > 0 && (each.waits || each.letter.n === before.taken),
   )
-  const activeMessage = kept ?? messages.find(each => each.waits) ?? null
+  const activeMessage = stillSelected ?? messages.find(each => each.waits) ?? null
   const due = requests.filter(({ early, request }) => early !== true || request.n === before.takenRequest)
   const first = due.length === 0 ? requests : due
   const hotRequest = isPolicy ? null : (first.find(each => each.request.n === before.request) ?? first[0] ?? null)

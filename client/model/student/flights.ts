@@ -3,7 +3,7 @@ import { departShownMs } from '../../stage/flight.ts'
 import type { StagePacket } from '../../stage/scene.ts'
 import type { Seat } from './known.ts'
 
-export const FLIGHTS_KEPT = 48
+export const ANIMATED_PACKETS_MAX = 48
 
 /** The packets on a student's stage, which are shown only as they leave or approach the student's node. */
 export interface Flights {
@@ -31,7 +31,7 @@ export function makeFlights(): Flights {
         arriveMs: sent ? atMs + departShownMs : atMs,
         fate: sent ? 'fades' : 'arrives',
       }
-      flights = [...flights, packet].slice(-FLIGHTS_KEPT)
+      flights = [...flights, packet].slice(-ANIMATED_PACKETS_MAX)
     },
     at(nowMs) {
       if (flights.some(one => nowMs - one.arriveMs > departShownMs))

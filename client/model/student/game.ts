@@ -6,8 +6,8 @@ import type { ToClient } from '#shared/wire/messages.ts'
 import { fetchOwnWork } from '../../link/api/own-work.ts'
 import { connect } from '../../link/room/connection.ts'
 import type { Link } from '../../link/room/connection.ts'
-import { addressOfSeat, forgetSeat, keepSeat, keepTheme, keptSeat, keptTheme } from '../../link/storage/seats.ts'
-import type { KeptSeat, Theme } from '../../link/storage/seats.ts'
+import { addressOfSeat, forgetSeat, saveSeat, saveTheme, loadSeat, loadTheme } from '../../link/storage/seats.ts'
+import type { SavedSeat, Theme } from '../../link/storage/seats.ts'
 import { inOrder } from '../../link/room/in-order.ts'
 import { missionToCome } from '../../localized/missions.ts'
 import { describeRefusal } from '../../localized/refusals.ts'
@@ -18,8 +18,8 @@ import type { Hands } from './desk.ts'
 import { makeStudent } from './student.ts'
 import type { Student } from './known.ts'
 import { texts } from '../../texts/play.ts'
-import { keepInEntry, showAddress } from '../../link/page/history-entry.ts'
-import { keepInTab } from '../../link/storage/tab.ts'
+import { updateHistoryState, showAddress } from '../../link/page/history-entry.ts'
+import { setTabItem } from '../../link/storage/tab.ts'
 
 interface OwnPlace {
   cluster: string
@@ -97,7 +97,7 @@ export function makeGame({
     act: action => link.request('act', { action }),
   })
   const dials = makeDials({ hands, live, warn, metrics: () => student.recentMetrics.value })
-  const theme = signal(keptTheme())
+  const theme = signal(loadTheme())
   const place = computed<OwnPlace | null>(() => {
     const id = student.studentId.value
     for (const cluster of link.lobby.value?.clusters ?? []) {
@@ -157,26 +157,26 @@ export function makeGame({
 export function wearTheme({ theme }: Pick<Game, 'theme'>): void {
   effect(() => {
     document.documentElement.dataset['theme'] = theme.value
-    keepTheme(theme.value)
+    saveTheme(theme.value)
   })
 }
 
 /** An ended class sends no `welcome` but still accepts work, so save the seat once the server confirms its token. */
-async function keepEndedSeat(code: string, seat: KeptSeat): Promise<void> {
+async function saveSeatOfEndedClass(code: string, seat: SavedSeat): Promise<void> {
   if (seat.token === null) return
   showAddress(addressOfSeat(code, seat))
-  if (seat.token === keptSeat(code)?.token) return
-  if ((await fetchOwnWork({ code, key: seat.token })).ok) keepSeat(code, seat)
+  if (seat.token === loadSeat(code)?.token) return
+  if ((await fetchOwnWork({ code, key: seat.token })).ok) saveSeat(code, seat)
 }
 
 /** Joins a class with a stored seat, or with just a name to get a new one. */
-export function startGame(code: string, kept: KeptSeat): Game {
-  let seat = kept
+export function startGame(code: string, storedSeat: SavedSeat): Game {
+  let seat = storedSeat
   // A mission is loaded when its round begins. Server messages are queued until then.
   const needs = (name: string, message: unknown): Promise<unknown> | null =>
     name === 'self' ? missionToCome((message as ToClient['self']).mission) : null
   const proof = (): { token?: string; beside?: string } => {
-    const beside = keptSeat(code)?.token ?? null
+    const beside = loadSeat(code)?.token ?? null
     return seat.token !== null ? { token: seat.token } : beside === null ? {} : { beside }
   }
   const game = makeGame({
@@ -185,9 +185,9 @@ export function startGame(code: string, kept: KeptSeat): Game {
     link: hear => connect(code, () => ({ role: 'student', name: seat.name, ...proof() }), inOrder(hear, needs)),
     onWelcome: token => {
       seat = { ...seat, token }
-      keepSeat(code, seat)
-      keepInEntry({ seat: token })
-      keepInTab('somebody-else', null)
+      saveSeat(code, seat)
+      updateHistoryState({ seat: token })
+      setTabItem('somebody-else', null)
       // The URL restores the seat on another device, or in a browser without storage.
       showAddress(addressOfSeat(code, seat))
     },
@@ -201,11 +201,11 @@ export function startGame(code: string, kept: KeptSeat): Game {
     const by = link.refusedBy.value
     // Forget an invalid seat so that the student can get a new one.
     if (by !== 'removed' && by !== 'badToken' && by !== 'malformed') return
-    if (keptSeat(code)?.token === seat.token) forgetSeat(code)
+    if (loadSeat(code)?.token === seat.token) forgetSeat(code)
     showAddress(addressOfSeat(code, { ...seat, token: null }))
   })
   effect(() => {
-    if (link.refusedBy.value === 'ended') void keepEndedSeat(code, seat)
+    if (link.refusedBy.value === 'ended') void saveSeatOfEndedClass(code, seat)
   })
   let wasLost = false
   effect(() => {

@@ -17,9 +17,9 @@ import type { Crash, Did, Outcome, StudentNotice, Seat, Student } from './known.
 import { nodeClock } from './node-clock.ts'
 import { translateServerText } from '../../texts/said.ts'
 
-export const OUTCOMES_KEPT = 6
-const OPERATIONS_KEPT = 64
-const ANSWERED_KEPT = 64
+export const OUTCOMES_MAX = 6
+const OPERATIONS_MAX = 64
+const ANSWER_LABELS_MAX = 64
 
 /**
  * Creates the student's model, which is built from server messages. `now` returns page time in ms. `onGap` is called
@@ -82,7 +82,7 @@ export function makeStudent(
     outcomes.value = [
       { key: ++count, how, command: operations.get(request) ?? texts.aRequest, text, clockMs },
       ...outcomes.value,
-    ].slice(0, OUTCOMES_KEPT)
+    ].slice(0, OUTCOMES_MAX)
   }
 
   /** Applies a visible fact. Only live facts are animated and announced, not the history in a snapshot. */
@@ -95,13 +95,13 @@ export function makeStudent(
           atMs: one.atMs,
           deadlineAtMs: one.atMs,
         })
-        return keep(operations, one.request, command, OPERATIONS_KEPT)
+        return setBounded(operations, one.request, command, OPERATIONS_MAX)
       }
       case 'acted': {
         if (live && one.rule === null) onDid(one.action)
         const label = here.mission.actions[one.action.kind]?.label(here.self)
         return one.rule === null && one.action.letter !== undefined && label !== undefined
-          ? keep(answered, one.action.letter, label, ANSWERED_KEPT)
+          ? setBounded(answered, one.action.letter, label, ANSWER_LABELS_MAX)
           : undefined
       }
       case 'sent':
@@ -263,7 +263,7 @@ export function makeStudent(
 }
 
 /** Sets an entry, and evicts the oldest if there are more than `max`. */
-function keep(map: Map<number, string>, key: number, value: string, max: number): void {
+function setBounded(map: Map<number, string>, key: number, value: string, max: number): void {
   map.set(key, value)
   const oldest = map.keys().next()
   if (map.size > max && oldest.done !== true) map.delete(oldest.value)

@@ -33,7 +33,7 @@ export interface Beside {
 interface Forking {
   label: string
   atMs: SimMs
-  kept: number
+  replayedCount: number
   taken: readonly NodeId[]
   /** Recorded decisions that no longer apply in the fork. */
   dropped: readonly { node: NodeId; atMs: SimMs; did: string; cause: Forked['dropped'][number]['cause']; why: string }[]
@@ -85,7 +85,7 @@ export function* branchSteps(
     fork: {
       label: alternative.label,
       atMs,
-      kept: forked.kept,
+      replayedCount: forked.appliedCount,
       taken: [...new Set(forked.takenOver.map(({ seat }) => nodes[seat] ?? ''))],
       dropped: forked.dropped.flatMap(({ input: no, cause, why }) => {
         const input = inputs[no]

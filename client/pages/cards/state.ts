@@ -1,6 +1,6 @@
 import { effect, signal } from '@preact/signals'
 import { showAddress } from '../../link/page/history-entry.ts'
-import { keepTheme, keptTheme } from '../../link/storage/seats.ts'
+import { saveTheme, loadTheme } from '../../link/storage/seats.ts'
 
 /** The URL fragment without `#`: a card id, `reading`, `terms`, or empty for all cards. */
 export const urlFragment = signal(location.hash.slice(1))
@@ -28,11 +28,11 @@ export function toggleNotes(): void {
   showAddress(url)
 }
 
-export const theme = signal(keptTheme())
+export const theme = signal(loadTheme())
 
 export function toggleTheme(): void {
   theme.value = theme.value === 'dark' ? 'light' : 'dark'
-  keepTheme(theme.value)
+  saveTheme(theme.value)
 }
 
 const { dataset } = document.documentElement

@@ -15,7 +15,7 @@ import type { Homework } from './homework.ts'
 /** Shows the exercise, the student's name and their attempts so far. */
 export function Brief({ homework, onPlay }: { homework: Homework; onPlay: () => void }) {
   const { exercise, mission } = homework.task
-  const { name, tries: keptTries } = homework.kept.value
+  const { name, tries: storedAttempts } = homework.stored.value
   const seat = homework.seat.value
   const tries = homework.tries.value
   const role = mission.lesson.roles?.[exercise.role ?? '']
@@ -66,7 +66,7 @@ export function Brief({ homework, onPlay }: { homework: Homework; onPlay: () => 
               autocomplete="name"
               value={name}
               aria-invalid={refused !== ''}
-              onInput={event => homework.keep({ name: event.currentTarget.value })}
+              onInput={event => homework.save({ name: event.currentTarget.value })}
             />
             <small role={refused === '' ? undefined : 'alert'}>{refused || texts.nameNote}</small>
           </label>
@@ -79,7 +79,7 @@ export function Brief({ homework, onPlay }: { homework: Homework; onPlay: () => 
             . <span class="quiet">{texts.notYou}</span>
           </p>
         )}
-        {keptTries.length > tries.length && <Notice kind="info">{texts.outdated}</Notice>}
+        {storedAttempts.length > tries.length && <Notice kind="info">{texts.outdated}</Notice>}
         {tries.length > 0 && <Tries homework={homework} />}
         <div>
           <Button kind={tries.length === 0 ? 'primary' : 'plain'} type="submit" icon="play">
@@ -103,7 +103,7 @@ function Tries({ homework }: { homework: Homework }) {
             type="radio"
             name="try"
             checked={code === homework.chosen.value?.code}
-            onChange={() => homework.keep({ chosen: code })}
+            onChange={() => homework.save({ chosen: code })}
           />
           <b>{texts.earned(solution.claimed.earned, par?.total ?? null)}</b>
         </label>

@@ -58,7 +58,7 @@ export function Desk({ homework, atSheets, onPlay }: Props) {
         }
       />
       <main key={step} aria-busy={step > 0 && work === undefined}>
-        {!homework.isKept.value && <Notice kind="info">{texts.keepsNothing}</Notice>}
+        {!homework.isPersisted.value && <Notice kind="info">{texts.keepsNothing}</Notice>}
         {step === 0 && <Brief homework={homework} onPlay={onPlay} />}
         {work !== undefined && (
           <Worksheet

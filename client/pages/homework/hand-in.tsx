@@ -44,7 +44,7 @@ export function HandIn({ homework, sheets, own }: { homework: Homework; sheets: 
   const [sent, setSent] = useState<string | null>(null)
   const [made, setMade] = useState<Made | null>(null)
   if (chosen === null && handed === null) return null
-  const typed = cleanName(homework.kept.value.name)
+  const typed = cleanName(homework.stored.value.name)
   const name = homework.seat.value?.name ?? (typed.ok ? typed.name : null)
   const refusal = chosen === null || sheets === null ? texts.playFirst : name === null ? texts.nameFirst : null
   const makeCode = (why: string | null): void => {

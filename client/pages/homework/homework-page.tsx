@@ -11,37 +11,37 @@ import { Desk } from './desk.tsx'
 import type { Homework } from './homework.ts'
 
 /** A running round is saved periodically, because no unload event fires when a laptop loses power. */
-const KEEP_EVERY_MS = 5_000
+const AUTOSAVE_INTERVAL_MS = 5_000
 
 /** `/homework`: switches between the workspace and the round that is started from it. */
 export function HomeworkPage({ homework }: { homework: Homework }) {
   const { exercise, mission } = homework.task
   const choice: SoloChoice = { ...exercise, mission, chaos: true, hidden: false }
-  const [solo, setSolo] = useState(() => roundInText(homework.kept.peek().round ?? '', choice))
+  const [solo, setSolo] = useState(() => roundInText(homework.stored.peek().round ?? '', choice))
   const [hasPlayed, setPlayed] = useState(false)
   const isOver = solo?.over.value === true
-  const keep = (playing: Solo): void => homework.keep({ round: textOfRound(playing) })
+  const saveRound = (playing: Solo): void => homework.save({ round: textOfRound(playing) })
   useEffect(() => {
     if (solo === null) return
     if (isOver) {
-      keep(solo)
-      homework.keepTry(solo)
+      saveRound(solo)
+      homework.saveAttempt(solo)
       return
     }
-    const timer = setInterval(() => solo.link.lobby.peek().paused || keep(solo), KEEP_EVERY_MS)
+    const timer = setInterval(() => solo.link.lobby.peek().paused || saveRound(solo), AUTOSAVE_INTERVAL_MS)
     return () => clearInterval(timer)
   }, [solo, isOver])
 
   if (solo === null) return <Desk homework={homework} atSheets={hasPlayed} onPlay={() => setSolo(startSolo(choice))} />
   const goOn = (): void => {
-    homework.keep({ chosen: homework.keepTry(solo), round: null })
+    homework.save({ chosen: homework.saveAttempt(solo), round: null })
     setPlayed(true)
     setSolo(null)
   }
   return (
     <Playing
       solo={solo}
-      keep={keep}
+      onSave={saveRound}
       isWhole
       offersSheets={false}
       onAgain={again => setSolo(startSolo(again))}

@@ -7,33 +7,33 @@ import { fetchOwnPass } from '../../link/api/homework.ts'
 import type { ApiResult } from '../../link/api/http.ts'
 import { enrol } from '../../link/api/work.ts'
 import { keepsNothing } from '../../link/storage/attempt.ts'
-import { keepSeat } from '../../link/storage/seats.ts'
+import { saveSeat } from '../../link/storage/seats.ts'
 import type { Solo } from '../../solo/solo-game.ts'
-import { keepAt, keptAt, keyOf } from './kept.ts'
-import type { Kept } from './kept.ts'
+import { writeStoredHomework, readStoredHomework, keyOf } from './kept.ts'
+import type { StoredHomework } from './kept.ts'
 import type { Opened, OwnSeat } from './opening.ts'
 
 /** Maximum number of stored attempts. Beyond it, the lowest-scoring attempt that is not selected is dropped. */
 const TRIES_MAX = 6
 
 /** A finished attempt. `code` is its encoded form, which is both stored and submitted. */
-export interface KeptTry {
+export interface Attempt {
   code: string
   solution: Solution
 }
 
 /** Page state for one student's homework. */
 export interface Homework extends Omit<Opened, 'seat'> {
-  readonly kept: ReadonlySignal<Kept>
+  readonly stored: ReadonlySignal<StoredHomework>
   /** False if browser storage is unavailable or the last write failed. */
-  readonly isKept: ReadonlySignal<boolean>
+  readonly isPersisted: ReadonlySignal<boolean>
   readonly seat: ReadonlySignal<OwnSeat | null>
   /** Oldest first. Omits attempts played with another version of the game. */
-  readonly tries: ReadonlySignal<readonly KeptTry[]>
-  readonly chosen: ReadonlySignal<KeptTry | null>
-  keep(change: Partial<Kept>): void
+  readonly tries: ReadonlySignal<readonly Attempt[]>
+  readonly chosen: ReadonlySignal<Attempt | null>
+  save(change: Partial<StoredHomework>): void
   /** Stores a finished round as an attempt and returns its code. */
-  keepTry(solo: Solo): string
+  saveAttempt(solo: Solo): string
   /**
    * Returns the student's seat, enrolling under the typed name if there is none. Never takes over another student's
    * seat, even one with the same name.
@@ -44,10 +44,10 @@ export interface Homework extends Omit<Opened, 'seat'> {
 export function makeHomework(opened: Opened): Homework {
   const { code, task } = opened
   const key = keyOf(code, task.exercise.id)
-  const kept = signal(keptAt(key))
-  const isKept = signal(!keepsNothing())
+  const stored = signal(readStoredHomework(key))
+  const isPersisted = signal(!keepsNothing())
   const seat = signal(opened.seat)
-  const codes = computed(() => kept.value.tries)
+  const codes = computed(() => stored.value.tries)
   const tries = computed(() =>
     codes.value.flatMap(one => {
       const read = readSolution(one, [task])
@@ -56,22 +56,22 @@ export function makeHomework(opened: Opened): Homework {
   )
   // Another tab may write the same key, so pick up its changes.
   addEventListener('storage', event => {
-    if (event.key === key) kept.value = keptAt(key)
+    if (event.key === key) stored.value = readStoredHomework(key)
   })
 
-  function keep(change: Partial<Kept>): void {
-    kept.value = { ...kept.peek(), ...change }
-    isKept.value = keepAt(key, kept.peek())
+  function save(change: Partial<StoredHomework>): void {
+    stored.value = { ...stored.peek(), ...change }
+    isPersisted.value = writeStoredHomework(key, stored.peek())
   }
 
-  function keepTry(solo: Solo): string {
+  function saveAttempt(solo: Solo): string {
     const claimed = reportedResultOf({ earned: solo.score().earned, digest: solo.link.sim.digest() })
     const made = roundCodeOf(task, { moves: movesIn(task.mission, solo.soFar()), claimed })
     const others = tries.peek().filter(one => one.code !== made)
     const [poorest] = others
-      .filter(one => others.length >= TRIES_MAX && one.code !== kept.peek().chosen)
+      .filter(one => others.length >= TRIES_MAX && one.code !== stored.peek().chosen)
       .toSorted((a, b) => a.solution.claimed.earned - b.solution.claimed.earned)
-    keep({ tries: [...others.filter(one => one !== poorest).map(one => one.code), made] })
+    save({ tries: [...others.filter(one => one !== poorest).map(one => one.code), made] })
     return made
   }
 
@@ -79,10 +79,10 @@ export function makeHomework(opened: Opened): Homework {
   let taking: Promise<ApiResult<OwnSeat>> | null = null
   async function newSeat(): Promise<ApiResult<OwnSeat>> {
     if (token === null) {
-      const given = await enrol(code, kept.peek().name)
+      const given = await enrol(code, stored.peek().name)
       if (!given.ok) return given
       token = given.value.token
-      keepSeat(code, { name: given.value.student.name, token })
+      saveSeat(code, { name: given.value.student.name, token })
     }
     const passResult = await fetchOwnPass({ code, key: token }, task.exercise.id)
     if (!passResult.ok) return passResult
@@ -92,13 +92,13 @@ export function makeHomework(opened: Opened): Homework {
 
   return {
     ...opened,
-    kept,
-    isKept,
+    stored,
+    isPersisted,
     seat,
     tries,
-    chosen: computed(() => tries.value.find(one => one.code === kept.value.chosen) ?? tries.value.at(-1) ?? null),
-    keep,
-    keepTry,
+    chosen: computed(() => tries.value.find(one => one.code === stored.value.chosen) ?? tries.value.at(-1) ?? null),
+    save,
+    saveAttempt,
     takeSeat() {
       const held = seat.peek()
       if (held !== null) return Promise.resolve({ ok: true, value: held })

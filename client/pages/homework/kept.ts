@@ -3,7 +3,7 @@ import { attempt } from '../../link/storage/attempt.ts'
 
 /** The state of one exercise in `localStorage`. */
 
-const keptShape = z.object({
+const storedHomeworkSchema = z.object({
   /** The name typed by a student who has no seat yet. */
   name: z.string(),
   /** The round in progress, serialised. */
@@ -14,19 +14,19 @@ const keptShape = z.object({
   /** Worksheet answers, keyed by `formKey`. */
   answers: z.record(z.string(), z.string()),
 })
-export type Kept = z.infer<typeof keptShape>
+export type StoredHomework = z.infer<typeof storedHomeworkSchema>
 
-const nothing: Kept = { name: '', round: null, tries: [], chosen: null, answers: {} }
+const nothing: StoredHomework = { name: '', round: null, tries: [], chosen: null, answers: {} }
 
 export const keyOf = (code: string, exercise: string): string => `netsplit-homework-${code}-${exercise}`
 
 /** Returns the stored state, or an empty one if it is missing or malformed. */
-export const keptAt = (key: string): Kept =>
-  attempt(() => keptShape.parse(JSON.parse(localStorage.getItem(key) ?? '')), nothing)
+export const readStoredHomework = (key: string): StoredHomework =>
+  attempt(() => storedHomeworkSchema.parse(JSON.parse(localStorage.getItem(key) ?? '')), nothing)
 
 /** Writes the state and returns whether that succeeded. */
-export const keepAt = (key: string, kept: Kept): boolean =>
+export const writeStoredHomework = (key: string, stored: StoredHomework): boolean =>
   attempt(() => {
-    localStorage.setItem(key, JSON.stringify(kept))
+    localStorage.setItem(key, JSON.stringify(stored))
     return true
   }, false)

@@ -2,7 +2,7 @@ import { readCode } from '#shared/classroom/class-code.ts'
 import type { Task } from '#shared/lesson/homework/code/solution.ts'
 import type { OwnPass } from '#shared/wire/homework.ts'
 import { fetchOwnPass, openExercise } from '../../link/api/homework.ts'
-import { keptSeat } from '../../link/storage/seats.ts'
+import { loadSeat } from '../../link/storage/seats.ts'
 import { loadMission } from '../../localized/missions.ts'
 import { texts } from '../../texts/homework.ts'
 
@@ -25,7 +25,7 @@ export async function open(search: string): Promise<{ ok: true; value: Opened } 
   const code = readCode(params.get('class') ?? '')
   const id = params.get('exercise') ?? ''
   if (code === null || !/^\w+$/.test(id)) return { ok: false, reason: texts.unopened.address }
-  const token = keptSeat(code)?.token ?? ''
+  const token = loadSeat(code)?.token ?? ''
   const [exerciseResult, own] = await Promise.all([
     openExercise({ code, key: token }, id),
     token === '' ? null : fetchOwnPass({ code, key: token }, id),

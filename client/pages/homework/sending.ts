@@ -8,7 +8,7 @@ import type { Item, OwnHead } from '#shared/wire/work.ts'
 import { fetchOwnWork } from '../../link/api/own-work.ts'
 import { pieceWriter } from '../../link/api/work.ts'
 import { texts } from '../../texts/homework.ts'
-import type { Homework, KeptTry } from './homework.ts'
+import type { Homework, Attempt } from './homework.ts'
 
 /** This student's submissions, as last fetched from the server. */
 export interface OwnPieces {
@@ -34,7 +34,7 @@ export function useOwnPieces({ code, seat }: Homework): OwnPieces {
  * Submits an attempt and all non-blank worksheets. Returns null once the server has persisted everything, otherwise an
  * error message. Safe to retry.
  */
-export async function send(homework: Homework, chosen: KeptTry, sheets: readonly SheetWork[]): Promise<string | null> {
+export async function send(homework: Homework, chosen: Attempt, sheets: readonly SheetWork[]): Promise<string | null> {
   const { exercise } = homework.task
   const seat = await homework.takeSeat()
   if (!seat.ok) return seat.reason

@@ -5,7 +5,7 @@ import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import { hexOfText } from '#shared/sim/engine/hash.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import { useSteps } from '../../components/hooks/use-steps.ts'
-import type { Homework, KeptTry } from './homework.ts'
+import type { Homework, Attempt } from './homework.ts'
 
 /**
  * Returns a key that identifies a worksheet's set of fields. Attempts whose worksheets have the same fields share their
@@ -14,7 +14,7 @@ import type { Homework, KeptTry } from './homework.ts'
 const formOf = ({ sheet, given }: SheetWork): string =>
   `${sheet} ${hexOfText(JSON.stringify(sheetOf(sheet).blank(given)))}`
 
-function* blankSteps({ task }: Homework, { solution }: KeptTry): Generator<unknown, SheetWork[], void> {
+function* blankSteps({ task }: Homework, { solution }: Attempt): Generator<unknown, SheetWork[], void> {
   const played = yield* playSteps(task.mission, task.exercise, solution.moves)
   assert(played.ok, 'a try that was played here can be played again')
   return yield* blankSheetSteps(task, played.outcome)
@@ -26,10 +26,10 @@ function* blankSteps({ task }: Homework, { solution }: KeptTry): Generator<unkno
  */
 export function useSheets(homework: Homework): { sheets: SheetWork[] | null; write: (work: SheetWork) => void } {
   const chosen = homework.chosen.value
-  const { answers } = homework.kept.value
+  const { answers } = homework.stored.value
   const blanks = useSteps(() => chosen && blankSteps(homework, chosen), [chosen?.code])
   return {
     sheets: blanks?.map(blank => withAnswers(blank, answers[formOf(blank)] ?? '') ?? blank) ?? null,
-    write: work => homework.keep({ answers: { ...homework.kept.peek().answers, [formOf(work)]: answersOf(work) } }),
+    write: work => homework.save({ answers: { ...homework.stored.peek().answers, [formOf(work)]: answersOf(work) } }),
   }
 }

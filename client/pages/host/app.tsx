@@ -12,7 +12,7 @@ import { picked } from './lesson/ask/picked.ts'
 import { PollSheet } from './lesson/ask/ask-sheet.tsx'
 import { Debrief } from './class/debrief.tsx'
 import { MarksLink } from '../../components/class/marks-link.tsx'
-import { EndSheet, KeepOrDelete, titleOf } from './class/end.tsx'
+import { EndSheet, RetentionControls, titleOf } from './class/end.tsx'
 import { PeopleSheet } from './class/people.tsx'
 import { runbookNow } from './lesson/runbook-panel.tsx'
 import { SessionFrame } from './session/frame.tsx'
@@ -194,7 +194,7 @@ function DeletedByDate({ session }: { session: Session }) {
       <TopBar />
       <main>
         <h1>{titleOf(session)}</h1>
-        <KeepOrDelete session={session} onBack={() => location.reload()} />
+        <RetentionControls session={session} onBack={() => location.reload()} />
         <OpenAnother />
       </main>
     </div>
@@ -231,7 +231,7 @@ function Ended({ session }: { session: Session }) {
         <p>
           <MarksLink code={session.code} secret={session.secret} />: {texts.link.workGoesOn}
         </p>
-        <KeepOrDelete session={session} />
+        <RetentionControls session={session} />
         <OpenAnother kind="primary" />
       </main>
     </div>

@@ -7,7 +7,7 @@ import { CodeBoxes } from '../../components/class/code-boxes.tsx'
 import { Button } from '../../components/controls.tsx'
 import { Icon } from '../../components/icon.tsx'
 import { glance } from '../../link/api/classes.ts'
-import { keepSeat, keptSeat, wayToPlay } from '../../link/storage/seats.ts'
+import { saveSeat, loadSeat, wayToPlay } from '../../link/storage/seats.ts'
 import { LANGUAGES, chooseLanguage, language } from '../../texts/language.ts'
 import type { Language } from '../../texts/language.ts'
 import { texts as common } from '../../texts/common.ts'
@@ -18,7 +18,7 @@ import { translateServerText } from '../../texts/said.ts'
 import type { LeftOut } from '#shared/classroom/class-code.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { showAddress } from '../../link/page/history-entry.ts'
-import { keepInTab } from '../../link/storage/tab.ts'
+import { setTabItem } from '../../link/storage/tab.ts'
 
 /** State of the lookup of the typed class code. */
 type Looked =
@@ -60,7 +60,7 @@ function useLook(code: string): Looked {
 
 function LookedLine({ looked, lost }: { looked: Looked; lost: LeftOut | null }) {
   const open = looked.state === 'found' && looked.found.phase !== 'closed'
-  const held = looked.state === 'found' ? keptSeat(looked.found.code) : null
+  const held = looked.state === 'found' ? loadSeat(looked.found.code) : null
   return (
     <p class="join-found" id="join-found" role="status">
       {open && (
@@ -125,7 +125,7 @@ function StudentForm({ start }: { start: string }) {
   const [isKeen, setIsKeen] = useState(false)
   const looked = useLook(code)
   const open = looked.state === 'found' && looked.found.phase !== 'closed'
-  const seat = open && !isSomebodyElse ? keptSeat(code) : null
+  const seat = open && !isSomebodyElse ? loadSeat(code) : null
   const held = seat?.token === null || seat === null ? null : seat
   // The back/forward cache may restore the page as it was before a seat was stored. Re-render, or joining again would
   // take a second seat.
@@ -164,9 +164,9 @@ function StudentForm({ start }: { start: string }) {
       return
     }
     // Do not overwrite the stored seat until the server has assigned a new one.
-    const isSecond = typeof keptSeat(code)?.token === 'string'
-    if (isSecond) keepInTab('somebody-else', clean.name)
-    location.assign(wayToPlay(code, clean.name, !isSecond && keepSeat(code, { name: clean.name, token: null })))
+    const isSecond = typeof loadSeat(code)?.token === 'string'
+    if (isSecond) setTabItem('somebody-else', clean.name)
+    location.assign(wayToPlay(code, clean.name, !isSecond && saveSeat(code, { name: clean.name, token: null })))
   }
 
   return (

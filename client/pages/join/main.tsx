@@ -1,11 +1,11 @@
 import '../../style/index.css'
 import './join.css'
-import { codeInAddress, keptTheme } from '../../link/storage/seats.ts'
+import { codeInAddress, loadTheme } from '../../link/storage/seats.ts'
 import { JoinPage } from './join-page.tsx'
 import { texts } from '../../texts/join.ts'
 import { mount } from '../../components/mount.ts'
 import { ownPath } from '../../link/page/paths.ts'
 
-document.documentElement.dataset['theme'] = keptTheme()
+document.documentElement.dataset['theme'] = loadTheme()
 document.title = texts.joinPageTitle
 mount(<JoinPage code={codeInAddress({ search: location.search, hash: location.hash, pathname: ownPath() })} />)

@@ -2,7 +2,7 @@ import '../../style/index.css'
 import './missing.css'
 import { Wordmark } from '../../components/stage/brand.tsx'
 import { FogPanel } from '../../components/stage/fog-panel.tsx'
-import { keptTheme } from '../../link/storage/seats.ts'
+import { loadTheme } from '../../link/storage/seats.ts'
 import { mount } from '../../components/mount.ts'
 import { texts as all } from '../../texts/common.ts'
 import { pathTo } from '../../link/page/paths.ts'
@@ -10,7 +10,7 @@ import { pathTo } from '../../link/page/paths.ts'
 const texts = all.missing
 
 /** The "not found" page, with a link to the start page. */
-document.documentElement.dataset['theme'] = keptTheme()
+document.documentElement.dataset['theme'] = loadTheme()
 document.title = `Netsplit: ${texts.title}`
 mount(
   <FogPanel>

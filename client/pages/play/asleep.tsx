@@ -5,7 +5,7 @@ import { useEffect, useState } from 'preact/hooks'
 import { secondsText } from '#shared/i18n/format.ts'
 import { PAUSE_MS_MAX } from '#shared/sim/model/limits.ts'
 import { KeyButton } from '../../components/controls.tsx'
-import { keepInTab, keptInTab } from '../../link/storage/tab.ts'
+import { setTabItem, getTabItem } from '../../link/storage/tab.ts'
 import type { Game } from '../../model/student/game.ts'
 import type { Seat } from '../../model/student/known.ts'
 import { texts } from '../../texts/play.ts'
@@ -15,7 +15,7 @@ export const ASLEEP_AFTER_MS = 2_000
 
 const GUESSES = ['nothing', 'clock', 'peers'] as const
 type Guess = (typeof GUESSES)[number]
-const keptGuess = (): Guess | undefined => GUESSES.find(one => one === keptInTab('guess'))
+const storedGuess = (): Guess | undefined => GUESSES.find(one => one === getTabItem('guess'))
 export const GUESS_SHORTCUTS = 'XYZ'
 
 /** Answers the visible pause question or bet if `key` is one of its shortcuts. */
@@ -30,7 +30,7 @@ export function pressGuess(key: string): void {
  * shortcuts because the digits belong to the node's actions.
  */
 export function Asleep({ game, seat, forMs }: { game: Game; seat: Seat; forMs: number }) {
-  const [guess, setGuess] = useState(keptGuess)
+  const [guess, setGuess] = useState(storedGuess)
   const { student, hands } = game
   const { id } = seat.self
   const t = texts.asleep
@@ -38,8 +38,8 @@ export function Asleep({ game, seat, forMs }: { game: Game; seat: Seat; forMs: n
     const before = student.woke.peek()
     return () => {
       const woke = student.woke.peek()
-      const guessed = keptGuess()
-      keepInTab('guess', null)
+      const guessed = storedGuess()
+      setTabItem('guess', null)
       // A pause can also end with a crash or with the end of the round.
       if (woke === null || woke === before || guessed === undefined) return
       const notice = student.notice.peek()
@@ -77,7 +77,7 @@ export function Asleep({ game, seat, forMs }: { game: Game; seat: Seat; forMs: n
             consequence={one === guess ? texts.yourAnswer : null}
             state={guess === undefined ? 'hot' : one === guess ? 'pressed' : 'rest'}
             onPress={() => {
-              keepInTab('guess', one)
+              setTabItem('guess', one)
               setGuess(one)
             }}
           />

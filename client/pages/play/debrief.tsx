@@ -157,7 +157,7 @@ export function Debrief({ game, lobby }: { game: Game; lobby: LobbyView }) {
             </section>
           )}
         </div>
-        <Mates game={game} note={texts.seatKept} rest={texts.nextRound} />
+        <Mates game={game} note={texts.seatReserved} rest={texts.nextRound} />
       </main>
       <LostBanner game={game} />
       <Meanings />

@@ -3,7 +3,7 @@ import { texts } from '../../texts/play.ts'
 import type { Game } from '../../model/student/game.ts'
 
 /** Footer that lists the cluster's seats and what the class is waiting for. */
-export function Mates({ game, note, rest = texts.keepOpen }: { game: Game; note: string; rest?: string }) {
+export function Mates({ game, note, rest = texts.changeLaptopHint }: { game: Game; note: string; rest?: string }) {
   const place = game.place.value
   return (
     <footer class="mates">

@@ -10,14 +10,14 @@ import { Button } from '../../components/controls.tsx'
 import { FogPanel } from '../../components/stage/fog-panel.tsx'
 import { RoundList } from '../../components/class/round-list.tsx'
 import { ToSheets } from '../../components/sheets/to-sheets.tsx'
-import { keptSeat, seatInAddress } from '../../link/storage/seats.ts'
+import { loadSeat, seatInAddress } from '../../link/storage/seats.ts'
 import { texts as joinTexts } from '../../texts/join.ts'
 import { texts } from '../../texts/play.ts'
 import type { Game } from '../../model/student/game.ts'
 import { pathTo } from '../../link/page/paths.ts'
 
 /** Returns the seat's token. The URL takes precedence, which also works without browser storage. */
-const tokenIn = (code: string): string | null => seatInAddress(location.hash)?.token ?? keptSeat(code)?.token ?? null
+const tokenIn = (code: string): string | null => seatInAddress(location.hash)?.token ?? loadSeat(code)?.token ?? null
 
 /** Short enough that homework set at the end of a lesson appears before the students leave. */
 const POLL_INTERVAL_MS = 20_000

@@ -1,13 +1,13 @@
 import { Button, FogPanel, Wordmark } from '../../components/index.ts'
-import type { KeptSeat } from '../../link/storage/seats.ts'
+import type { SavedSeat } from '../../link/storage/seats.ts'
 import { texts as joinTexts } from '../../texts/join.ts'
 import { texts } from '../../texts/play.ts'
 
 interface Props {
   /** The seat in the URL. Its name is untrusted, since it is chosen by the URL's author. */
-  carried: KeptSeat
+  carried: SavedSeat
   /** The seat that this browser holds in the same class. */
-  own: KeptSeat | null
+  own: SavedSeat | null
   onTake: () => void
   onLeave: () => void
 }

@@ -1,6 +1,6 @@
 import '../../style/index.css'
 import './preflight.css'
-import { keptTheme } from '../../link/storage/seats.ts'
+import { loadTheme } from '../../link/storage/seats.ts'
 import { mount } from '../../components/mount.ts'
 import { texts } from '../../texts/preflight.ts'
 import { PreflightPage } from './preflight-page.tsx'
@@ -8,6 +8,6 @@ import { PreflightPage } from './preflight-page.tsx'
 /** Test duration, 10 to 60 s. Override it with `?seconds=10` for a quick check. */
 const seconds = Math.min(60, Math.max(10, Number(new URLSearchParams(location.search).get('seconds') ?? 45) || 45))
 
-document.documentElement.dataset['theme'] = keptTheme()
+document.documentElement.dataset['theme'] = loadTheme()
 document.title = texts.pageTitle
 mount(<PreflightPage lengthMs={seconds * 1_000} />)

@@ -5,7 +5,7 @@ import { CopyText } from '../../components/class/copy-link.tsx'
 import { Icon } from '../../components/icon.tsx'
 import { LampGlyph } from '../../components/panels.tsx'
 import { tryLine } from './probe.ts'
-import { keptTheme } from '../../link/storage/seats.ts'
+import { loadTheme } from '../../link/storage/seats.ts'
 import { findingsOf, lineNeedsMs, NOTHING_SEEN, overallOf, reportOf } from './findings.ts'
 import type { Finding, Seen } from './findings.ts'
 import { texts } from '../../texts/preflight.ts'
@@ -48,7 +48,7 @@ function Trial({ lengthMs, onAgain }: { lengthMs: number; onAgain: () => void })
     const line = tryLine()
     const join = tryJoin()
     const clock = watchClock()
-    const picture = watchPicture(stage.current, keptTheme())
+    const picture = watchPicture(stage.current, loadTheme())
     const startMs = performance.now()
     const stop = (): void => {
       clearInterval(timer)

@@ -1,10 +1,10 @@
 import '../../style/index.css'
 import './privacy.css'
-import { keptTheme } from '../../link/storage/seats.ts'
+import { loadTheme } from '../../link/storage/seats.ts'
 import { mount } from '../../components/mount.ts'
 import { texts } from '../../texts/privacy.ts'
 import { PrivacyPage } from './privacy.tsx'
 
-document.documentElement.dataset['theme'] = keptTheme()
+document.documentElement.dataset['theme'] = loadTheme()
 document.title = texts.pageTitle
 mount(<PrivacyPage />)

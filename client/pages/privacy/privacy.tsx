@@ -3,7 +3,7 @@ import { useEffect, useState } from 'preact/hooks'
 // Imported through the index: a module shared only by this page and the start page would become an extra chunk for the
 // start page to load.
 import { spaced, Wordmark } from '../../components/index.ts'
-import { ClassKeeping } from '../../components/class/class-keeping.tsx'
+import { ClassRetention } from '../../components/class/class-keeping.tsx'
 import { fetchRetentionPolicy } from '../../link/api/retention.ts'
 import { dropClass, heldClasses } from '../../link/storage/held-classes.ts'
 import { chooseLanguage, language, LANGUAGES } from '../../texts/language.ts'
@@ -61,10 +61,10 @@ export function PrivacyPage() {
           <section>
             <h2>{until.title}</h2>
             <p>
-              <b>{until.description(keeps === null ? texts.unknownDays : texts.days(keeps.keepDays))}</b>
+              <b>{until.description(keeps === null ? texts.unknownDays : texts.days(keeps.retentionDays))}</b>
             </p>
-            {keeps !== null && keeps.keepWorkDays > keeps.keepDays && (
-              <p>{until.withWork(texts.days(keeps.keepWorkDays))}</p>
+            {keeps !== null && keeps.workRetentionDays > keeps.retentionDays && (
+              <p>{until.withWork(texts.days(keeps.workRetentionDays))}</p>
             )}
             <p>{until.back}</p>
             <p>{until.instructor}</p>
@@ -83,7 +83,7 @@ export function PrivacyPage() {
             <h2>{browser.title}</h2>
             <p>{browser.description}</p>
             <ul>
-              {browser.kept.map(text => (
+              {browser.storedItems.map(text => (
                 <li key={text}>{text}</li>
               ))}
             </ul>
@@ -125,7 +125,7 @@ function Classes() {
             {title !== code && <b>{title}</b>} <span class="mono">{spaced(code)}</span>
           </summary>
           {open === code && (
-            <ClassKeeping
+            <ClassRetention
               code={code}
               secret={secret}
               onDeleted={() => {
@@ -135,7 +135,7 @@ function Classes() {
               }}
             >
               <p role="status">{common.rounds.deleted}</p>
-            </ClassKeeping>
+            </ClassRetention>
           )}
         </details>
       ))}

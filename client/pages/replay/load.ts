@@ -140,7 +140,7 @@ async function textOf(response: Response, progress: (share: number | null, bytes
 }
 
 /** Fetches the facts that the server stored for a round, or returns null if it has none. */
-async function keptFacts(id: string, signal: AbortSignal): Promise<string | null> {
+async function fetchStoredFacts(id: string, signal: AbortSignal): Promise<string | null> {
   const response = await fetch(pathTo(`/api/recordings/${encodeURIComponent(id)}/facts`), { signal }).catch(() => null)
   return response?.ok === true ? textOf(response, () => undefined) : null
 }
@@ -178,7 +178,7 @@ async function replayedOf(
     return null
   })
   if (again !== null && (isOwn || isVouched(again))) return again
-  const facts = id === null ? null : readFacts((await keptFacts(id, signal)) ?? '', recording.header)
+  const facts = id === null ? null : readFacts((await fetchStoredFacts(id, signal)) ?? '', recording.header)
   if (facts !== null) return fromCache(recording, damage, facts)
   if (again === null) throw new Failed(texts.failed.broken)
   return again

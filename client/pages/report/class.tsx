@@ -70,10 +70,11 @@ export function ClassView({
   const reports = loaded.map(({ report }) => report)
   const [first] = loaded
   const sums = rowOf(reports)
-  const kept = columns.map((_, at) => sums[at] !== null)
+  const isColumnVisible = columns.map((_, at) => sums[at] !== null)
   const row = (values: readonly (string | null)[]) =>
     values.map(
-      (value, at) => kept[at] && <td key={columns[at]}>{value ?? <span class="quiet">{all.nothing}</span>}</td>,
+      (value, at) =>
+        isColumnVisible[at] && <td key={columns[at]}>{value ?? <span class="quiet">{all.nothing}</span>}</td>,
     )
   const students = loaded.flatMap(one =>
     namedSeats(one)
@@ -105,7 +106,7 @@ export function ClassView({
               <th scope="col">{texts.cluster}</th>
               {columns.map(
                 (key, at) =>
-                  kept[at] && (
+                  isColumnVisible[at] && (
                     <th scope="col" key={key}>
                       {short[key]}
                     </th>

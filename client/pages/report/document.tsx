@@ -117,7 +117,7 @@ export function Document({ loaded }: { loaded: Loaded }) {
             ...seats.map(({ seat: { node } }) => ({ value: node, label: node })),
           ]}
         />
-        {about?.classCode !== undefined && <a href={pathTo(`/privacy#${about.classCode}`)}>{texts.keeping}</a>}
+        {about?.classCode !== undefined && <a href={pathTo(`/privacy#${about.classCode}`)}>{texts.retention}</a>}
       </div>
       <main class="report-paper" ref={paper} tabIndex={-1}>
         {view === 'class' ? (

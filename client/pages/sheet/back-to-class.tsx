@@ -58,7 +58,7 @@ export function BackToClass({ code, now: { news, hasGoneOn, untilMs }, keeper }:
       {why !== null && (
         <p class={why === 'handed' ? undefined : 'is-called'}>
           <span>
-            <b>{texts.back[why]}</b> {!isHanded && keeper.kept.value !== 'nowhere' && texts.back.kept}
+            <b>{texts.back[why]}</b> {!isHanded && keeper.saveState.value !== 'nowhere' && texts.back.kept}
           </span>
           <Button kind="primary" icon="left" onClick={() => void goBack()}>
             {texts.back.key}

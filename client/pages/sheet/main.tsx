@@ -2,13 +2,13 @@ import '../../style/index.css'
 import './sheet.css'
 import { sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import { mount } from '../../components/mount.ts'
-import { keptTheme } from '../../link/storage/seats.ts'
+import { loadTheme } from '../../link/storage/seats.ts'
 import { language } from '../../texts/language.ts'
 import { texts } from '../../texts/sheet.ts'
 import { addressIn } from './address.ts'
 import { App } from './app.tsx'
 
 const address = addressIn(location.search)
-document.documentElement.dataset['theme'] = keptTheme()
+document.documentElement.dataset['theme'] = loadTheme()
 document.title = `${address.sheet === undefined ? texts.sheets : sheetTitle(address.sheet, language)}, Netsplit`
 mount(<App address={address} />)

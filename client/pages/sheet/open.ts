@@ -11,7 +11,7 @@ import type { Access } from '../../link/api/access.ts'
 import type { SheetAddress } from '../../link/page/sheet-address.ts'
 import { draftSlot, forgetDrafts } from '../../link/storage/drafts.ts'
 import { handedOver } from '../../link/storage/hand-over.ts'
-import { keptSeat, seatInAddress } from '../../link/storage/seats.ts'
+import { loadSeat, seatInAddress } from '../../link/storage/seats.ts'
 import { SheetKeeper } from '../../model/sheets/keeper.ts'
 import type { Remote } from '../../model/sheets/keeper.ts'
 import { roundMeant } from '../../model/sheets/occasion.ts'
@@ -31,7 +31,7 @@ export interface Unanswered {
 export async function findSitter(code: string | undefined): Promise<Sitter | Unanswered> {
   if (code === undefined) return { is: 'alone', why: 'no-class' }
   // Without browser storage, the seat token is in the URL.
-  const key = seatInAddress(location.hash)?.token ?? keptSeat(code)?.token ?? null
+  const key = seatInAddress(location.hash)?.token ?? loadSeat(code)?.token ?? null
   if (key === null) return { is: 'alone', why: 'no-seat' }
   const result = await fetchOwnWork({ code, key })
   if (result.ok) return { is: 'student', access: { code, key }, own: result.value }

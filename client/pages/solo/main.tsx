@@ -1,13 +1,13 @@
 import '../../style/index.css'
 import '../play/style/index.css'
 import './solo.css'
-import { keptTheme } from '../../link/storage/seats.ts'
+import { loadTheme } from '../../link/storage/seats.ts'
 import { mount } from '../../components/mount.ts'
 import { texts } from '../../texts/solo.ts'
 import { loadOpening, loadRounds } from './opening.ts'
 import { SoloPage } from './solo-page.tsx'
 
-document.documentElement.dataset['theme'] = keptTheme()
+document.documentElement.dataset['theme'] = loadTheme()
 document.title = texts.pageTitle
 mount(<SoloPage offered={await loadOpening()} />)
 // Preload everything a round needs during setup, so that the page then works offline.

@@ -1,8 +1,8 @@
 import { signal } from '@preact/signals'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { followed } from '../../components/course/followed.ts'
-import { keptPractised } from '../../link/storage/course.ts'
-import { keptInTab } from '../../link/storage/tab.ts'
+import { loadPractisedMissions } from '../../link/storage/course.ts'
+import { getTabItem } from '../../link/storage/tab.ts'
 import { stopOf, stops } from '../../localized/course.ts'
 import { loadMission } from '../../localized/missions.ts'
 import { nextStop } from '../../model/course/ready-courses.ts'
@@ -20,14 +20,14 @@ export async function loadRounds(): Promise<void> {
 }
 
 /** Returns the course progress stored in this browser. */
-export const progressHere = (): Progress => ({ course: followed.value, played: keptPractised() })
+export const progressHere = (): Progress => ({ course: followed.value, played: loadPractisedMissions() })
 
 /** Loads the mission named in the URL, or else the next one in the course. Rejects on a network failure. */
 export async function loadOpening(): Promise<Mission> {
   const requested = stopOf(new URLSearchParams(location.search).get('mission') ?? '')
   const stop = requested ?? nextStop(stops, progressHere()) ?? stops[0]
   // A round saved in this tab resumes immediately, so it needs the round module now.
-  const [mission] = await Promise.all([loadMission(stop?.id ?? ''), keptInTab('practice') !== null && loadRounds()])
+  const [mission] = await Promise.all([loadMission(stop?.id ?? ''), getTabItem('practice') !== null && loadRounds()])
   assert(mission !== null, 'the course has a mission')
   return mission
 }

@@ -5,19 +5,19 @@ import { After } from './after.tsx'
 import type { AfterProps } from './after.tsx'
 import { Button } from '../../components/controls.tsx'
 import { LatestBotLogs } from './hunt.tsx'
-import { keepRound } from '../../solo/kept-round.ts'
+import { saveRound } from '../../solo/kept-round.ts'
 import type { Solo } from '../../solo/solo-game.ts'
 import './solo.css'
 
 interface PlayingProps extends AfterProps {
   /** Called when the page is hidden or about to unload. */
-  keep?: (solo: Solo) => void
+  onSave?: (solo: Solo) => void
   /** If true, the round is scored to its planned end, so it can be fast-forwarded but not ended early. */
   isWhole?: boolean
 }
 
 /** A solo round, followed by its debrief. */
-export function Playing({ solo, keep = keepRound, isWhole = false, ...after }: PlayingProps) {
+export function Playing({ solo, onSave = saveRound, isWhole = false, ...after }: PlayingProps) {
   const { game, link } = solo
   const lobby = link.lobby.value
   const seat = game.student.seat.value
@@ -27,7 +27,7 @@ export function Playing({ solo, keep = keepRound, isWhole = false, ...after }: P
     const leave = (): void => {
       if (!link.lobby.peek().paused && !solo.over.peek()) link.pause(true)
       // A retry within a class page is not saved, since a reload returns to the class.
-      if (solo.choice.again === undefined) keep(solo)
+      if (solo.choice.again === undefined) onSave(solo)
     }
     const listening = new AbortController()
     document.addEventListener('visibilitychange', () => document.hidden && leave(), listening)

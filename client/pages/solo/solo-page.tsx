@@ -9,7 +9,7 @@ import { Tutorial } from '../play/tutorial.tsx'
 import { Choose } from './choose.tsx'
 import { rounds } from './opening.ts'
 import { Notice } from '../../components/slips.tsx'
-import { keepPractised } from '../../link/storage/course.ts'
+import { addPractisedMission } from '../../link/storage/course.ts'
 import { showAddress } from '../../link/page/history-entry.ts'
 
 /** `pendingChoice` is a round that was started before the round module had loaded. */
@@ -31,7 +31,7 @@ export function SoloPage({ offered }: { offered: Mission }) {
   const [choice, setChoice] = useState<SoloChoice | null>(null)
   const ended = shown.what === 'solo' && shown.solo.over.value ? shown.solo.choice.mission.id : null
   useEffect(() => {
-    if (ended !== null) keepPractised(ended)
+    if (ended !== null) addPractisedMission(ended)
   }, [ended])
   const play = (requested: SoloChoice): void => {
     if (parts === null) return setShown({ what: 'choose', pendingChoice: requested })

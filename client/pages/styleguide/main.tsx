@@ -46,8 +46,8 @@ function Guide({ theme }: { theme: 'dark' | 'light' }) {
           items={[
             { label: 'You are', value: 'C', note: 'Brisk Otter' },
             { label: 'Role', value: 'Follower' },
-            { label: 'Term', value: 2, keptIn: 'disk' },
-            { label: 'Timeout', value: '18 s', keptIn: 'memory' },
+            { label: 'Term', value: 2, storedIn: 'disk' },
+            { label: 'Timeout', value: '18 s', storedIn: 'memory' },
           ]}
         />
       </div>

@@ -54,7 +54,7 @@ export const texts: Translation<typeof english> = {
   },
   close: 'Cerrar',
   copyLink: { copy: 'Copiar', copied: 'Copiado.', select: 'Marcado. Pulsa Ctrl y C.' },
-  keyNotKept:
+  storageUnavailable:
     'Este navegador no guarda nada: ¿bloquea las cookies? La clave de tu clase queda en la barra de direcciones. Guarda esa página en marcadores, y no la proyectes. Los informes no tendrán nombres.',
   heldHere: 'Abiertas en este navegador',
   rounds: {

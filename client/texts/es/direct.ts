@@ -40,7 +40,7 @@ export const texts: Translation<typeof english> = {
     answered: (answered, total) => `${answered} de ${total} han respondido`,
     show: 'Mostrar a la clase',
     goOn: 'Seguir con la ronda',
-    keepStill: 'Quitarla sin seguir',
+    closeAndStayPaused: 'Quitarla sin seguir',
     this: 'Preguntar a todos',
     descriptionOutsideRound: 'La pregunta llega a todas las pantallas y al muro.',
     sendAfter: 'Preguntar a la clase',

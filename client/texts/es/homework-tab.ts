@@ -12,7 +12,7 @@ export const texts: Translation<typeof english> = {
     button: 'Retirar esta tarea',
     sure: 'Su dirección dejará de funcionar, y sus códigos se rechazarán. Quien haya empezado no podrá entregar.',
     yes: 'Retirarla',
-    keep: 'Conservarla',
+    cancel: 'Conservarla',
   },
   form: {
     title: 'Poner una tarea',

@@ -61,7 +61,7 @@ export const texts: Translation<typeof english> = {
     dark: 'Tema oscuro',
     close: 'Cerrar la clase',
     reallyClose: 'Sí, cerrar para todos',
-    keepOpen: 'Dejarla abierta',
+    cancelClose: 'Dejarla abierta',
     closeDescription:
       'Tus estudiantes salen de la clase, y nadie puede entrar ya. Las repeticiones y los informes se quedan el tiempo que elijas aquí.',
   },
@@ -133,7 +133,7 @@ export const texts: Translation<typeof english> = {
     p99: 'p99',
     replay: 'Repetición',
     none: 'nada',
-    kept: 'guardándose',
+    saving: 'guardándose',
     watch: 'Ver',
     watchOf: cluster => `Ver ${cluster}`,
     report: 'Informe',

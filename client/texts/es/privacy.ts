@@ -51,7 +51,7 @@ export const texts: Translation<typeof english> = {
   browser: {
     title: 'En tu navegador',
     description: 'No hay cookies. Tu propio navegador recuerda, solo para este servidor:',
-    kept: [
+    storedItems: [
       'tu nombre y tu puesto en cada clase, para que encuentres el camino de vuelta',
       'idioma, colores, sonido, qué curso sigues, y qué has practicado',
       'lo que escribiste en una ficha: en una clase hasta que lo tenga el servidor, sin clase para siempre',
@@ -68,7 +68,7 @@ export const texts: Translation<typeof english> = {
     description: 'Este navegador tiene las claves de estas clases.',
     gone: title => `La clase ${title} está borrada.`,
   },
-  keeping: {
+  retention: {
     title: 'Guardar o borrar esta clase',
     more: 'Qué se guarda, y quién lo ve',
     on: date => `Sus nombres, rondas y enlaces se borran el ${date}. En la semana siguiente puedes recuperar la clase.`,
@@ -82,7 +82,7 @@ export const texts: Translation<typeof english> = {
       `Por ahora no se borra nada por fecha: el reloj de este servidor dice ${says}, pero la última vez funcionó el ${ran}.`,
     never: 'Se queda hasta que la borres.',
     nameless: 'Ya no tiene nombres.',
-    keep: 'Guardarla',
+    retainFor: 'Guardarla',
     year: 'Un año',
     always: 'Hasta que la borre',
     names: 'Quitar los nombres',

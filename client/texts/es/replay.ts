@@ -185,7 +185,7 @@ export const texts: Translation<typeof english> = {
       said: (node, value) => `${node}: «${value}»`,
     },
     full: 'Hay 100 marcas. Quita una primero.',
-    notKept: 'Este navegador no guarda nada: las marcas se pierden al cerrar la página.',
+    storageUnavailable: 'Este navegador no guarda nada: las marcas se pierden al cerrar la página.',
   },
   tools: { report: 'Informe', compare: 'Comparar' },
   compare: {

@@ -14,7 +14,7 @@ export const texts: Translation<typeof english> = {
     button: 'Elegir una grabación',
     drop: 'O suelta aquí el archivo.',
   },
-  keeping: 'Guardar o borrar esta clase',
+  retention: 'Guardar o borrar esta clase',
   again: 'Otra vez',
   print: 'Imprimir',
   each: 'Una página por estudiante',

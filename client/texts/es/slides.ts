@@ -34,7 +34,7 @@ export const texts: Translation<typeof english> = {
     title: 'Para casa',
     nothing: 'Hoy nada. Gracias por jugar.',
     where: address => `En tu pantalla, y después en ${address}`,
-    keep: 'Abre ahora cada ficha y guarda su dirección. En casa, usa el mismo navegador.',
+    bookmarkHint: 'Abre ahora cada ficha y guarda su dirección. En casa, usa el mismo navegador.',
   },
   demo: {
     title: 'Un grupo de bots',

@@ -111,7 +111,7 @@ export class Newcomers {
     const { id, token } = newSeatToken()
     const { recordStore } = this.#context
     let gaveWay: string | null = null
-    const kept = await recordStore.change((record): Change => {
+    const result = await recordStore.change((record): Change => {
       gaveWay = this.givesWay(record, wants)
       const room = gaveWay === null ? null : removeStudent(record, gaveWay)
       const before = room?.ok === true ? room.record : record
@@ -119,10 +119,10 @@ export class Newcomers {
         ? joinClass(before, id, name, hashOf(token), this.#context.absent)
         : listStudent(before, id, name, hashOf(token))
     })
-    if (!kept.ok) return kept
+    if (!result.ok) return result
     // A joining student counts as connected already, although their page is not yet registered.
     this.#stays.set(id, { network, isHere: wants === 'seat', sinceMs: this.#now(), hereMs: 0, hasPlayed: false })
-    if (gaveWay === null && kept.record.students.length === STUDENTS_MAX)
+    if (gaveWay === null && result.record.students.length === STUDENTS_MAX)
       this.#context.connections.notifyInstructors({
         text: 'The list of this class is full. If names are invented, remove the first one and all like it. Names that have work you remove in Marks, under Students.',
         kind: 'warning',

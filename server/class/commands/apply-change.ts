@@ -27,11 +27,11 @@ export async function changeUnseen(
   reckon: Reckon,
   also?: Also,
 ): Promise<string | null> {
-  const kept = await context.recordStore.change(record => {
+  const result = await context.recordStore.change(record => {
     // A duplicate of the command may have been queued before the original completed.
     if (record.applied.includes(appliedMark(by))) return { ok: true, record }
     const changed = reckon(record)
     return changed.ok ? { ok: true, record: applied(changed.record, by) } : changed
   }, also)
-  return kept.ok ? null : kept.reason
+  return result.ok ? null : result.reason
 }

@@ -19,7 +19,7 @@ const HOUR_MS = 3_600_000
 const ROW_BYTES = 100
 /** Storage that a finished cluster needs outside the log: its header here, and each compressed fact below. */
 const HEADER_BYTES = 1_000
-const KEPT_FACT_BYTES = 16
+const STORED_FACT_BYTES = 16
 
 /** Disk limits that apply to all classes on a server. */
 export interface DiskLimits {
@@ -74,7 +74,7 @@ export class DiskQuota {
     for (const record of records) {
       const entry = entryOf(record)
       const bytes = bytesOf(record)
-      this.#bytes += bytes + (entry.t === 'closed' ? HEADER_BYTES + entry.facts * KEPT_FACT_BYTES : 0)
+      this.#bytes += bytes + (entry.t === 'closed' ? HEADER_BYTES + entry.facts * STORED_FACT_BYTES : 0)
       if (isPlan(entry)) this.#plansBytes += bytes
     }
   }

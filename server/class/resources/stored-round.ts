@@ -63,7 +63,7 @@ export async function endStored(
       .filter(({ isLogged }) => !isLogged)
       .map(({ cluster, atMs }) => ({ cluster, entry: { t: 'input', input: { kind: 'end', atMs } } })),
   )
-  const kept = await context.recordStore.change(debrief)
-  if (!kept.ok) throw new NotStored(kept.reason)
+  const result = await context.recordStore.change(debrief)
+  if (!result.ok) throw new NotStored(result.reason)
   return Math.max(0, ...ends.map(({ atMs }) => atMs))
 }

@@ -26,7 +26,7 @@ export interface Found extends FirstFailure {
  * Shrinks the first failure in `totals` and writes its recording, unless the request disables either. Returns null if
  * nothing failed. `runsMax` limits the number of runs for shrinking.
  */
-export async function keepFirst(
+export async function shrinkAndSaveFirstFailure(
   crew: Crew,
   request: SimRequest,
   totals: Totals,

@@ -44,7 +44,7 @@ export async function playSeeds(
       progress(totals)
     }
   }
-  const keepBusy = async (): Promise<void> => {
+  const runBatches = async (): Promise<void> => {
     while (handedOut < seeds && !stopped()) {
       const from = handedOut
       const count = Math.min(batch, seeds - from)
@@ -53,7 +53,7 @@ export async function playSeeds(
       addUp()
     }
   }
-  await Promise.all(Array.from({ length: crew.size }, keepBusy))
+  await Promise.all(Array.from({ length: crew.size }, runBatches))
   return totals
 }
 

@@ -1,6 +1,6 @@
 import { SHRINK_RUNS_MAX } from '#shared/shrink/shrink.ts'
 import { Crew } from './worker-pool.ts'
-import { keepFirst } from './first-failure.ts'
+import { shrinkAndSaveFirstFailure } from './first-failure.ts'
 import { Interrupt, INTERRUPTED_STATUS } from './interrupt.ts'
 import { playSeeds } from './play-seeds.ts'
 import { Progress, TERMINAL_EVERY_MS } from './progress.ts'
@@ -62,7 +62,12 @@ async function swarmOf(crew: Crew, request: SimRequest, rules: string, interrupt
   })
   const elapsedMs = performance.now() - beganMs
   progress.clear()
-  const found = await keepFirst(crew, request, totals, interrupt.happened ? SHRINK_RUNS_AFTER_STOP : SHRINK_RUNS_MAX)
+  const found = await shrinkAndSaveFirstFailure(
+    crew,
+    request,
+    totals,
+    interrupt.happened ? SHRINK_RUNS_AFTER_STOP : SHRINK_RUNS_MAX,
+  )
   return { totals, found, elapsedMs }
 }
 

@@ -9,7 +9,7 @@ import { looksLikeCode } from '#shared/classroom/class-code.ts'
 import { refuse } from '../errors.ts'
 
 /** Cache lifetime of assets: one year, since their file names contain a content hash. */
-const ASSETS_KEPT_S = 31_536_000
+const ASSET_MAX_AGE_S = 31_536_000
 /** Maximum number of `../` segments in a page's URLs, so that a path with many slashes cannot inflate the response. */
 const STEPS_UP_MAX = 20
 /** Paths that only programs request. */
@@ -56,7 +56,7 @@ export function pageRoutes(
 
   // The directory is missing if the pages were not built, as in the room tests.
   if (existsSync(join(dist, 'assets'))) {
-    const whole = sirv(join(dist, 'assets'), { gzip: true, immutable: true, maxAge: ASSETS_KEPT_S })
+    const whole = sirv(join(dist, 'assets'), { gzip: true, immutable: true, maxAge: ASSET_MAX_AGE_S })
     // sirv mishandles range requests, and throws if a range ends before it starts.
     const part = express.static(join(dist, 'assets'), { index: false, redirect: false })
     web.use('/assets', (request, response, next) =>

@@ -5,7 +5,7 @@ import { isPieceOf } from '#shared/wire/homework.ts'
 import type { OpenedExercise, OwnPass, Passes } from '#shared/wire/homework.ts'
 import { REFUSED } from '#shared/wire/messages.ts'
 import { parseExercise, parseExerciseChange } from '../../work/parse.ts'
-import { homeworkEndMs, keepUntil } from '../../ownership/retention.ts'
+import { homeworkEndMs, extendRetention } from '../../ownership/retention.ts'
 import { newExerciseId, NO_HOMEWORK, passOf, withChanged, withExercise } from '../../work/homework.ts'
 import { listedForInstructor } from '../../work/piece.ts'
 import { notInClass, UNFIT, WorkRefused } from '../../work/refusal.ts'
@@ -28,7 +28,7 @@ export function homeworkRoutes(web: Express, only: Door, roll: Roll, ports: Reco
   /** Changes a class's homework and retains the class for as long as the homework can be submitted. */
   async function change(visit: Visit, reckon: (record: ClassRecord) => Change): Promise<ClassRecord> {
     const record = await roll.change(visit, reckon)
-    await keepUntil(store, visit.code, homeworkEndMs(record, ports.wallMs()) ?? 0)
+    await extendRetention(store, visit.code, homeworkEndMs(record, ports.wallMs()) ?? 0)
     return record
   }
 

@@ -3,7 +3,7 @@ import { RECORDINGS_TRIMMED, RECORDS_TRIMMED } from '../limits.ts'
 import { refusals, repeatedInput } from '../refusals.ts'
 import type { Home, RawRecord } from '../types.ts'
 import { openClass, ownedClass } from './fence.ts'
-import { CLASS, keepingCalls } from './keeping.ts'
+import { CLASS, retentionCalls } from './keeping.ts'
 import { all, changes, one } from './steps.ts'
 import type { SqlCallsOf, Steps, Value } from './steps.ts'
 import { dropOneStudent, workCalls } from './work.ts'
@@ -115,7 +115,7 @@ export const sqlCalls: SqlCallsOf<CallName> = {
       runs: records.map(one => [one.body, classId, one.seq]),
     }
   },
-  ...keepingCalls,
+  ...retentionCalls,
   ...workCalls,
   *trimClass(classId, ownerEpoch) {
     yield* ownedClass(classId, ownerEpoch)

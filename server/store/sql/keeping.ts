@@ -1,6 +1,6 @@
 import type { ClassRowText } from '../calls.ts'
 import { refusals } from '../refusals.ts'
-import type { Keeping, KeepingStore, SeenDates } from '../types.ts'
+import type { RetentionState, RetentionStore, SeenDates } from '../types.ts'
 import { all, changes, one } from './steps.ts'
 import type { SqlCallsOf } from './steps.ts'
 
@@ -16,16 +16,20 @@ const UNUSED = `binned_at_ms IS NULL AND used_at_ms > 0 AND (keep_until_ms IS NU
 const BINNED = `used_at_ms = 0 OR binned_at_ms <= ?`
 
 /** The calls for retention, the bin (soft deletion) and the clock history. */
-export const keepingCalls: SqlCallsOf<keyof KeepingStore> = {
+export const retentionCalls: SqlCallsOf<keyof RetentionStore> = {
   readKeeping: classId =>
-    one<Keeping>(
+    one<RetentionState>(
       `SELECT used_at_ms AS "usedAtMs", keep_until_ms AS "keepUntilMs", binned_at_ms AS "binnedAtMs"
       FROM classes WHERE class_id = ?`,
       classId,
     ),
   *keepClass(classId, untilMs) {
-    const kept = yield* changes('UPDATE classes SET keep_until_ms = ? WHERE class_id = ? RETURNING 1', untilMs, classId)
-    if (!kept) throw refusals.unknownClass(classId)
+    const updated = yield* changes(
+      'UPDATE classes SET keep_until_ms = ? WHERE class_id = ? RETURNING 1',
+      untilMs,
+      classId,
+    )
+    if (!updated) throw refusals.unknownClass(classId)
   },
   *binUnused({ nowMs, closedBeforeMs, openBeforeMs, withWorkLongerMs = 0 }) {
     yield* all('UPDATE classes SET used_at_ms = ? WHERE used_at_ms IS NULL', nowMs)

@@ -7,9 +7,9 @@ import type { SqlCallsOf, Steps } from './steps.ts'
 const HEAD = 'student, item, version, bytes, handed_in AS "handedIn", head'
 
 /** Deletes the work of one student who is not in `retainedIds`. Returns false if there is no such student. */
-export function* dropOneStudent(classId: string, kept: readonly string[]): Steps<boolean> {
+export function* dropOneStudent(classId: string, retainedIds: readonly string[]): Steps<boolean> {
   const writers = yield* all<{ student: string }>('SELECT DISTINCT student FROM work WHERE class_id = ?', classId)
-  const gone = writers.find(({ student }) => !kept.includes(student))
+  const gone = writers.find(({ student }) => !retainedIds.includes(student))
   if (gone !== undefined) yield* all('DELETE FROM work WHERE class_id = ? AND student = ?', classId, gone.student)
   return gone !== undefined
 }
@@ -60,8 +60,8 @@ export const workCalls: SqlCallsOf<keyof WorkStore> = {
     )
     return size ?? { bytes: 0, handedIn: 0 }
   },
-  *trimWork(classId, ownerEpoch, kept) {
+  *trimWork(classId, ownerEpoch, retainedIds) {
     yield* ownedClass(classId, ownerEpoch)
-    return yield* dropOneStudent(classId, kept)
+    return yield* dropOneStudent(classId, retainedIds)
   },
 }

@@ -42,5 +42,5 @@ export interface WorkStore {
    * Deletes the work of one student who is not in `retainedIds`, and returns whether there was one. Call it until it
    * returns false. SQLite leaves no trace of the data in its files.
    */
-  trimWork(classId: string, ownerEpoch: number, kept: readonly string[]): Promise<boolean>
+  trimWork(classId: string, ownerEpoch: number, retainedIds: readonly string[]): Promise<boolean>
 }

@@ -4,7 +4,7 @@ import { unanswered } from '../linearizable/relax.ts'
 import { isLinearizable } from '../linearizable/search.ts'
 import type { Model } from '../model.ts'
 import { Meter } from '../verdict.ts'
-import { isStill, keptOf } from './kept.ts'
+import { isStill, retainedHistory } from './kept.ts'
 import type { ObjectState } from './state.ts'
 
 /**
@@ -29,18 +29,18 @@ const STEPS_QUESTION = 5_000
  * `excused`.
  */
 export function evidenceOf(object: ObjectState, model: Model, answer: Operation): Evidence {
-  const { partition, kept } = object
-  const { from } = kept.since
-  const all = keptOf(object, model).filter(({ id }) => id >= 0)
+  const { partition, retained } = object
+  const { from } = retained.since
+  const all = retainedHistory(object, model).filter(({ id }) => id >= 0)
   const evidence = { partition, answer, from, operations: all }
   if (object.amended === 0) return evidence
   const there = new Set(all.map(({ id }) => id))
-  kept.excused = kept.excused.filter(id => there.has(id))
+  retained.excused = retained.excused.filter(id => there.has(id))
   const breaksBy = (end: number): boolean =>
-    isLinearizable(model, asKnownBy(all, end, kept.excused, model), new Meter({ steps: STEPS_QUESTION }), from) ===
+    isLinearizable(model, asKnownBy(all, end, retained.excused, model), new Meter({ steps: STEPS_QUESTION }), from) ===
     'violated'
   const before = all
-    .filter(({ id, status }) => status === 'ok' && id !== answer.id && !kept.excused.includes(id))
+    .filter(({ id, status }) => status === 'ok' && id !== answer.id && !retained.excused.includes(id))
     .sort((a, b) => (a.ret as number) - (b.ret as number))
   const endOf = (at: number): number => (before[at] as Operation).ret as number
   for (let from = 0, last = before.length - 1; from <= last && breaksBy(endOf(last)); from++) {
@@ -49,9 +49,9 @@ export function evidenceOf(object: ObjectState, model: Model, answer: Operation)
       if (breaksBy(endOf(middle))) high = middle
       else from = middle + 1
     }
-    kept.excused.push((before[from] as Operation).id)
+    retained.excused.push((before[from] as Operation).id)
   }
-  const rest = asKnownBy(all, Infinity, kept.excused, model)
+  const rest = asKnownBy(all, Infinity, retained.excused, model)
   return isLinearizable(model, rest, new Meter({ steps: STEPS_QUESTION }), from) === 'violated'
     ? { ...evidence, operations: rest }
     : evidence

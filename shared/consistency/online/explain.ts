@@ -3,7 +3,7 @@ import type { Operation } from '../history.ts'
 import { findOrder } from '../linearizable/search.ts'
 import type { Model } from '../model.ts'
 import { Meter } from '../verdict.ts'
-import { keptOf, tellsAll } from './kept.ts'
+import { retainedHistory, tellsAll } from './kept.ts'
 import { stateBefore } from './order.ts'
 import type { Configuration, ObjectState, Placed } from './state.ts'
 
@@ -29,18 +29,23 @@ export function explain(
   if (mend(object, model, operation, { steps: Math.ceil(stepsMax / NEAR) })) return 'fine'
   const steps = Math.ceil(stepsMax / ALL)
   const isExact = tellsAll(object)
-  const kept = isExact ? searchKept(object, model, steps) : 'unknown'
-  if (kept !== 'unknown') return kept
+  const retainedOutcome = isExact ? searchRetained(object, model, steps) : 'unknown'
+  if (retainedOutcome !== 'unknown') return retainedOutcome
   const outcome = searchOn(object, model, { steps })
-  return outcome === 'unknown' && !isExact && searchKept(object, model, steps) === 'violated' ? 'violated' : outcome
+  return outcome === 'unknown' && !isExact && searchRetained(object, model, steps) === 'violated' ? 'violated' : outcome
 }
 
 /**
  * Runs the offline search on the retained operations. A `fine` outcome is conclusive, and replaces the current order,
  * only if the retained history is exact (`isRetentionExact`).
  */
-function searchKept(object: ObjectState, model: Model, steps: number): 'fine' | 'violated' | 'unknown' {
-  const { outcome, explained } = findOrder(model, keptOf(object, model), new Meter({ steps }), object.kept.since.from)
+function searchRetained(object: ObjectState, model: Model, steps: number): 'fine' | 'violated' | 'unknown' {
+  const { outcome, explained } = findOrder(
+    model,
+    retainedHistory(object, model),
+    new Meter({ steps }),
+    object.retained.since.from,
+  )
   if (explained === null || !tellsAll(object)) return outcome
   let state = (object.orderFrom = explained.from)
   object.order = explained.order().map(one => {

@@ -8,7 +8,7 @@ import { assert } from '../../sim/model/assert.ts'
 import type { Operation } from '../history.ts'
 import { sameJson } from '../json.ts'
 import type { Model } from '../model.ts'
-import { keep } from './kept.ts'
+import { retain } from './kept.ts'
 import type { Class, Configuration, ObjectState, OnlineLimits, Waiting } from './state.ts'
 
 /**
@@ -33,7 +33,7 @@ export function advance(object: ObjectState, model: Model, limits: OnlineLimits)
       object.stuck = true
       return
     }
-    keep(object, model, operation, limits.kept)
+    retain(object, model, operation, limits.retained)
     // A linearization that includes this response has already been found.
     assert(next.length > 0, 'an explained answer left no configuration')
     object.configurations = next

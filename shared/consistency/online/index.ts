@@ -132,7 +132,13 @@ function begin(partition: string, from: Json, hash: number): ObjectState {
     amended: 0,
     orderFrom: from,
     order: [],
-    kept: { since: { from: [from], doubtful: [], spent: false }, past: [], next: null, thinned: false, excused: [] },
+    retained: {
+      since: { from: [from], doubtful: [], spent: false },
+      past: [],
+      next: null,
+      thinned: false,
+      excused: [],
+    },
   }
 }
 

@@ -15,30 +15,30 @@ export const isStill = (model: Model, operation: Operation): boolean =>
  * point for a long time, drops the oldest read, which a witness can always omit, or restarts the window if it has no
  * reads.
  */
-export function keep(object: ObjectState, model: Model, operation: Operation, retainedMax: number): void {
-  const { kept } = object
-  const { past } = kept
+export function retain(object: ObjectState, model: Model, operation: Operation, retainedMax: number): void {
+  const { retained } = object
+  const { past } = retained
   if (
-    kept.next === null &&
+    retained.next === null &&
     past.length >= retainedMax >> 1 &&
     !isStill(model, operation) &&
     object.configurations.every(one => one.used.length === 0)
   ) {
-    kept.next = { since: beginningOf(object, model), after: past.length }
+    retained.next = { since: beginningOf(object, model), after: past.length }
   }
-  if (past.length >= retainedMax && kept.next !== null) {
-    past.splice(0, kept.next.after)
-    kept.since = kept.next.since
-    kept.next = null
-    kept.thinned = false
+  if (past.length >= retainedMax && retained.next !== null) {
+    past.splice(0, retained.next.after)
+    retained.since = retained.next.since
+    retained.next = null
+    retained.thinned = false
   }
   if (past.length >= 2 * retainedMax) {
     const oldest = past.findIndex(one => isStill(model, one))
-    kept.thinned = oldest >= 0
+    retained.thinned = oldest >= 0
     if (oldest >= 0) past.splice(oldest, 1)
     else {
       past.length = 0
-      kept.since = beginningOf(object, model)
+      retained.since = beginningOf(object, model)
     }
   }
   past.push(operation)
@@ -58,15 +58,15 @@ function beginningOf({ configurations }: ObjectState, model: Model): Beginning {
  * Returns whether the retained history is exact: linearizable if and only if the full history is. Otherwise it can
  * prove a violation, but not linearizability.
  */
-export const tellsAll = ({ kept: { since, thinned } }: ObjectState): boolean =>
+export const tellsAll = ({ retained: { since, thinned } }: ObjectState): boolean =>
   !thinned && !since.spent && since.doubtful.length === 0
 
 /**
  * Returns the retained history in call order, with pending operations as indeterminate. It is a relaxation of the full
  * history: any order that explains the full history also explains it.
  */
-export function keptOf(object: ObjectState, model: Model): Operation[] {
-  const { since, past } = object.kept
+export function retainedHistory(object: ObjectState, model: Model): Operation[] {
+  const { since, past } = object.retained
   const operations: Operation[] = object.classes.flatMap((one: Class) => one.members)
   for (const operation of [...past, ...object.waiting.map(one => one.operation)]) {
     if (!since.doubtful.includes(operation.id)) operations.push(operation)

@@ -15,7 +15,7 @@ export interface OnlineLimits {
   /** Search steps per response. */
   steps: number
   /** Retired operations retained for witnesses and searches. The window can temporarily hold twice as many. */
-  kept: number
+  retained: number
 }
 
 /**
@@ -27,7 +27,7 @@ export const ONLINE_LIMITS: OnlineLimits = {
   configurations: 1_024,
   unanswered: 256,
   steps: 50_000,
-  kept: 384,
+  retained: 384,
 }
 
 /**
@@ -88,7 +88,7 @@ export interface Beginning {
 }
 
 /** The window of retained operations in which witnesses are found. */
-interface Kept {
+interface RetainedWindow {
   since: Beginning
   /** The operations retired since the window's start, in response order. */
   past: Operation[]
@@ -125,7 +125,7 @@ export interface ObjectState {
   /** The state at the start of `order`, which is the retained suffix of a linearization of all responses so far. */
   orderFrom: Json
   order: Placed[]
-  kept: Kept
+  retained: RetainedWindow
 }
 
 /** The complete state of the checker, as plain JSON. */

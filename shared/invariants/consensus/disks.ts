@@ -19,8 +19,8 @@ export interface Disk<E extends Written> {
  * Returns the length of the prefix that is unchanged since the last entry had write number `lastWriteNumber` (0 for an
  * empty sequence). Linear in the number of new entries.
  */
-export function keptSince(entries: readonly Written[], seen: number): number {
-  let kept = entries.length
-  while (kept > 0 && (entries[kept - 1] as Written).written > seen) kept--
-  return kept
+export function unchangedPrefixLength(entries: readonly Written[], seen: number): number {
+  let length = entries.length
+  while (length > 0 && (entries[length - 1] as Written).written > seen) length--
+  return length
 }

@@ -52,7 +52,7 @@ function compare(state: State, commit: Commit, led: Led, judge: Judge): void {
 }
 
 /** Inserts `commit` unless a stored commit implies it, and removes the stored commits that it implies. */
-function keep(commits: Commit[], commit: Commit): void {
+function insertCommit(commits: Commit[], commit: Commit): void {
   let place = commits.length
   while (place > 0 && (commits[place - 1] as Commit).led > commit.led) place--
   const before = commits[place - 1]
@@ -134,7 +134,7 @@ export const leaderCompleteness = (
       const commit = { node, index, term, led: leading.term, leadFact: leading.fact, fact: fact.n }
       for (let at = state.led.length - 1; at >= 0 && (state.led[at] as Led).term > commit.led; at--)
         compare(state, commit, state.led[at] as Led, judge)
-      keep(state.commits, commit)
+      insertCommit(state.commits, commit)
     }),
   ),
   trials: laterLeadersTry(leads, commits),

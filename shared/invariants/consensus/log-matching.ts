@@ -1,7 +1,7 @@
 import { sameJson } from '../../consistency/json.ts'
 import type { Invariant } from '../../sim/model/claim.ts'
 import type { FactNo, Json, NodeId } from '../../sim/model/types.ts'
-import { keptSince } from './disks.ts'
+import { unchangedPrefixLength } from './disks.ts'
 import type { DiskLog, LogEntry } from './logs.ts'
 import { foldsOf } from '../common/observed.ts'
 import type { TextOverrides, Shows } from '../common/observed.ts'
@@ -36,7 +36,7 @@ export const logMatching = (disks: Shows<DiskLog>, own: TextOverrides = {}): Inv
   init: () => ({ written: {}, entries: {} }),
   folds: foldsOf<State, DiskLog>(disks, (state, { node, entries }, fact, judge) => {
     const seen = state.written[node] ?? 0
-    for (let place = keptSince(entries, seen); place < entries.length; place++) {
+    for (let place = unchangedPrefixLength(entries, seen); place < entries.length; place++) {
       const { term, command } = entries[place] as LogEntry
       const before = entries[place - 1]?.term ?? 0
       const index = place + 1
@@ -59,7 +59,7 @@ export const logMatching = (disks: Shows<DiskLog>, own: TextOverrides = {}): Inv
   trials: trials<Pick<State, 'written'> & { seen: { [indexAndTerm: string]: true } }>({
     init: () => ({ written: {}, seen: {} }),
     folds: foldsOf(disks, (state, { node, entries }) => {
-      for (let place = keptSince(entries, state.written[node] ?? 0); place < entries.length; place++) {
+      for (let place = unchangedPrefixLength(entries, state.written[node] ?? 0); place < entries.length; place++) {
         const name = `${place + 1} ${(entries[place] as LogEntry).term}`
         if (state.seen[name] === true) state.tried++
         state.seen[name] = true

@@ -1,5 +1,5 @@
 import type { FactNo, Json, NodeId } from '../../sim/model/types.ts'
-import { keptSince } from './disks.ts'
+import { unchangedPrefixLength } from './disks.ts'
 import type { Disk, Written } from './disks.ts'
 import { EMPTY_LOG, cutTo, extended, newLogTree } from './log-tree.ts'
 import type { LogTree } from './log-tree.ts'
@@ -44,8 +44,8 @@ export const watchDisks = (): DiskLogs => ({ tree: newLogTree(), disks: {} })
 /** Records a node's current persisted log. O(log n) in the length of the log, plus O(1) per new entry. */
 export function noteDisk(logs: DiskLogs, { node, entries }: DiskLog, fact: FactNo): void {
   const { log: before, seen } = logs.disks[node] ?? { log: EMPTY_LOG, seen: 0 }
-  const kept = keptSince(entries, seen)
-  let log = cutTo(logs.tree, before, kept)
-  for (const { term } of entries.slice(kept)) log = extended(logs.tree, log, term)
+  const unchanged = unchangedPrefixLength(entries, seen)
+  let log = cutTo(logs.tree, before, unchanged)
+  for (const { term } of entries.slice(unchanged)) log = extended(logs.tree, log, term)
   logs.disks[node] = { log, seen: entries.at(-1)?.written ?? 0, fact }
 }

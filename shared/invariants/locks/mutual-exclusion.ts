@@ -70,8 +70,8 @@ export const oneHolder = (holdings: Shows<Holding>, own: TextOverrides = {}): In
     const { clockMs = fact.atMs, untilMs, requestNumber } = event
     const isReplaced = (one: Holder): boolean =>
       one.holder === holder && (requestNumber ?? Infinity) > (one.requestNumber ?? -Infinity)
-    const kept = holders.filter(one => !isReplaced(one) && (one.untilMs === null || one.untilMs > clockMs))
-    for (const one of kept.filter(other => other.holder !== holder)) {
+    const active = holders.filter(one => !isReplaced(one) && (one.untilMs === null || one.untilMs > clockMs))
+    for (const one of active.filter(other => other.holder !== holder)) {
       judge.reportViolation(`${lock} ${one.holder} ${holder}${grant === null ? '' : ` ${grant}`}`, [one.fact, fact.n], {
         lock,
         first: one.holder,
@@ -82,7 +82,7 @@ export const oneHolder = (holdings: Shows<Holding>, own: TextOverrides = {}): In
       })
     }
     setEntry(state.locks, lock, [
-      ...kept,
+      ...active,
       {
         holder,
         fact: fact.n,

@@ -24,14 +24,14 @@ export interface Merged {
 export type Merge = (left: Json, right: Json) => Json
 
 /** Maximum number of earlier states sampled for testing associativity. */
-const KEPT_MAX = 8
+const SAMPLE_MAX = 8
 
-interface Kept {
+interface SampledState {
   state: Json
   fact: FactNo
 }
 interface State {
-  merges: Table<{ count: number; kept: Kept[] }>
+  merges: Table<{ count: number; states: SampledState[] }>
 }
 
 type Law = 'commutative' | 'idempotent' | 'inflationary' | 'associative'
@@ -113,18 +113,19 @@ export const mergeLaws = (
         other: formatState(gave[1]),
       })
     for (const one of lawsOfTwo(merge, left, right)) violation(one, [fact.n])
-    const sample = entryAt(state.merges, by, () => ({ count: 0, kept: [] }))
+    const sample = entryAt(state.merges, by, () => ({ count: 0, states: [] }))
     for (const third of [left, right]) {
       const broken = lawOfThree(merge, left, right, third)
       if (broken !== null) violation(broken, [fact.n])
     }
-    for (const { state: third, fact: earlier } of sample.kept) {
+    for (const { state: third, fact: earlier } of sample.states) {
       const broken = lawOfThree(merge, left, right, third)
       if (broken !== null) violation(broken, [earlier, fact.n])
     }
     // Vitter's Algorithm R ("Random sampling with a reservoir", 1985). The draws depend only on the count.
-    const slot = sample.count < KEPT_MAX ? sample.count : drawBetween(0, 'merge laws', 0, sample.count, 0, sample.count)
-    if (slot < KEPT_MAX) sample.kept[slot] = { state: right, fact: fact.n }
+    const slot =
+      sample.count < SAMPLE_MAX ? sample.count : drawBetween(0, 'merge laws', 0, sample.count, 0, sample.count)
+    if (slot < SAMPLE_MAX) sample.states[slot] = { state: right, fact: fact.n }
     sample.count++
   }),
   trials: eachTries(shows),

@@ -1,7 +1,7 @@
 import { and } from '../../i18n/format.ts'
 import type { Invariant, Tried } from '../../sim/model/claim.ts'
 import type { FactNo, NodeId } from '../../sim/model/types.ts'
-import { keptSince } from '../consensus/disks.ts'
+import { unchangedPrefixLength } from '../consensus/disks.ts'
 import type { Disk, Written } from '../consensus/disks.ts'
 import { foldsOf, joined } from '../common/observed.ts'
 import type { TextOverrides, Shows } from '../common/observed.ts'
@@ -50,7 +50,7 @@ export const quorumBeforeAck = <E extends Written>(
   folds: joined(
     foldsOf<State, Disk<E>>(disks, (state, { node, entries }, fact) => {
       const seen = state.written[node] ?? 0
-      for (let place = keptSince(entries, seen); place < entries.length; place++) {
+      for (let place = unchangedPrefixLength(entries, seen); place < entries.length; place++) {
         entryAt(state.stored, nameOf(entries[place] as E, place), () => ({}))[node] ??= fact.n
       }
       state.written[node] = entries.at(-1)?.written ?? 0

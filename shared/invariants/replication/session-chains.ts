@@ -8,7 +8,7 @@ import { compareVersions } from './session-step.ts'
 import type { SessionStep } from './session-step.ts'
 
 /** Number of recent operations retained. A chain that spans more is not detected. */
-const STEPS_KEPT = 64
+const RECENT_STEPS_MAX = 64
 
 export type SeenStep = SessionStep & { fact: FactNo; atMs: SimMs }
 
@@ -29,7 +29,7 @@ export interface Chain {
  */
 export function chainsEndingWith(recent: SeenStep[], step: SeenStep, first: SessionStep['kind']): Chain[] {
   recent.push(step)
-  if (recent.length > STEPS_KEPT) recent.shift()
+  if (recent.length > RECENT_STEPS_MAX) recent.shift()
   const chains: Chain[] = []
   const isRead = step.kind === 'read'
   for (const readOfWrite of recent) {

@@ -47,12 +47,12 @@ function replayedOf(text: string): Replayed | null {
 }
 
 /** Reconstructs a round from the server's cached facts. Returns null unless they match the recording's digests. */
-function keptOf(text: string, keptFacts: string): Replayed | null {
+function replayFromCachedFacts(text: string, cachedFacts: string): Replayed | null {
   const read = readRecording(text)
-  const facts = read.ok ? readFacts(keptFacts, read.recording.header) : null
+  const facts = read.ok ? readFacts(cachedFacts, read.recording.header) : null
   if (!read.ok || facts === null) return null
-  const kept = fromCache(read.recording, read.damage, facts)
-  return kept.digestOk ? kept : null
+  const cached = fromCache(read.recording, read.damage, facts)
+  return cached.digestOk ? cached : null
 }
 
 /** Returns how long a seat's last student played it. A latecomer is not credited with the previous student's time. */
@@ -72,8 +72,8 @@ function playedMs({ recording, facts, endMs }: Replayed, seat: number): SimMs {
  * Computes the metrics of a recording from its text. Returns null if it is damaged or its mission has changed since. In
  * that case, call again with the server's `cachedFacts`, which yield everything except decision quality.
  */
-export function computeRoundMetrics(text: string, keptFacts?: string): RoundMetrics | null {
-  const round = keptFacts === undefined ? replayedOf(text) : keptOf(text, keptFacts)
+export function computeRoundMetrics(text: string, cachedFacts?: string): RoundMetrics | null {
+  const round = cachedFacts === undefined ? replayedOf(text) : replayFromCachedFacts(text, cachedFacts)
   if (round === null) return null
   const { recording, facts, endMs } = round
   const { header } = recording

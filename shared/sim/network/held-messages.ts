@@ -78,7 +78,7 @@ const parkedOn = (run: Run, { from, to }: Flight): number =>
   run.world.parked.filter(({ flight }) => flight.from === from && flight.to === to).length
 
 /** Applies a hold, or else reordering, to a message that is due. Returns true if it was held, or lost to overflow. */
-function keptBack(run: Run, flight: Flight): boolean {
+function tryHold(run: Run, flight: Flight): boolean {
   const link = linkAt(run.links, run.ids.length, flight.from, flight.to)
   if (link !== null && link.hold !== null) {
     if (parkedOn(run, flight) >= PARKED_MAX) lose(run, flight, 'overflow', [link.hold])
@@ -133,7 +133,7 @@ export function arrival(run: Run, flight: Flight): 'handle' | 'gone' {
     lose(run, flight, 'cut', [cut])
     return 'gone'
   }
-  if ((run.links !== null || flight.late !== undefined) && keptBack(run, flight)) return 'gone'
+  if ((run.links !== null || flight.late !== undefined) && tryHold(run, flight)) return 'gone'
   if (run.world.parked.length > 0) passes(run, flight)
   if (flight.corrupted?.caught === true) {
     lose(run, flight, 'corrupted', [flight.corrupted.because])

@@ -15,8 +15,8 @@ export interface OnlineCost {
   maxUs: number
   meanUs: number
   /** Peak state size in the first ten minutes of the round, and in the first hour. */
-  keptKb10: number
-  keptKb60: number
+  stateKb10Min: number
+  stateKb60Min: number
 }
 
 /** Events excluded from the timings while the JIT warms up. */
@@ -42,8 +42,8 @@ export function measureOnline(title: string, sort: Traffic): OnlineCost {
   const state = startOnline()
   const us = new Float64Array(events.length)
   let atMs = 0
-  let keptKb10 = 0
-  let keptKb60 = 0
+  let stateKb10Min = 0
+  let stateKb60Min = 0
   events.forEach((event, n) => {
     const began = performance.now()
     play(state, model, event)
@@ -51,8 +51,8 @@ export function measureOnline(title: string, sort: Traffic): OnlineCost {
     atMs = event.operation.atMs?.[0] ?? atMs
     if (n % LOOK_EVERY !== 0 || atMs > 3_600_000) return
     const kb = JSON.stringify(state).length / 1_024
-    if (atMs <= 600_000) keptKb10 = Math.max(keptKb10, kb)
-    keptKb60 = Math.max(keptKb60, kb)
+    if (atMs <= 600_000) stateKb10Min = Math.max(stateKb10Min, kb)
+    stateKb60Min = Math.max(stateKb60Min, kb)
   })
   const counted = us.slice(WARM_UP).sort()
   const share = (part: number): number => counted[Math.floor((counted.length - 1) * part)] as number
@@ -65,7 +65,7 @@ export function measureOnline(title: string, sort: Traffic): OnlineCost {
     p999Us: share(0.999),
     maxUs: share(1),
     meanUs: counted.reduce((sum, one) => sum + one, 0) / counted.length,
-    keptKb10,
-    keptKb60,
+    stateKb10Min,
+    stateKb60Min,
   }
 }

@@ -7,10 +7,10 @@ import {
   addressOfSeat,
   codeInAddress,
   forgetSeat,
-  keepSeat,
-  keepTheme,
-  keptSeat,
-  keptTheme,
+  saveSeat,
+  saveTheme,
+  loadSeat,
+  loadTheme,
   seatInAddress,
   wayToPlay,
 } from '#client/link/storage/seats.ts'
@@ -47,32 +47,32 @@ describe('class code in the URL', () => {
 })
 
 describe('stored seat', () => {
-  const kept = new Map<string, string>()
+  const storage = new Map<string, string>()
   beforeEach(() => {
-    kept.clear()
+    storage.clear()
     vi.stubGlobal('localStorage', {
-      getItem: (key: string) => kept.get(key) ?? null,
+      getItem: (key: string) => storage.get(key) ?? null,
       setItem: (key: string, value: string) => {
-        kept.set(key, value)
+        storage.set(key, value)
       },
       removeItem: (key: string) => {
-        kept.delete(key)
+        storage.delete(key)
       },
     })
   })
   afterEach(() => vi.unstubAllGlobals())
 
   test('is stored per class and can be deleted', () => {
-    keepSeat('ABC234', { name: 'Ann', token: 't' })
-    expect([keptSeat('ABC234'), keptSeat('XYZ789')]).toEqual([{ name: 'Ann', token: 't' }, null])
+    saveSeat('ABC234', { name: 'Ann', token: 't' })
+    expect([loadSeat('ABC234'), loadSeat('XYZ789')]).toEqual([{ name: 'Ann', token: 't' }, null])
     forgetSeat('ABC234')
-    expect(keptSeat('ABC234')).toBeNull()
+    expect(loadSeat('ABC234')).toBeNull()
   })
 
   test('is null when the stored value is invalid', () => {
     for (const value of ['', '{', 'null', '[]', '{"name":7}', '"x"']) {
-      kept.set('netsplit-seat-ABC234', value)
-      expect(keptSeat('ABC234')).toBeNull()
+      storage.set('netsplit-seat-ABC234', value)
+      expect(loadSeat('ABC234')).toBeNull()
     }
   })
 
@@ -81,8 +81,8 @@ describe('stored seat', () => {
       throw new Error('denied')
     }
     vi.stubGlobal('localStorage', { getItem: no, setItem: no, removeItem: no })
-    expect(keepSeat('ABC234', { name: 'Ann', token: null })).toBe(false)
-    expect([keptSeat('ABC234'), keptTheme()]).toEqual([null, 'dark'])
+    expect(saveSeat('ABC234', { name: 'Ann', token: null })).toBe(false)
+    expect([loadSeat('ABC234'), loadTheme()]).toEqual([null, 'dark'])
     forgetSeat('ABC234')
   })
 
@@ -111,11 +111,11 @@ describe('stored seat', () => {
   })
 
   test('defaults to the dark theme when none or an invalid one is stored', () => {
-    expect(keptTheme()).toBe('dark')
-    keepTheme('light')
-    expect(keptTheme()).toBe('light')
-    kept.set('netsplit-theme', 'javascript:')
-    expect(keptTheme()).toBe('dark')
+    expect(loadTheme()).toBe('dark')
+    saveTheme('light')
+    expect(loadTheme()).toBe('light')
+    storage.set('netsplit-theme', 'javascript:')
+    expect(loadTheme()).toBe('dark')
   })
 })
 

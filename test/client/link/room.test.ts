@@ -156,11 +156,11 @@ describe('room connection', () => {
   }
 
   test('reconnects with its token and resends unanswered requests', async () => {
-    const kept: { token?: string } = {}
-    const link = await joined(() => ({ role: 'student', name: 'Ann', ...kept }))
+    const credentials: { token?: string } = {}
+    const link = await joined(() => ({ role: 'student', name: 'Ann', ...credentials }))
     expect(link.state.value).toBe('live')
     door.events?.message('welcome', { token: 't1', student: 's', nextSeq: 1 })
-    kept.token = 't1'
+    credentials.token = 't1'
     const answer = link.request('act', { action: { kind: 'stand' } })
     door.events?.closed(1006, '')
     expect(link.state.value).toBe('lost')

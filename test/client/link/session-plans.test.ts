@@ -1,8 +1,8 @@
 import { expect, test, vi } from 'vitest'
 import {
   dropPlan,
-  keepPlan,
-  keptPlans,
+  saveSessionPlan,
+  loadSessionPlans,
   sessionFragment,
   sessionInFile,
   sessionInFragment,
@@ -59,10 +59,10 @@ test.each([
 test('stores plans by title and preserves one that this version cannot read', () => {
   let text = '{"format":"netsplit-session/2"}'
   vi.stubGlobal('localStorage', { getItem: () => text, setItem: (_key: string, next: string) => (text = next) })
-  for (const title of ['Monday', 'Friday', 'Monday']) expect(keepPlan({ ...lesson, title })).toBe(true)
-  expect(keptPlans().map(({ title }) => title)).toEqual(['Monday', 'Friday'])
-  for (const plan of keptPlans()) dropPlan(plan)
+  for (const title of ['Monday', 'Friday', 'Monday']) expect(saveSessionPlan({ ...lesson, title })).toBe(true)
+  expect(loadSessionPlans().map(({ title }) => title)).toEqual(['Monday', 'Friday'])
+  for (const plan of loadSessionPlans()) dropPlan(plan)
   expect(text).toBe('{"format":"netsplit-session/2"}')
   vi.stubGlobal('localStorage', undefined)
-  expect([keepPlan(lesson), keptPlans()]).toEqual([false, []])
+  expect([saveSessionPlan(lesson), loadSessionPlans()]).toEqual([false, []])
 })

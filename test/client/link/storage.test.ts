@@ -5,7 +5,7 @@ import { fetchRecordingInfo } from '#client/link/api/recording-info.ts'
 import { gzipped, isGzip, unpacked } from '#client/link/storage/gzip.ts'
 import { holdClass } from '#client/link/storage/held-classes.ts'
 import { keysHeld } from '#client/link/storage/keys-held.ts'
-import { keepSeat } from '#client/link/storage/seats.ts'
+import { saveSeat } from '#client/link/storage/seats.ts'
 import { listShares, makeShare, revokeShare } from '#client/link/api/shares.ts'
 import { loadFile, loadId } from '#client/pages/replay/load.ts'
 import type { Loading } from '#client/pages/replay/load.ts'
@@ -19,20 +19,20 @@ import type { AboutViewer } from '#shared/wire/about.ts'
 import { KEYS_SHOWN_MAX } from '#shared/wire/share.ts'
 import { KEYS_HEADER } from '#shared/wire/headers.ts'
 
-const kept = new Map<string, string>()
+const storage = new Map<string, string>()
 beforeEach(() => {
-  kept.clear()
+  storage.clear()
   vi.stubGlobal('localStorage', {
     get length() {
-      return kept.size
+      return storage.size
     },
-    key: (at: number) => [...kept.keys()][at] ?? null,
-    getItem: (key: string) => kept.get(key) ?? null,
+    key: (at: number) => [...storage.keys()][at] ?? null,
+    getItem: (key: string) => storage.get(key) ?? null,
     setItem: (key: string, value: string) => {
-      kept.set(key, value)
+      storage.set(key, value)
     },
     removeItem: (key: string) => {
-      kept.delete(key)
+      storage.delete(key)
     },
   })
 })
@@ -61,10 +61,10 @@ const publicInfo = { viewer: 'anyone', clusters: [], seats: [] }
 
 describe('stored access keys', () => {
   test("are sent with their class code, the instructor's first, skipping seats without a token", () => {
-    keepSeat('XYZ789', { name: 'Ann', token: 'abcdef123456.token' })
-    keepSeat('XYZ788', { name: 'Ann', token: null })
+    saveSeat('XYZ789', { name: 'Ann', token: 'abcdef123456.token' })
+    saveSeat('XYZ788', { name: 'Ann', token: null })
     holdClass({ code: 'ABC234', secret: 'secret', title: 'A class' })
-    kept.set('netsplit-theme', 'light')
+    storage.set('netsplit-theme', 'light')
     const authorization = keysHeld()[KEYS_HEADER]
     expect(authorization).toBe('Bearer ABC234.secret,XYZ789.abcdef123456.token')
     expect(keysShown(keysHeld())).toEqual([
@@ -75,7 +75,7 @@ describe('stored access keys', () => {
 
   test("are limited to the server's maximum, and empty when storage is forbidden", () => {
     for (let n = 0; n < KEYS_SHOWN_MAX * 2; n++)
-      keepSeat(
+      saveSeat(
         `AB${String(n).padStart(2, '2').replaceAll(/[01]/g, 'X')}${'CDEFGHJK'[n % 8]}${'CDEFGHJK'[Math.floor(n / 8)]}`,
         { name: 'Ann', token: 'abcdef123456.token' },
       )
@@ -98,7 +98,7 @@ describe('recording info', () => {
   test('is requested with the stored keys, if there are any', async () => {
     const requests = server({ status: 200, body: publicInfo }, { status: 200, body: publicInfo })
     expect(await fetchRecordingInfo('a/b')).toEqual(publicInfo)
-    keepSeat('XYZ789', { name: 'Ann', token: 't' })
+    saveSeat('XYZ789', { name: 'Ann', token: 't' })
     await fetchRecordingInfo('id')
     expect(requests).toEqual([
       { url: '/api/recordings/a%2Fb/about', method: 'GET', authorization: null },
@@ -107,7 +107,7 @@ describe('recording info', () => {
   })
 
   test('is retried without keys when rate limited, and is null on other failures', async () => {
-    keepSeat('XYZ789', { name: 'Ann', token: 't' })
+    saveSeat('XYZ789', { name: 'Ann', token: 't' })
     const requests = server({ status: 429, body: {} }, { status: 200, body: publicInfo })
     expect(await fetchRecordingInfo('id')).toEqual(publicInfo)
     expect(requests.map(({ authorization }) => authorization)).toEqual(['Bearer XYZ789.t', null])

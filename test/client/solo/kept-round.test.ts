@@ -1,19 +1,19 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { deskOf } from '#client/model/student/actions.ts'
 import { searchOf } from '#client/solo/choice-address.ts'
-import { keepRound, resumeRound } from '#client/solo/kept-round.ts'
+import { saveRound, resumeRound } from '#client/solo/kept-round.ts'
 import { startSolo } from '#client/solo/solo-game.ts'
 import type { Solo, SoloChoice } from '#client/solo/solo-game.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { firstOf } from '../../draws.ts'
 import { engineMissions } from '../../missions.ts'
 
-let kept: string
+let stored: string
 beforeEach(() => {
-  kept = ''
+  stored = ''
   vi.useFakeTimers()
   vi.stubGlobal('document', { documentElement: { dataset: {} } })
-  vi.stubGlobal('sessionStorage', { getItem: () => kept, setItem: (_: string, text: string) => (kept = text) })
+  vi.stubGlobal('sessionStorage', { getItem: () => stored, setItem: (_: string, text: string) => (stored = text) })
 })
 afterEach(() => {
   vi.useRealTimers()
@@ -36,7 +36,7 @@ const choiceOf = (id: string, seed: number): SoloChoice => ({
 
 async function reloaded(solo: Solo): Promise<Solo> {
   solo.link.pause(true)
-  keepRound(solo)
+  saveRound(solo)
   solo.game.close()
   const next = resumeRound(searchOf(solo.choice), scenarios)!
   await vi.advanceTimersByTimeAsync(0)
@@ -90,11 +90,11 @@ test('does not resume for another URL, another version or damaged data', () => {
   const choice = choiceOf('election', 1)
   const solo = startSolo(choice)
   solo.game.close()
-  keepRound(solo)
+  saveRound(solo)
   expect(resumeRound(searchOf({ ...choice, seed: 2 }), scenarios)).toBeNull()
-  kept = kept.slice(0, -20)
+  stored = stored.slice(0, -20)
   expect(resumeRound(searchOf(choice), scenarios)).toBeNull()
-  keepRound({ ...solo, soFar: () => ({ entries: [], header: { ...solo.soFar().header, scenarioVersion: 1 } }) })
+  saveRound({ ...solo, soFar: () => ({ entries: [], header: { ...solo.soFar().header, scenarioVersion: 1 } }) })
   expect(resumeRound(searchOf(choice), scenarios)).toBeNull()
 })
 

@@ -22,6 +22,9 @@ export async function takeUp(
     header,
     entries: entries.filter(entry => entry.t === 'input' && entry.input.atMs <= untilMs),
   })
-  await page.evaluate(kept => sessionStorage.setItem('netsplit-practice', kept), [search, untilMs, text].join('\n'))
+  await page.evaluate(
+    savedRound => sessionStorage.setItem('netsplit-practice', savedRound),
+    [search, untilMs, text].join('\n'),
+  )
   await page.goto(new URL(`/solo${search}`, page.url()).href)
 }

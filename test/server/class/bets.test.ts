@@ -5,12 +5,12 @@ import { QUIET_MS } from '#shared/seat/bet.ts'
 import type { PlacedBet } from '#shared/sim/model/inputs.ts'
 import { classOf, done, serve, startRound, until } from '../harness/classroom.ts'
 import type { Served, TestPage } from '../harness/classroom.ts'
-import { dropFrames, framesOf, keepFrames } from '../harness/frames.ts'
+import { dropFrames, framesOf, startRecordingFrames } from '../harness/frames.ts'
 import { httpRequest } from '../harness/shared-class.ts'
 import { memoryStore } from '../store/memory.ts'
 
 let served: Served
-beforeAll(keepFrames)
+beforeAll(startRecordingFrames)
 beforeAll(async () => {
   served = await serve({ store: memoryStore() })
 })

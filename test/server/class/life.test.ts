@@ -50,10 +50,10 @@ describe('the class lifecycle', () => {
     )
     expect(text).not.toContain('Student 1')
     // The facts are stored with the recording, so that another version can display the round.
-    const kept = await (await fetch(`${served.url}/api/recordings/${mine.recordings[0]!.id}/facts`)).text()
+    const storedFacts = await (await fetch(`${served.url}/api/recordings/${mine.recordings[0]!.id}/facts`)).text()
     const readable = readRecording(text)
     if (!readable.ok) throw new Error(readable.error)
-    const facts = readFacts(kept, readable.recording.header)
+    const facts = readFacts(storedFacts, readable.recording.header)
     expect(facts).toEqual(replay(readable.recording).facts)
     expect((await fetch(`${served.url}/api/recordings/nobody/facts`)).status).toBe(404)
 

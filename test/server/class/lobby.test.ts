@@ -83,11 +83,11 @@ test('notifies the lobby as soon as a seat changes its player', async () => {
 
 test('announces the end of a round without waiting for its facts to be stored', async () => {
   const notifications: string[] = []
-  let keep = (): void => {}
-  const kept = new Promise<void>(done => {
-    keep = done
+  let finishSave = (): void => {}
+  const saved = new Promise<void>(done => {
+    finishSave = done
   })
-  const session = await sessionOf({ store: { ...memoryStore(), saveFacts: () => kept } })
+  const session = await sessionOf({ store: { ...memoryStore(), saveFacts: () => saved } })
   session.events = {
     changed: () => {
       notifications.push(session.record.phase)
@@ -104,7 +104,7 @@ test('announces the end of a round without waiting for its facts to be stored', 
       })
     await until('the change', () => notifications.at(-1) === 'debrief')
   } finally {
-    keep()
+    finishSave()
     await session.dispose()
   }
 })

@@ -4,10 +4,10 @@ import { scenarios } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { classOf, done, factsOf, joinAt, openAt, serve, startRound, until } from '../harness/classroom.ts'
 import type { Served } from '../harness/classroom.ts'
-import { dropFrames, framesOf, keepFrames, textOf } from '../harness/frames.ts'
+import { dropFrames, framesOf, startRecordingFrames, textOf } from '../harness/frames.ts'
 import { startOf } from '#shared/recording/play-headless.ts'
 
-beforeAll(keepFrames)
+beforeAll(startRecordingFrames)
 afterAll(dropFrames)
 
 /**

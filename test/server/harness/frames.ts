@@ -8,18 +8,18 @@ class ListeningSocket extends WebSocket {
   constructor(url: string | URL, protocols?: string | string[]) {
     super(url, protocols)
     if (frames === null) return
-    const kept: Uint8Array[] = []
-    frames.set(new URL(url).searchParams.get('sessionId') ?? '', kept)
+    const recorded: Uint8Array[] = []
+    frames.set(new URL(url).searchParams.get('sessionId') ?? '', recorded)
     this.addEventListener('message', ({ data }) => {
-      if (data instanceof ArrayBuffer) kept.push(new Uint8Array(data.slice(0)))
-      else if (typeof data === 'string') kept.push(new TextEncoder().encode(data))
+      if (data instanceof ArrayBuffer) recorded.push(new Uint8Array(data.slice(0)))
+      else if (typeof data === 'string') recorded.push(new TextEncoder().encode(data))
     })
   }
 }
 globalThis.WebSocket = ListeningSocket
 
 /** Records the frames of all pages opened from now on. Call it in `beforeAll`. */
-export function keepFrames(): void {
+export function startRecordingFrames(): void {
   frames = new Map()
 }
 

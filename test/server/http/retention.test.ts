@@ -5,7 +5,7 @@ import { gunzipSync } from 'node:zlib'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { hashOf } from '#server/infra/secrets.ts'
 import { readRecording, replay } from '#shared/recording/replay.ts'
-import type { ClassKeeping, Keep } from '#shared/wire/keeping.ts'
+import type { ClassRetention, RetentionOption } from '#shared/wire/keeping.ts'
 import type { PlayedRounds } from '#shared/wire/rounds.ts'
 import { classOf, done, openAt, serve, startRound, until } from '../harness/classroom.ts'
 import type { Served } from '../harness/classroom.ts'
@@ -16,17 +16,22 @@ import { memoryStore } from '../store/memory.ts'
 /** Tests the retention of a class, and the deletion of a class or its names. */
 
 const DAY_MS = 86_400_000
-const keeping = (url: string, code: string, ...keys: string[]): Promise<Answered<ClassKeeping>> =>
+const getRetention = (url: string, code: string, ...keys: string[]): Promise<Answered<ClassRetention>> =>
   httpRequest(url, `/api/classes/${code}/keeping`, { keys })
-const keep = (url: string, code: string, key: string, wanted: Keep): Promise<Answered<ClassKeeping>> =>
-  httpRequest(url, `/api/classes/${code}/keeping`, { keys: [key], method: 'PUT', body: { keep: wanted } })
+const putRetention = (
+  url: string,
+  code: string,
+  key: string,
+  wanted: RetentionOption,
+): Promise<Answered<ClassRetention>> =>
+  httpRequest(url, `/api/classes/${code}/keeping`, { keys: [key], method: 'PUT', body: { putRetention: wanted } })
 const erase = (url: string, path: string, ...keys: string[]): Promise<Answered<unknown>> =>
   httpRequest(url, `/api/classes/${path}`, { keys, method: 'DELETE' })
 
 describe('class retention', () => {
   let served: Served
   beforeAll(async () => {
-    served = await serve({ store: memoryStore(), keepDays: 12 })
+    served = await serve({ store: memoryStore(), retentionDays: 12 })
   })
   afterAll(async () => {
     await served.stop()
@@ -34,18 +39,18 @@ describe('class retention', () => {
 
   test('reports the deletion date, which the instructor can extend by a year or remove', async () => {
     const { code, secret } = await openAt(served.url)
-    const daysTo = ({ body }: Answered<ClassKeeping>): number =>
+    const daysTo = ({ body }: Answered<ClassRetention>): number =>
       Math.round(((body.deletedAtMs ?? 0) - Date.now()) / DAY_MS)
     expect((await httpRequest<{ keepDays: number }>(served.url, '/api/privacy')).body).toEqual({
       keepDays: 12,
       keepWorkDays: 12,
     })
-    const defaultRetention = await keeping(served.url, code, secret)
+    const defaultRetention = await getRetention(served.url, code, secret)
     expect([defaultRetention.status, defaultRetention.body, daysTo(defaultRetention)]).toEqual([
       200,
       {
-        keepDays: 12,
-        keep: 'usual',
+        retentionDays: 12,
+        retention: 'usual',
         deletedAtMs: expect.any(Number),
         backUntilMs: null,
         doubt: null,
@@ -54,14 +59,17 @@ describe('class retention', () => {
       },
       12,
     ])
-    const longer = await keep(served.url, code, secret, 'year')
-    expect([longer.body.keep, daysTo(longer)]).toEqual(['year', 365])
-    expect((await keep(served.url, code, secret, 'always')).body).toMatchObject({ keep: 'always', deletedAtMs: null })
-    expect((await keeping(served.url, code, `${code}.${secret}`)).body).toMatchObject({
-      keep: 'always',
+    const longer = await putRetention(served.url, code, secret, 'year')
+    expect([longer.body.retention, daysTo(longer)]).toEqual(['year', 365])
+    expect((await putRetention(served.url, code, secret, 'always')).body).toMatchObject({
+      retention: 'always',
       deletedAtMs: null,
     })
-    expect(daysTo(await keep(served.url, code, secret, 'usual'))).toBe(12)
+    expect((await getRetention(served.url, code, `${code}.${secret}`)).body).toMatchObject({
+      retention: 'always',
+      deletedAtMs: null,
+    })
+    expect(daysTo(await putRetention(served.url, code, secret, 'usual'))).toBe(12)
   })
 
   test('retains a class until its share links expire, without shortening a chosen retention', async () => {
@@ -69,17 +77,17 @@ describe('class retention', () => {
       opened: { code, secret },
       recordings,
     } = await playedClass(served.url, 1)
-    const days = async (answer: Promise<Answered<ClassKeeping>>): Promise<[Keep, number]> => {
+    const days = async (answer: Promise<Answered<ClassRetention>>): Promise<[RetentionOption, number]> => {
       const { body } = await answer
-      return [body.keep, Math.round(((body.deletedAtMs ?? 0) - Date.now()) / DAY_MS)]
+      return [body.retention, Math.round(((body.deletedAtMs ?? 0) - Date.now()) / DAY_MS)]
     }
     for (const link of [30, 7])
       expect((await share(served.url, recordings[0]!, secret, { names: true, days: link })).status).toBe(201)
-    expect(await days(keeping(served.url, code, secret))).toEqual(['usual', 30])
-    expect(await days(keep(served.url, code, secret, 'year'))).toEqual(['year', 365])
+    expect(await days(getRetention(served.url, code, secret))).toEqual(['usual', 30])
+    expect(await days(putRetention(served.url, code, secret, 'year'))).toEqual(['year', 365])
     expect((await share(served.url, recordings[0]!, secret)).status).toBe(201)
-    expect(await days(keeping(served.url, code, secret))).toEqual(['year', 365])
-    expect(await days(keep(served.url, code, secret, 'usual'))).toEqual(['usual', 30])
+    expect(await days(getRetention(served.url, code, secret))).toEqual(['year', 365])
+    expect(await days(putRetention(served.url, code, secret, 'usual'))).toEqual(['usual', 30])
   })
 
   test.each([
@@ -95,7 +103,7 @@ describe('class retention', () => {
       ...(body === undefined ? {} : { body }),
     })
     expect(refused.status).toBe(400)
-    expect((await keeping(served.url, code, secret)).body.keep).toBe('usual')
+    expect((await getRetention(served.url, code, secret)).body.retention).toBe('usual')
   })
 })
 
@@ -151,7 +159,7 @@ test('concurrent requests to restore a class all succeed', async () => {
   }
   const served = await serve({ store: { ...store, unbin } })
   await expect.poll(() => store.readBinned('AGED22')).not.toBeNull()
-  const back = (): Promise<Answered<ClassKeeping>> =>
+  const back = (): Promise<Answered<ClassRetention>> =>
     httpRequest(served.url, '/api/classes/AGED22/back', { keys: [secret], method: 'POST' })
   const answers = await Promise.all([back(), back(), back()])
   expect(answers.map(({ status, body }) => [status, body.backUntilMs])).toEqual(Array(3).fill([200, null]))
@@ -232,7 +240,11 @@ describe('deleting a class', () => {
       (await erase(served.url, 'ZZZZZZ', secret)).status,
       (await erase(served.url, 'nonsense', secret)).status,
     ]).toEqual([403, 404, 404])
-    expect((await keeping(served.url, code, secret)).body).toMatchObject({ keep: 'usual', named: true, open: true })
+    expect((await getRetention(served.url, code, secret)).body).toMatchObject({
+      retention: 'usual',
+      named: true,
+      open: true,
+    })
     expect(namesIn(await about(served.url, one.recordings[0]!, secret))).toEqual(['Student 1', 'Student 2', null])
   })
 
@@ -271,7 +283,7 @@ describe('deleting a class', () => {
       ])
     }
     expect((await erase(served.url, opened.code, opened.secret)).status).toBe(404)
-    expect((await keeping(served.url, one.opened.code, one.opened.secret)).status).toBe(200)
+    expect((await getRetention(served.url, one.opened.code, one.opened.secret)).status).toBe(200)
   })
 
   test('works for a closed class and for one in the lobby', async () => {
@@ -342,7 +354,10 @@ describe('erasing the names of a class', () => {
     expect(
       (await httpRequest(served.url, `/api/classes/${opened.code}/recordings`, { keys: [first!.token] })).status,
     ).toBe(403)
-    expect((await keeping(served.url, opened.code, opened.secret)).body).toMatchObject({ named: false, open: false })
+    expect((await getRetention(served.url, opened.code, opened.secret)).body).toMatchObject({
+      named: false,
+      open: false,
+    })
     // Erasing again changes nothing.
     expect((await erase(served.url, `${opened.code}/names`, opened.secret)).status).toBe(204)
     await served.running.close()

@@ -26,7 +26,7 @@ describe('share links after SIGKILL', () => {
       co,
       tokens,
     } = await playedClass(first.url, 2)
-    const kept = (await share(first.url, id, opened.secret)).body
+    const activeLink = (await share(first.url, id, opened.secret)).body
     const revoked = (await share(first.url, id, co)).body
     expect(
       (await httpRequest(first.url, `/api/recordings/${id}/shares/${revoked.id}`, { keys: [co], method: 'DELETE' }))
@@ -41,10 +41,10 @@ describe('share links after SIGKILL', () => {
     await store.close()
 
     const second = await programs.serve()
-    const info = await about(second.url, kept.id)
+    const info = await about(second.url, activeLink.id)
     expect([info.body.viewer, ...namesIn(info)]).toEqual(['link with names', 'Student 1', 'Student 2', null])
     expect((await httpRequest(second.url, `/api/recordings/${id}/shares`, { keys: [co] })).body).toEqual({
-      shares: [kept],
+      shares: [activeLink],
     })
     expect((await about(second.url, id, opened.secret)).body.viewer).toBe('instructor')
     expect((await about(second.url, id, `${opened.code}.${tokens[1]!}`)).body.seats[1]).toEqual({
@@ -56,6 +56,7 @@ describe('share links after SIGKILL', () => {
     expect((await about(second.url, 'just-now')).status).toBe(410)
     expect((await about(second.url, 'long-ago')).status).toBe(404)
     for (const { out, err } of [first, second])
-      for (const secret of [opened.secret, co, kept.id, id, ...tokens]) expect(out() + err()).not.toContain(secret)
+      for (const secret of [opened.secret, co, activeLink.id, id, ...tokens])
+        expect(out() + err()).not.toContain(secret)
   })
 })

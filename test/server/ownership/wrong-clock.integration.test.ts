@@ -7,7 +7,7 @@ import { deleteNow, forgetOldClasses } from '#server/ownership/retention.ts'
 import { DAY_MS, WallClock } from '#server/ownership/wall-clock.ts'
 import type { Store } from '#server/store/types.ts'
 import type { ClassGlance, OpenedClass } from '#shared/wire/messages.ts'
-import type { ClassKeeping } from '#shared/wire/keeping.ts'
+import type { ClassRetention } from '#shared/wire/keeping.ts'
 import { done, joinAt, openAt, serve, until } from '../harness/classroom.ts'
 import type { Served } from '../harness/classroom.ts'
 import { Programs } from '../harness/program.ts'
@@ -59,7 +59,7 @@ describe('a server that starts with a wrong date', () => {
       opened.map(async ({ code, secret }) => {
         const { phase } = (await httpRequest<ClassGlance>(url, `/api/classes/${code}`)).body
         const { named, doubt } = (
-          await httpRequest<ClassKeeping>(url, `/api/classes/${code}/keeping`, { keys: [secret] })
+          await httpRequest<ClassRetention>(url, `/api/classes/${code}/keeping`, { keys: [secret] })
         ).body
         return [phase, named, typeof doubt?.saysMs]
       }),
@@ -195,15 +195,15 @@ describe('an expired class', () => {
     await store.keepClass('KEPT22', startMs + (400 + 365) * DAY_MS)
     await store.keepClass('EVER22', 8_640_000_000_000_000)
     for (const day of [0, 1, 2]) await sweepOn(day)
-    const kept = async (id: string): Promise<(number | undefined)[]> => {
-      const keeping = await store.readKeeping(id)
-      return [keeping?.usedAtMs, keeping?.keepUntilMs].map(ms => Math.floor(((ms ?? startMs) - startMs) / DAY_MS))
+    const retentionDays = async (id: string): Promise<(number | undefined)[]> => {
+      const retention = await store.readKeeping(id)
+      return [retention?.usedAtMs, retention?.keepUntilMs].map(ms => Math.floor(((ms ?? startMs) - startMs) / DAY_MS))
     }
-    expect([await kept('USED22'), await kept('KEPT22'), (await store.readKeeping('EVER22'))?.keepUntilMs]).toEqual([
-      [0, 0],
-      [0, 765],
-      8_640_000_000_000_000,
-    ])
+    expect([
+      await retentionDays('USED22'),
+      await retentionDays('KEPT22'),
+      (await store.readKeeping('EVER22'))?.keepUntilMs,
+    ]).toEqual([[0, 0], [0, 765], 8_640_000_000_000_000])
   })
 
   test('has an interrupted deletion finished even while the date is distrusted', async () => {
@@ -258,12 +258,12 @@ describe('an expired class', () => {
 
 test.each([30, 1])(
   'a class stays open after one start with a date days ahead, and closes on time (KEEP_DAYS=%i)',
-  async keepDays => {
+  async retentionDays => {
     const store = memoryStore()
     let days = 0
     let sweeps = 0
     const options = {
-      keepDays,
+      retentionDays,
       wallMs: () => Date.now() + days * DAY_MS,
       store: {
         ...store,
@@ -301,9 +301,9 @@ test('only the primary instructor can restore an expired class, with its names a
   const [id = ''] = recordings
   await done(instructor.command({ kind: 'close' }))
   await until('the line to end', () => instructor.closed)
-  const keeping = `/api/classes/${opened.code}/keeping`
+  const retention = `/api/classes/${opened.code}/keeping`
   const back = (...keys: string[]) =>
-    httpRequest<ClassKeeping>(served.url, `/api/classes/${opened.code}/back`, { keys, method: 'POST' })
+    httpRequest<ClassRetention>(served.url, `/api/classes/${opened.code}/back`, { keys, method: 'POST' })
   // The server runs once a week, for other classes.
   for (const day of [7, 14, 21, 28, 35]) {
     await served.stop()
@@ -313,10 +313,10 @@ test('only the primary instructor can restore an expired class, with its names a
   await expect.poll(async () => (await httpRequest(served.url, `/api/classes/${opened.code}`)).status).toBe(404)
   expect((await about(served.url, id, opened.secret)).status).toBe(404)
   for (const key of [co, tokens[0]!, 'guess'])
-    expect([(await httpRequest(served.url, keeping, { keys: [key] })).status, (await back(key)).status]).toEqual([
+    expect([(await httpRequest(served.url, retention, { keys: [key] })).status, (await back(key)).status]).toEqual([
       403, 403,
     ])
-  const retentionInfo = (await httpRequest<ClassKeeping>(served.url, keeping, { keys: [opened.secret] })).body
+  const retentionInfo = (await httpRequest<ClassRetention>(served.url, retention, { keys: [opened.secret] })).body
   expect(Math.round(((retentionInfo.backUntilMs ?? 0) - Date.now()) / DAY_MS)).toBe(42)
 
   expect((await back(opened.secret)).body).toMatchObject({ backUntilMs: null, named: true, open: false })
@@ -326,7 +326,7 @@ test('only the primary instructor can restore an expired class, with its names a
   // The 30 days of retention start again.
   expect(
     Math.round(
-      (((await httpRequest<ClassKeeping>(served.url, keeping, { keys: [opened.secret] })).body.deletedAtMs ?? 0) -
+      (((await httpRequest<ClassRetention>(served.url, retention, { keys: [opened.secret] })).body.deletedAtMs ?? 0) -
         Date.now()) /
         DAY_MS,
     ),

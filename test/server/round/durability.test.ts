@@ -52,7 +52,7 @@ function slowStore(
   const durable: StoredRecord[] = [...stored]
   let out: readonly NewRecord[] = []
   const cached: (readonly NewRecord[])[] = []
-  const keep = (records: readonly NewRecord[]): void => {
+  const persist = (records: readonly NewRecord[]): void => {
     for (const record of records)
       durable.push({ ...record, body: JSON.parse(JSON.stringify(record.body)) as object, seq: durable.length + 1 })
   }
@@ -70,7 +70,7 @@ function slowStore(
         // Persist in order, but only after acknowledging.
         cached.push(records)
         setTimeout(() => {
-          for (const one of cached.splice(0, 1)) keep(one)
+          for (const one of cached.splice(0, 1)) persist(one)
         }, 2_000)
         await wait(1)
         return { lastSeq: firstSeq + records.length - 1 }
@@ -80,7 +80,7 @@ function slowStore(
       const fate = draw(25)
       out = []
       if (fate === 0) throw new StoreError('overloaded', 'Too much is waiting.')
-      if (fate !== 1) keep(records)
+      if (fate !== 1) persist(records)
       // A write that reports a failure may or may not be stored.
       if (fate === 1 || fate === 2) throw new StoreError('storage-failed', 'The disk failed.')
       return { lastSeq: durable.length }

@@ -6,9 +6,9 @@ import type { ActionSpec, Out, Mission } from '#shared/sim/model/scenario.ts'
 import type { Shape } from '#shared/sim/model/types.ts'
 import { classOf, done, serve, startRound, until } from '../harness/classroom.ts'
 import type { Served, TestPage } from '../harness/classroom.ts'
-import { dropFrames, framesOf, keepFrames, textOf } from '../harness/frames.ts'
+import { dropFrames, framesOf, startRecordingFrames, textOf } from '../harness/frames.ts'
 
-beforeAll(keepFrames)
+beforeAll(startRecordingFrames)
 afterAll(dropFrames)
 
 /**

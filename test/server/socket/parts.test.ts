@@ -77,9 +77,9 @@ describe("the JSON patch of a node's state", () => {
       fc.property(lists, lists, lists, lists, fc.nat(), fc.nat(), (a, b, c, d, t, u) => {
         const before = self(a, b, t)
         const after = self(c, d, u)
-        const kept = structuredClone(before)
+        const original = structuredClone(before)
         expect(patches.applyPatch(structuredClone(before), patchOf(before, after), true).newDocument).toEqual(after)
-        expect(before).toEqual(kept)
+        expect(before).toEqual(original)
       }),
     )
   })

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import type { Store } from '#server/store/types.ts'
-import { keepingPromises } from './keeping-contract.ts'
+import { retentionContract } from './keeping-contract.ts'
 import { modelOf, nextSeqOf, operation } from './model.ts'
 import { aClass, anInput, aShare, aWatermark, expectRefusal } from './samples.ts'
 import { workPromises } from './work-contract.ts'
@@ -363,7 +363,7 @@ export function storeContract(name: string, make: () => Promise<Store>, broken: 
       },
     )
 
-    keepingPromises(promise, () => store)
+    retentionContract(promise, () => store)
     workPromises(promise, () => store)
 
     promise('a class is deleted in parts, however much it holds, and no other loses anything', async () => {

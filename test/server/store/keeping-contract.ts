@@ -6,7 +6,10 @@ import { aClass, aShare, expectRefusal } from './samples.ts'
  * Declares the contract tests for retention, the bin and the clock history. `getStore` returns the current test's
  * store.
  */
-export function keepingPromises(promise: (title: string, check: () => Promise<void>) => void, made: () => Store): void {
+export function retentionContract(
+  promise: (title: string, check: () => Promise<void>) => void,
+  made: () => Store,
+): void {
   promise(
     'of the classes that were not used for long the oldest is put into the bin first, one at a time, and an open one later than a closed one',
     async () => {

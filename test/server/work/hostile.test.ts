@@ -5,7 +5,7 @@ import type { IncomingMessage } from 'node:http'
 import { join } from 'node:path'
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import { changeExercise, openExercise, setExercise } from '#client/link/api/homework.ts'
-import { fetchClassRetention, chooseKeeping, eraseClass, eraseNames } from '#client/link/api/retention.ts'
+import { fetchClassRetention, setClassRetention, eraseClass, eraseNames } from '#client/link/api/retention.ts'
 import * as api from '#client/link/api/work.ts'
 import { fetchOwnWork } from '#client/link/api/own-work.ts'
 import { Replays } from '#server/work/replays.ts'
@@ -114,11 +114,11 @@ test('retains a class until a week after its homework is due', async () => {
   const { instructor, exercise } = await withHomework()
   const dueAtMs = Date.now() + 100 * DAY_MS
   await sure(changeExercise(instructor, exercise.id, { dueAtMs }))
-  for (const keeping of [
+  for (const retention of [
     await fetchClassRetention(instructor.code, instructor.key),
-    await chooseKeeping(instructor.code, instructor.key, 'usual'),
+    await setClassRetention(instructor.code, instructor.key, 'usual'),
   ])
-    expect(keeping).toMatchObject({ value: { keep: 'usual', deletedAtMs: dueAtMs + 7 * DAY_MS } })
+    expect(retention).toMatchObject({ value: { retention: 'usual', deletedAtMs: dueAtMs + 7 * DAY_MS } })
   await sure(setExercise(instructor, { ...wanted, dueAtMs: dueAtMs + DAY_MS }))
   expect((await sure(fetchClassRetention(instructor.code, instructor.key))).deletedAtMs).toBe(dueAtMs + 8 * DAY_MS)
 })

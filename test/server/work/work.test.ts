@@ -160,7 +160,7 @@ test('work is deleted with its student, with the names and with the class', asyn
 
 test("the first submission extends a class's retention to 180 days", async () => {
   const { instructor, page } = await withAda()
-  const days = async () => (await sure(fetchClassRetention(instructor.code, instructor.key))).keepDays
+  const days = async () => (await sure(fetchClassRetention(instructor.code, instructor.key))).retentionDays
   await sure(page.save(aSheet('draft')))
   expect(await days()).toBe(30)
   await sure(page.handIn(aSheet('done')))

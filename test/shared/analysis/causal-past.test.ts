@@ -47,15 +47,15 @@ describe.each(Object.keys(engineMissions))('CausalHistory in a round of %s', id 
 
   test(`agrees with graph reachability for ${TRIPLES} random (event, node, time) triples`, () => {
     const endMs = facts.at(-1)!.atMs
-    const kept = new Map<string, Set<FactNo>>()
+    const pastCache = new Map<string, Set<FactNo>>()
     let known = 0
     let worldly = 0
     for (let n = 0; n < TRIPLES; n++) {
       const node = ids[draw('node', n, NODES - 1)]!
       const ms = Math.floor((endMs * draw('time', n, TIMES - 1)) / (TIMES - 1))
       const key = `${node} ${ms}`
-      const past = kept.get(key) ?? knownTo(facts, node, ms)
-      kept.set(key, past)
+      const past = pastCache.get(key) ?? knownTo(facts, node, ms)
+      pastCache.set(key, past)
       // Draw half of the events near the horizon, where errors would show.
       const until = untilOf(ms)
       const event =

@@ -3,14 +3,7 @@ import { faults } from '#shared/faults/index.ts'
 import { settingsFor } from '#shared/recording/header.ts'
 import { recordRound } from '#shared/recording/play-headless.ts'
 import { ERROR_CAUSES, PERCENTILES } from '#shared/analysis/load.ts'
-import {
-  BUCKET_MS,
-  BUCKETS_KEPT,
-  foldMetrics,
-  metricsOf,
-  newMetrics,
-  WINDOW_BUCKETS,
-} from '#shared/analysis/metrics.ts'
+import { BUCKET_MS, BUCKETS_MAX, foldMetrics, metricsOf, newMetrics, WINDOW_BUCKETS } from '#shared/analysis/metrics.ts'
 import type { MetricsState } from '#shared/analysis/metrics.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { cursorOf } from '#shared/recording/cursor.ts'
@@ -170,7 +163,7 @@ describe('time series metrics', () => {
       sizes.push(JSON.stringify(state).length)
       atMs += 600_000
     }
-    expect(state.buckets).toHaveLength(BUCKETS_KEPT)
+    expect(state.buckets).toHaveLength(BUCKETS_MAX)
     expect(sizes.length).toBeGreaterThan(4)
     expect(Math.max(...sizes)).toBeLessThan((sizes[0] ?? 0) * 1.3)
   })
@@ -182,7 +175,7 @@ describe('time series metrics', () => {
       [...facts, { ...last, kind: 'ended', node: null, n: last.n + 1, atMs: 90_000_000 } as Fact],
       nodes,
     )
-    expect(state.buckets.length).toBeLessThanOrEqual(BUCKETS_KEPT)
+    expect(state.buckets.length).toBeLessThanOrEqual(BUCKETS_MAX)
     expect(state.buckets.at(-1)?.fromMs).toBe(90_000_000)
     expect(ERROR_CAUSES.every(cause => state.buckets.at(-1)?.errors[cause] === 0)).toBe(true)
   })

@@ -177,10 +177,10 @@ export function playedBy(mission: Mission, way: string, level: 'L0' | 'L2' = 'L2
   if (belief !== undefined) return { ...mission, misconceptions: { [way]: { ...belief, heldBy: 'all' } } }
   const changed = changesOf(mission, way, role)
   // An idle node runs only the rules that the help level automates.
-  const kept = Object.entries(rules).filter(
+  const activeRules = Object.entries(rules).filter(
     ([id, rule]) => way !== 'idle' || !isOf(rule, role) || levels[level].includes(id),
   )
-  return { ...mission, rules: Object.fromEntries(kept.map(([id, rule]) => [id, { ...rule, ...changed[id] }])) }
+  return { ...mission, rules: Object.fromEntries(activeRules.map(([id, rule]) => [id, { ...rule, ...changed[id] }])) }
 }
 
 /** `chaos` fixes the kind of faults. `role` limits the strategy to one role. */

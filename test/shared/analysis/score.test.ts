@@ -14,7 +14,7 @@ type Loose = { [name: string]: unknown }
 const at = (atMs: number, kind: Fact['kind'], rest: Loose = {}): Fact =>
   ({ n: 0, atMs, kind, before: [], because: [], node: null, ...rest }) as unknown as Fact & Draft
 /** A request to a node that is paused or slow. */
-const kept = (atMs: number, node: string) =>
+const queuedAt = (atMs: number, node: string) =>
   at(atMs, 'asked', {
     to: node,
     request: 'c0/1',
@@ -128,12 +128,18 @@ describe('availability', () => {
     const woken = (atMs: number) => at(atMs, 'resumed', { node: 'A', pausedMs: atMs - 500, heldCount: 1 })
     const taken = (atMs: number) => ({ ...requested(atMs, 'A'), deadlineAtMs: 21_000 })
     // The node runs for exactly half of the request's time, and then for slightly less.
-    expect(score(paused, kept(1_000, 'A'), woken(11_000), taken(11_000), gone)).toMatchObject({ missed: 1, excused: 0 })
-    expect(score(paused, kept(1_000, 'A'), woken(11_001), taken(11_001), gone)).toMatchObject({ missed: 0, excused: 1 })
+    expect(score(paused, queuedAt(1_000, 'A'), woken(11_000), taken(11_000), gone)).toMatchObject({
+      missed: 1,
+      excused: 0,
+    })
+    expect(score(paused, queuedAt(1_000, 'A'), woken(11_001), taken(11_001), gone)).toMatchObject({
+      missed: 0,
+      excused: 1,
+    })
   })
   test('counts a request that a slow node never handles, but excuses a paused node', () => {
-    expect(score(kept(1_000, 'A'), gone)).toMatchObject({ missed: 1, excused: 0 })
-    expect(score(at(500, 'paused', { node: 'A' }), kept(1_000, 'A'), gone)).toMatchObject({ missed: 0, excused: 1 })
+    expect(score(queuedAt(1_000, 'A'), gone)).toMatchObject({ missed: 1, excused: 0 })
+    expect(score(at(500, 'paused', { node: 'A' }), queuedAt(1_000, 'A'), gone)).toMatchObject({ missed: 0, excused: 1 })
   })
   test('treats a one-way partition as a partition', () => {
     const deaf = at(500, 'fault-started', {

@@ -4,7 +4,7 @@ import { joinClass, removeStudent } from '#shared/classroom/students.ts'
 import { moveStudent } from '#shared/classroom/seats.ts'
 import { newClass } from '#shared/classroom/class-record.ts'
 import type { Change, ClassRecord } from '#shared/classroom/class-record.ts'
-import { EARLIER_SEATINGS_MAX, SEATINGS_KEPT_MAX, seatingOf } from '#shared/classroom/seatings.ts'
+import { EARLIER_SEATINGS_MAX, RECENT_SEATINGS_MAX, seatingOf } from '#shared/classroom/seatings.ts'
 import { headersOf } from '#server/round/recordings.ts'
 
 const must = (change: Change): ClassRecord => {
@@ -72,10 +72,10 @@ describe('seating history', () => {
 
   test('packs older rounds without losing them', () => {
     let record = started(must(moveStudent(must(debrief(playing())), 'ann', { cluster: 0, seat: 2 })))
-    for (let round = 3; round <= SEATINGS_KEPT_MAX + 2; round++) record = started(must(debrief(record)))
-    expect(record.seatings).toHaveLength(SEATINGS_KEPT_MAX)
+    for (let round = 3; round <= RECENT_SEATINGS_MAX + 2; round++) record = started(must(debrief(record)))
+    expect(record.seatings).toHaveLength(RECENT_SEATINGS_MAX)
     expect([seats(record, 1), seats(record, 2)]).toEqual([[['ann', 'bob', null]], [[null, 'bob', 'ann']]])
-    expect([3, record.round].map(round => seatingOf(record, round)?.round)).toEqual([3, SEATINGS_KEPT_MAX + 2])
+    expect([3, record.round].map(round => seatingOf(record, round)?.round)).toEqual([3, RECENT_SEATINGS_MAX + 2])
     // Roster indices shift when a student is removed.
     const later = started(must(removeStudent(must(debrief(record)), 'ann')))
     expect([seats(later, 1), later.earlierSeatings?.students]).toEqual([[[null, 'bob', null]], ['bob']])
@@ -84,7 +84,7 @@ describe('seating history', () => {
   test('drops the oldest packed rounds beyond the limit', () => {
     const rounds = Array.from({ length: EARLIER_SEATINGS_MAX }, (_, at) => ({ round: -1 - at, clusters: [[0]] }))
     let record: ClassRecord = { ...playing(), earlierSeatings: { students: ['bob'], rounds } }
-    for (let round = 2; round <= SEATINGS_KEPT_MAX + 1; round++) record = started(must(debrief(record)))
+    for (let round = 2; round <= RECENT_SEATINGS_MAX + 1; round++) record = started(must(debrief(record)))
     expect([seats(record, -1), seats(record, -2), seats(record, 1)]).toEqual([
       undefined,
       [['bob']],

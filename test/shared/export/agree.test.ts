@@ -31,7 +31,7 @@ const spec = shop.history as HistorySpec<Shape>
  * `careless`: it sometimes acknowledges a write without performing it. `alone`: every node serves from its own
  * registers.
  */
-type Keeping = 'careful' | 'careless' | 'alone'
+type ServingMode = 'careful' | 'careless' | 'alone'
 /** The effects that the actions in this test use. */
 interface Hands {
   sync(): void
@@ -43,7 +43,7 @@ type Perform = (self: { requests: readonly { n: number }[] }, action: { request:
  * Returns the shop mission with a linearizability invariant, and with pauses, slow nodes and crashes. `values` is the
  * number of distinct values, or null if each write has its own.
  */
-function kept(keeping: Keeping, values: number | null): Mission {
+function checkedShop(mode: ServingMode, values: number | null): Mission {
   const rules: { [id: string]: Rule<Shop> } = {
     serve: {
       on: ['request'],
@@ -53,11 +53,10 @@ function kept(keeping: Keeping, values: number | null): Mission {
       act: (self, _event, rng) =>
         self.requests.map(({ n }) => {
           const first = [self.id, ...self.peers].toSorted()[0] as string
-          if (keeping !== 'alone' && self.id !== first) return { kind: 'pass', request: n, to: first }
+          if (mode !== 'alone' && self.id !== first) return { kind: 'pass', request: n, to: first }
           const draw = rng.between('how', String(n), 1, 40)
           return {
-            kind:
-              draw === 1 ? 'close' : draw === 2 ? 'mumble' : draw === 3 && keeping === 'careless' ? 'skip' : 'serve',
+            kind: draw === 1 ? 'close' : draw === 2 ? 'mumble' : draw === 3 && mode === 'careless' ? 'skip' : 'serve',
             request: n,
           } as Shop['action']
         }),
@@ -114,8 +113,8 @@ interface Played {
   online: boolean
   facts: readonly Fact[]
 }
-const played = (keeping: Keeping, values: number | null, seed: number): Played => {
-  const mission = kept(keeping, values)
+const played = (mode: ServingMode, values: number | null, seed: number): Played => {
+  const mission = checkedShop(mode, values)
   const facts: Fact[] = []
   const { settings } = playRound(
     mission,
@@ -123,17 +122,15 @@ const played = (keeping: Keeping, values: number | null, seed: number): Played =
     fact => facts.push(fact),
   )
   return {
-    name: `${keeping}-${values ?? 'own'}-${seed}`,
+    name: `${mode}-${values ?? 'own'}-${seed}`,
     round: roundOf(mission, seed, settings, facts),
     facts,
     online: facts.some(({ kind }) => kind === 'breached'),
   }
 }
-const rounds = (['careful', 'careless', 'alone'] as const).flatMap(keeping =>
+const rounds = (['careful', 'careless', 'alone'] as const).flatMap(mode =>
   [null, 3].flatMap(values =>
-    Array.from({ length: keeping === 'alone' ? 2 : draws({ test: 3, soak: 6 }) }, (_, at) =>
-      played(keeping, values, at + 1),
-    ),
+    Array.from({ length: mode === 'alone' ? 2 : draws({ test: 3, soak: 6 }) }, (_, at) => played(mode, values, at + 1)),
   ),
 )
 

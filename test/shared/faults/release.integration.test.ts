@@ -42,8 +42,8 @@ test('releases thousands of held messages quickly, in the order in which they we
   for (let n = 0; n < 5; n++) begin(`double ${n}`, 'duplicate', { ...links, share: 100 })
   sim.runUntil(UNTIL_MS)
   const copyOf = (one: { message: string; copy: number }): string => `${one.message} ${one.copy}`
-  const kept = sim.world.parked.map(({ flight }) => copyOf(flight))
-  expect(kept.length).toBeGreaterThan(5_000)
+  const held = sim.world.parked.map(({ flight }) => copyOf(flight))
+  expect(held.length).toBeGreaterThan(5_000)
   const tookMs = Array.from({ length: TRIES }, () => {
     const other = fork(parts, sim)
     facts.length = 0
@@ -51,7 +51,7 @@ test('releases thousands of held messages quickly, in the order in which they we
     const before = process.cpuUsage()
     other.submit({ kind: 'halt', atMs: UNTIL_MS })
     const { user, system } = process.cpuUsage(before)
-    expect(facts.flatMap(fact => (fact.kind === 'released' ? [copyOf(fact)] : []))).toEqual(kept)
+    expect(facts.flatMap(fact => (fact.kind === 'released' ? [copyOf(fact)] : []))).toEqual(held)
     expect(other.world.parked).toEqual([])
     return (user + system) / 1_000
   })

@@ -160,14 +160,14 @@ describe.each(ids)('a fork of %s', id => {
     )
     expect(touched.length).toBeLessThanOrEqual(others.length)
     const later = acts.filter(one => one.input.atMs >= input.atMs)
-    expect(forked.kept + forked.dropped.length).toBe(later.length)
+    expect(forked.appliedCount + forked.dropped.length).toBe(later.length)
     for (const one of forked.dropped.slice(1))
       expect(one).toMatchObject({ cause: 'refused', why: { code: expect.any(String) as string } })
     // Only the retained decisions count as the student's. A rule made all others.
     const byHand = again.facts.filter(
       fact => fact.kind === 'acted' && fact.node === 'A' && fact.rule === null && fact.atMs >= input.atMs,
     )
-    expect(byHand.length).toBeLessThanOrEqual(forked.kept)
+    expect(byHand.length).toBeLessThanOrEqual(forked.appliedCount)
     const refused = (facts: readonly Fact[]): number =>
       facts.filter(({ kind, node }) => kind === 'refused' && node === 'A').length
     expect(refused(again.facts)).toBeLessThanOrEqual(refused(round.facts))

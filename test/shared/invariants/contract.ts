@@ -24,7 +24,7 @@ export function judged(
   cluster: ClusterInfo,
   facts: readonly Fact[],
   untilMs: SimMs,
-  kept: (state: unknown) => unknown = state => state,
+  transformState: (state: unknown) => unknown = state => state,
 ): ReportedViolation[] {
   const { init, folds, due, sentence } = invariant as unknown as Invariant<unknown>
   const reported: ReportedViolation[] = []
@@ -42,7 +42,7 @@ export function judged(
       looks.push({ atMs: Math.max(atMs, nowMs), key })
     },
   }
-  let state = kept(init(cluster, judge))
+  let state = transformState(init(cluster, judge))
   const pass = (atMs: SimMs): void => {
     for (;;) {
       let first = -1
@@ -53,7 +53,7 @@ export function judged(
       if (look === undefined) break
       nowMs = look.atMs
       due?.(state, look.key, judge, cluster)
-      state = kept(state)
+      state = transformState(state)
     }
     nowMs = atMs
   }
@@ -65,7 +65,7 @@ export function judged(
     // A fact without a handler leaves the state unchanged, so there is no need to transform it again.
     if (fold === undefined) continue
     fold(state, fact, judge, cluster)
-    state = kept(state)
+    state = transformState(state)
   }
   pass(Math.max(nowMs, untilMs))
   return reported
@@ -147,9 +147,13 @@ export function complaints(id: string, invariant: Invariant, run: RunFacts): str
   const violations = facts.filter((fact): fact is FactOf<'breached'> => fact.kind === 'breached' && fact.claim === id)
   const endMs = facts[facts.length - 1]?.atMs ?? 0
   // Compare without regard to key order, which a store may change.
-  const asInRound = (kept?: (state: unknown) => unknown): boolean =>
+  const asInRound = (transformState?: (state: unknown) => unknown): boolean =>
     sameJson(
-      judged(invariant, cluster, facts, endMs, kept).map(({ key, witness, values }) => [key, witness, values]),
+      judged(invariant, cluster, facts, endMs, transformState).map(({ key, witness, values }) => [
+        key,
+        witness,
+        values,
+      ]),
       violations.map(({ key, because, values }) => [key, because, values]),
     )
   return [

@@ -15,13 +15,13 @@ const recording = recordRound(
   fact => facts.push(fact),
 )
 const older: Recording = { ...recording, header: { ...recording.header, simVersion: 0 } }
-const kept = JSON.stringify(facts)
+const cachedJson = JSON.stringify(facts)
 const changed = (change: (fact: Fact) => object, at = 500): string =>
   JSON.stringify(facts.map((fact, n) => (n === at ? { ...fact, ...change(fact) } : fact)))
 
 describe("replaying another version's recording from cached facts", () => {
   test('gives the original facts, violations and digest, and sets `fromCache`', () => {
-    const read = readFacts(kept, older.header)
+    const read = readFacts(cachedJson, older.header)
     const shown = fromCache(older, null, read ?? [])
     const played = replay(recording)
     expect(shown).toMatchObject({

@@ -14,7 +14,7 @@ import type { Recording } from '#shared/recording/format.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { inSpanish } from '../missions/in-spanish.ts'
-import { eager, keptInSpanish, refusedInSpanish } from './simulation-5/index.ts'
+import { eager, cachedFactsInSpanish, refusedInSpanish } from './simulation-5/index.ts'
 
 /** Tests recordings that simulation version 5 produced. */
 
@@ -82,8 +82,8 @@ test('old refusals are translated in a new replay, and shown as stored from cach
       'B intenta lo que no se puede hacer. Ese mensaje ya no está.',
     ],
   ])
-  const kept = readFacts(keptInSpanish, recording.header)
-  const shown = fromCache(recording, null, kept ?? [])
+  const cachedFacts = readFacts(cachedFactsInSpanish, recording.header)
+  const shown = fromCache(recording, null, cachedFacts ?? [])
   expect(isVouched(shown)).toBe(true)
   expect(shown.facts.map(({ kind, atMs }) => [kind, atMs])).toEqual(again.facts.map(({ kind, atMs }) => [kind, atMs]))
   expect(refusalsIn(shown)[0]).toEqual([
@@ -104,7 +104,7 @@ test("the replay page uses the server's cached facts, and simulates if there are
     await loadId('x', now => states.push(now), new AbortController().signal)
     return states.at(-1)!
   }
-  expect(await load(keptInSpanish)).toMatchObject({
+  expect(await load(cachedFactsInSpanish)).toMatchObject({
     state: 'ready',
     round: { replayed: { fromCache: true, digestOk: true } },
   })

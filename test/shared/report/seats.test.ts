@@ -128,9 +128,13 @@ describe('seat reports', () => {
   })
 
   test('are the same from cached facts, except for decision quality', () => {
-    const kept = reportOf(fromCache(replayed.recording, null, replayed.facts), mission)
-    expect(kept).toEqual({ ...report, factsOnly: true, seats: report.seats.map(seat => ({ ...seat, quality: null })) })
-    expect(linesOf([kept])['quality']).toBe('only the facts were kept')
+    const fromCachedFacts = reportOf(fromCache(replayed.recording, null, replayed.facts), mission)
+    expect(fromCachedFacts).toEqual({
+      ...report,
+      factsOnly: true,
+      seats: report.seats.map(seat => ({ ...seat, quality: null })),
+    })
+    expect(linesOf([fromCachedFacts])['quality']).toBe('only the facts were kept')
   })
 
   test('cover a damaged recording up to the damage, and describe it', () => {

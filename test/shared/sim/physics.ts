@@ -147,9 +147,9 @@ export function physics(start: World, settings: Settings, registry: FaultRegistr
       'its content changed on the way',
     )
     law(fact.letter === ++own.messageCount, fact, `the node had counted ${own.messageCount - 1} letters`)
-    const kept = sent.get(fact.message)?.dueMs[fact.copy]
-    law(kept !== null, fact, 'it is kept back')
-    const dueMs = kept ?? from.atMs + (from.arrivals[fact.copy] ?? Infinity)
+    const rescheduled = sent.get(fact.message)?.dueMs[fact.copy]
+    law(rescheduled !== null, fact, 'it is kept back')
+    const dueMs = rescheduled ?? from.atMs + (from.arrivals[fact.copy] ?? Infinity)
     law(fact.atMs >= dueMs, fact, `it was due at ${dueMs}`)
     if (fact.atMs > dueMs && own.resumedAtMs !== fact.atMs && isSlow(fact.node, fact.atMs)) return
     if (fact.atMs > dueMs) {
@@ -193,7 +193,7 @@ export function physics(start: World, settings: Settings, registry: FaultRegistr
   }
 
   /** Checks that a copy is held on its link or released. */
-  function kept(fact: FactOf<'held'> | FactOf<'released'>): void {
+  function rescheduled(fact: FactOf<'held'> | FactOf<'released'>): void {
     const copy = sent.get(fact.message)
     law(copy !== undefined && copy.gone[fact.copy] !== true, fact, 'there is no such copy under way')
     law(
@@ -431,7 +431,7 @@ export function physics(start: World, settings: Settings, registry: FaultRegistr
       else if (fact.kind === 'asked') asks(fact)
       else if (fact.kind === 'lost') lost(fact)
       else if (fact.kind === 'caught') caughtByHand(fact)
-      else if (fact.kind === 'held' || fact.kind === 'released') kept(fact)
+      else if (fact.kind === 'held' || fact.kind === 'released') rescheduled(fact)
       else if (fact.kind === 'fault-started') {
         law(!active.has(fact.fault), fact, 'it is active already')
         active.set(fact.fault, {

@@ -18,16 +18,16 @@ import { Corrections } from './corrections.tsx'
 import { Example } from './example.tsx'
 import { describeSubmission, HandIn } from './hand-in.tsx'
 import { OwnMark, Rival } from './notes.tsx'
-import { useKept } from './use-kept.ts'
+import { useSheetSync } from './use-kept.ts'
 
 /** Shows where the answers are saved and whether they were submitted. Only submission and errors are announced. */
 function Standing({ keeper }: { keeper: SheetKeeper }) {
-  const { kept, head, trouble, handIn, isAhead } = keeper
+  const { saveState, head, trouble, handIn, isAhead } = keeper
   const handed = head.value === null ? '' : describeSubmission(head.value, isAhead.value)
   return (
     <p class="ws-standing">
       <b role="status">{handIn.value === 'failed' ? texts.handIn.failed : handed}</b>{' '}
-      <span class={kept.value === 'nowhere' ? 'is-unsafe' : undefined}>{texts.kept[kept.value]}</span>{' '}
+      <span class={saveState.value === 'nowhere' ? 'is-unsafe' : undefined}>{texts.kept[saveState.value]}</span>{' '}
       <span role="status">{trouble.value}</span>
     </p>
   )
@@ -43,7 +43,7 @@ export interface SheetDeskProps {
 
 /** The worksheet editor: task, form, rubric, counts, example, saving, submission and grade. */
 export function SheetDesk({ keeper, fresh, children }: SheetDeskProps) {
-  useKept(keeper)
+  useSheetSync(keeper)
   const [isConfirming, setConfirming] = useState(false)
   /** The form's key, so that a reset discards the form's own state. */
   const [begun, setBegun] = useState(0)

@@ -5,7 +5,7 @@ import type { SheetKeeper } from '../../../model/sheets/keeper.ts'
 const MARK_EVERY_MS = 30_000
 
 /** Saves the worksheet when the page is hidden, and refreshes it when the page becomes visible. */
-export function useKept(keeper: SheetKeeper): void {
+export function useSheetSync(keeper: SheetKeeper): void {
   useEffect(() => {
     const listening = new AbortController()
     const { signal } = listening

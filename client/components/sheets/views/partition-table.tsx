@@ -12,7 +12,7 @@ import {
 import type { Answers, Given, Row } from '#shared/lesson/sheets/partition-table/shape.ts'
 import { partitionTable } from '#shared/lesson/sheets/partition-table/sheet.ts'
 import { isWritten } from '#shared/lesson/sheets/prose.ts'
-import { keepInTab, keptInTab } from '../../../link/storage/tab.ts'
+import { setTabItem, getTabItem } from '../../../link/storage/tab.ts'
 import { useKeys } from '../../hooks/use-keys.ts'
 import { Icon } from '../../icon.tsx'
 import { Lines, TextField, Tick } from '../parts/fields.tsx'
@@ -28,7 +28,7 @@ const FIELD = ' .pt-answer textarea'
 
 /** Returns the row in which a reload interrupted typing, or null. */
 function brokenOffIn(rows: readonly Row[]): number | null {
-  const at = Number(keptInTab('typing-row') ?? -1)
+  const at = Number(getTabItem('typing-row') ?? -1)
   return isWritten(rows[at]?.how ?? '') ? at : null
 }
 
@@ -104,7 +104,7 @@ function Form({ given, answers: { rows }, text, onChange }: FormProps<Given, Ans
   const set = (at: number, part: Partial<Row>): void =>
     onChange({ rows: rows.map((row, n) => (n === at ? { ...row, ...part } : row)) })
   const go = (at: number, part: string): void => {
-    keepInTab('typing-row', null)
+    setTabItem('typing-row', null)
     setHot(at)
     setFocus({ on: at < 0 ? '.pt-row:last-of-type' : inRow(at, part) })
   }
@@ -171,7 +171,7 @@ function Form({ given, answers: { rows }, text, onChange }: FormProps<Given, Ans
               t={text}
               onMark={mark => markRow(at, mark)}
               onHow={how => {
-                keepInTab('typing-row', String(at))
+                setTabItem('typing-row', String(at))
                 set(at, { how })
               }}
               onOpen={() => go(at, FIELD)}

@@ -161,7 +161,7 @@ function OfPosition(props: { mission: Mission; position: Position; ids: readonly
   return parts && <parts.ClassClosing {...props} />
 }
 
-interface Kept {
+interface ResultProps {
   session: Session
   /** Returns the id of a cluster's recording, or null while it is being saved. */
   replayOf: (cluster: number) => string | null
@@ -169,7 +169,7 @@ interface Kept {
   pars: ReadonlyMap<string, Par>
 }
 
-function Broken({ session, replayOf }: Omit<Kept, 'pars'>) {
+function Broken({ session, replayOf }: Omit<ResultProps, 'pars'>) {
   const seen = session.classView.value
   const feed = seen?.feed(VIOLATIONS_MAX) ?? []
   const broken = seen?.clusters.reduce((sum, one) => sum + one.score().violations, 0) ?? 0
@@ -209,7 +209,7 @@ function Broken({ session, replayOf }: Omit<Kept, 'pars'>) {
 }
 
 /** Links to the most instructive moment of any cluster's replay, with the reason for choosing it. */
-function WatchThis({ session, replayOf, pars }: Kept) {
+function WatchThis({ session, replayOf, pars }: ResultProps) {
   const seen = session.classView.value
   const nowMs = (one: ClusterSeen): number => one.clock.at(performance.now())
   const isAtPosition = session.recordings.value?.position !== undefined
@@ -254,7 +254,7 @@ function WatchThis({ session, replayOf, pars }: Kept) {
   )
 }
 
-function MetricsTable({ session, replayOf, pars }: Kept) {
+function MetricsTable({ session, replayOf, pars }: ResultProps) {
   const clusters = session.classView.value?.clusters ?? []
   const hasRequests = clusters.some(one => one.hasClients)
   const named = clusters[0]?.missionMetrics(clusters[0].clock.at(performance.now())) ?? []
@@ -306,7 +306,7 @@ function MetricsTable({ session, replayOf, pars }: Kept) {
               ))}
               <td>
                 {id === null ? (
-                  <span class="quiet">{t.kept}</span>
+                  <span class="quiet">{t.saving}</span>
                 ) : (
                   <a
                     href={pathTo(`/replay/${id}`)}

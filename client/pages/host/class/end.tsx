@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals'
 import { Button, Sheet } from '../../../components/index.ts'
-import { ClassKeeping } from '../../../components/class/class-keeping.tsx'
+import { ClassRetention } from '../../../components/class/class-keeping.tsx'
 import { dropClass, heldClass } from '../../../link/storage/held-classes.ts'
 import { texts as directTexts } from '../../../texts/direct.ts'
 import { texts } from '../../../texts/host.ts'
@@ -15,7 +15,7 @@ export const deleted = signal<string | null>(null)
 export const titleOf = ({ code, link }: Session): string => link.lobby.value?.title ?? heldClass(code)?.title ?? code
 
 /** Shows how long the class is retained, with controls to delete it or to restore it after it has expired. */
-export function KeepOrDelete({ session, onBack }: { session: Session; onBack?: () => void }) {
+export function RetentionControls({ session, onBack }: { session: Session; onBack?: () => void }) {
   const { code, secret } = session
   // Read the title now: deleting the class removes its lobby, and browser storage may not have the title.
   const title = titleOf(session)
@@ -26,10 +26,10 @@ export function KeepOrDelete({ session, onBack }: { session: Session; onBack?: (
   }
   return (
     <>
-      <ClassKeeping code={code} secret={secret} onDeleted={leave} {...(onBack === undefined ? {} : { onBack })} />
+      <ClassRetention code={code} secret={secret} onDeleted={leave} {...(onBack === undefined ? {} : { onBack })} />
       <p>
         <a href={pathTo('/privacy')} target="_blank" rel="noreferrer">
-          {privacy.keeping.more}
+          {privacy.retention.more}
         </a>
       </p>
     </>
@@ -53,9 +53,9 @@ export function EndSheet({ session }: { session: Session }) {
         >
           {texts.bar.reallyClose}
         </Button>
-        <Button onClick={stay}>{texts.bar.keepOpen}</Button>
+        <Button onClick={stay}>{texts.bar.cancelClose}</Button>
       </div>
-      <KeepOrDelete session={session} />
+      <RetentionControls session={session} />
     </Sheet>
   )
 }

@@ -4,7 +4,7 @@ import { texts as directTexts } from '../../../texts/direct.ts'
 import { texts } from '../../../texts/host.ts'
 import type { Session } from '../state/session.ts'
 import { pathTo } from '../../../link/page/paths.ts'
-import { KeyNotKept } from '../../../components/class/held-list.tsx'
+import { StorageWarning } from '../../../components/class/held-list.tsx'
 
 /** Maximum number of alternative addresses listed, in case the first is unreachable. */
 const OTHER_ORIGINS_MAX = 2
@@ -18,7 +18,7 @@ export function JoinPanel({ session }: { session: Session }) {
   const preflight = `${bare(first)}/preflight`
   return (
     <section class="join-panel" aria-label={texts.join.label}>
-      <KeyNotKept />
+      <StorageWarning />
       <p class="join-at">
         {open} <b class="mono">{address}</b> {type}
       </p>

@@ -26,8 +26,8 @@ export function OpenClass() {
     setFailure(null)
     try {
       const opened = await openClass(title.trim() === '' ? texts.open.defaultName : title.trim())
-      const isKept = holdClass({ ...opened, title: title.trim() === '' ? texts.open.defaultName : title.trim() })
-      location.hash = isKept ? opened.code : `${opened.code}.${opened.secret}`
+      const isStored = holdClass({ ...opened, title: title.trim() === '' ? texts.open.defaultName : title.trim() })
+      location.hash = isStored ? opened.code : `${opened.code}.${opened.secret}`
     } catch (error) {
       setFailure(error instanceof Error ? error.message : String(error))
     }
@@ -65,7 +65,7 @@ export function OpenClass() {
           {deleted.value !== null && <Notice kind="info">{privacy.classes.gone(deleted.value)}</Notice>}
           <HeldList Beside={MarksLink} />
           <p>
-            <a href={pathTo('/privacy')}>{privacy.keeping.more}</a>
+            <a href={pathTo('/privacy')}>{privacy.retention.more}</a>
           </p>
         </main>
       </FogPanel>

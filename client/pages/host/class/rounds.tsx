@@ -4,7 +4,7 @@ import { Sheet } from '../../../components/index.ts'
 import { RoundList } from '../../../components/class/round-list.tsx'
 import { texts as directTexts } from '../../../texts/direct.ts'
 import { texts } from '../../../texts/host.ts'
-import { KeepOrDelete } from './end.tsx'
+import { RetentionControls } from './end.tsx'
 import type { Session } from '../state/session.ts'
 
 function missionTitle(id: string): string | undefined {
@@ -45,7 +45,7 @@ export function RoundsSheet({ session }: { session: Session }) {
       <PlayedRounds session={session}>
         <p class="quiet">{texts.bar.noRounds}</p>
       </PlayedRounds>
-      <KeepOrDelete session={session} />
+      <RetentionControls session={session} />
     </Sheet>
   )
 }

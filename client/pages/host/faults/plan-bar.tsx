@@ -16,20 +16,20 @@ export function PlanBar({
   lobby,
   cluster,
   nameOf,
-  keepFocus,
+  focusStep,
 }: {
   session: Session
   lobby: LobbyView
   cluster: ClusterSeen
   nameOf: (type: string) => string
-  keepFocus: (place: number) => void
+  focusStep: (place: number) => void
 }) {
   const place = chosenStep.value
   const one = place === null ? undefined : comingIn(cluster, lobby.durationMs)[place]
   const close = (): void => {
     chosenStep.value = null
     forgetUndo()
-    keepFocus(place ?? 0)
+    focusStep(place ?? 0)
   }
   return (
     <div class="script-loaded plan-bar" role="group" aria-label={t.label}>
@@ -68,7 +68,7 @@ export function PlanBar({
           <Button
             onClick={() => {
               removeStep(session, lobby, cluster, place)
-              keepFocus(place)
+              focusStep(place)
             }}
           >
             {t.remove}
@@ -80,7 +80,7 @@ export function PlanBar({
           icon="undo"
           onClick={() => {
             undoPlan(session, lobby, cluster)
-            keepFocus(0)
+            focusStep(0)
           }}
         >
           {t.undo}

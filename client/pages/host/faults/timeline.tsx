@@ -93,7 +93,7 @@ export function Script({ session, lobby, cluster }: ScriptProps) {
   const coming = comingIn(cluster, lobby.durationMs)
   const editing = chosenStep.value !== null || canUndo(cluster)
   // Focus the band at this index, else the previous band, else any remaining button, so that the focus is never lost.
-  const keepFocus = (at: number): void => {
+  const focusStep = (at: number): void => {
     setTimeout(
       () =>
         [`[data-band="to come ${at}"]`, `[data-band="to come ${at - 1}"]`, '.plan-bar button', 'button']
@@ -113,11 +113,11 @@ export function Script({ session, lobby, cluster }: ScriptProps) {
     move: byMs => {
       const next = moveStep(session, lobby, cluster, at, byMs)
       chosenStep.value = next
-      keepFocus(next)
+      focusStep(next)
     },
     remove: () => {
       removeStep(session, lobby, cluster, at)
-      keepFocus(at)
+      focusStep(at)
     },
   })
   return (
@@ -188,7 +188,7 @@ export function Script({ session, lobby, cluster }: ScriptProps) {
         </div>
       ) : (
         editing && (
-          <PlanBar session={session} lobby={lobby} cluster={cluster} nameOf={shortName} keepFocus={keepFocus} />
+          <PlanBar session={session} lobby={lobby} cluster={cluster} nameOf={shortName} focusStep={focusStep} />
         )
       )}
       <Timeline

@@ -1,20 +1,20 @@
 import { signal } from '@preact/signals'
 import { showAddress } from '../../../link/page/history-entry.ts'
-import { keepInTab, keptInTab } from '../../../link/storage/tab.ts'
+import { setTabItem, getTabItem } from '../../../link/storage/tab.ts'
 
 /** URL fragment of the session plan that this tab was opened with. Stored until a class is open. */
-export const linkedSession = signal(keptInTab('session-link'))
+export const linkedSession = signal(getTabItem('session-link'))
 
 /** Moves a session plan fragment, if there is one, from the URL into `linkedSession`. */
 export function takeSessionLink(): void {
   if (!location.hash.startsWith('#session=')) return
   linkedSession.value = location.hash
-  keepInTab('session-link', location.hash)
+  setTabItem('session-link', location.hash)
   showAddress(`${location.pathname}${location.search}`)
 }
 
 /** Clears the fragment after its plan has been offered. */
 export function forgetSessionLink(): void {
   linkedSession.value = null
-  keepInTab('session-link', null)
+  setTabItem('session-link', null)
 }

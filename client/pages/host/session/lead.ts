@@ -4,7 +4,7 @@ import { cueAt, placesFrom, wasPlayed } from '#shared/lesson/sessions/cues.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import type { QuestionView } from '#shared/wire/question.ts'
 import { marksPath } from '../../../components/class/marks-link.tsx'
-import { keepInTab, keptInTab } from '../../../link/storage/tab.ts'
+import { setTabItem, getTabItem } from '../../../link/storage/tab.ts'
 import { texts } from '../../../texts/session.ts'
 import { texts as voteTexts } from '../../../texts/vote.ts'
 import { adviceNow } from '../lesson/ask/vote-state.tsx'
@@ -24,11 +24,11 @@ export interface Move {
  * Whether this page shows the projector view instead of the instructor view. Persisted so that a reload does not
  * project student names.
  */
-export const isOneScreen = signal(keptInTab('one-screen') !== null)
+export const isOneScreen = signal(getTabItem('one-screen') !== null)
 
 export function switchScreen(): void {
   isOneScreen.value = !isOneScreen.value
-  keepInTab('one-screen', isOneScreen.value ? 'on' : null)
+  setTabItem('one-screen', isOneScreen.value ? 'on' : null)
   // If the browser refuses full screen, the projector view fills the window.
   const change = isOneScreen.value ? document.documentElement.requestFullscreen?.() : document.exitFullscreen?.()
   change?.catch(() => undefined)

@@ -1,10 +1,10 @@
 import { signal } from '@preact/signals'
-import { keepTheme, keptTheme } from '../../../link/storage/seats.ts'
+import { saveTheme, loadTheme } from '../../../link/storage/seats.ts'
 
 /** Theme of the instructor view. Dark by default. */
-export const theme = signal(keptTheme())
+export const theme = signal(loadTheme())
 
 export function switchTheme(): void {
   theme.value = theme.value === 'dark' ? 'light' : 'dark'
-  keepTheme(theme.value)
+  saveTheme(theme.value)
 }

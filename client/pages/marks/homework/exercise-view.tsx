@@ -71,7 +71,7 @@ export function ExerciseView({ task, ...props }: TabProps & { task: Task }) {
       {refused !== null && <Notice kind="error">{refused}</Notice>}
       <Results {...props} task={task} />
       {isWithdrawing && (
-        <Sheet title={texts.withdraw.button} closeLabel={texts.withdraw.keep} onClose={() => setWithdrawing(false)}>
+        <Sheet title={texts.withdraw.button} closeLabel={texts.withdraw.cancel} onClose={() => setWithdrawing(false)}>
           <p>{texts.withdraw.sure}</p>
           <div>
             <Button kind="halt" onClick={() => void withdrawExercise(access, exercise.id).then(hear)}>

@@ -63,14 +63,14 @@ export function Marking({ access, pile: { pieces, sheet: sheetId }, students, gi
     setTrail(trail.slice(0, -1))
     setOpened(before)
   }
-  const keep = (level: MarkLevel | null): void => {
+  const save = (level: MarkLevel | null): void => {
     if (piece === undefined || !isCurrent) return
     give(piece, { of: sheet.n, level, line: line.trim() })
     setStatusText(texts.justNow(nameOf(piece), level === null ? texts.unmarked : texts.levels[level]))
   }
   const mark = (level: MarkLevel): void => {
     if (!isCurrent) return
-    keep(level)
+    save(level)
     open(next)
   }
   useKeys(event => {
@@ -139,10 +139,10 @@ export function Marking({ access, pile: { pieces, sheet: sheetId }, students, gi
           line={line}
           onLine={text => setLines(new Map(lines).set(piece.student, text))}
           onLineDone={() => {
-            if (isMarked && piece.mark !== null && piece.mark.line !== line.trim()) keep(piece.mark.level)
+            if (isMarked && piece.mark !== null && piece.mark.line !== line.trim()) save(piece.mark.level)
           }}
           onMark={mark}
-          onTakeBack={() => keep(null)}
+          onTakeBack={() => save(null)}
         />
         <p role="status" class="marking-said">
           {statusText} {next === null && isMarked && <b>{texts.allMarked}</b>}

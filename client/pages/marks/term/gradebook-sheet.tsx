@@ -12,7 +12,7 @@ import { Button, FilePick, Notice, Sheet } from '../../../components/index.ts'
 import { saveFile } from '../../../link/storage/save-file.ts'
 import { language } from '../../../texts/language.ts'
 import { texts as all } from '../../../texts/term.ts'
-import { keepTerm, keptTerm } from './kept.ts'
+import { storeTerm, loadStoredTerm } from './kept.ts'
 import type { Listed } from './listed.ts'
 import { MatchList } from './match-list.tsx'
 
@@ -75,12 +75,12 @@ export function GradebookSheet({ listed: { roster, refusal }, onFile, onClose, .
 }
 
 function Matching({ roster, code, title, term, points, naming, waiting }: Grades & { roster: Roster }) {
-  const [choices, setChoices] = useState(() => keptTerm(code).choices)
+  const [choices, setChoices] = useState(() => loadStoredTerm(code).choices)
   const [withRounds, setWithRounds] = useState(false)
   const matches = useMemo(() => matchAll(term.rows, roster.people, choices), [term, roster, choices])
   const choose = (more: Choices): void => {
     setChoices({ ...choices, ...more })
-    keepTerm(code, { choices: { ...choices, ...more } })
+    storeTerm(code, { choices: { ...choices, ...more } })
   }
   const matched = [...matches.values()].flatMap(match => personOf(match) ?? [])
   const guesses = [...matches].flatMap(([id, match]) => (match.is === 'guess' ? [[id, match.person.key] as const] : []))

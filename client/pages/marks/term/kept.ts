@@ -21,7 +21,7 @@ export interface Scale {
  * What this browser stores about a class's term. It contains no names or addresses. A finished round never changes, so
  * its metrics are computed once and remain valid when an update changes the mission.
  */
-export interface Kept extends Scale {
+export interface StoredTerm extends Scale {
   figures: { readonly [recording: string]: RoundMetrics }
   pars: { readonly [recording: string]: Range }
   choices: Choices
@@ -51,10 +51,10 @@ const shape = z.object({
   choices: z.record(z.string(), z.string()).catch({}),
 })
 
-export const keptTerm = (code: string): Kept =>
+export const loadStoredTerm = (code: string): StoredTerm =>
   attempt(() => shape.parse(JSON.parse(localStorage.getItem(termKey(code)) ?? '{}')), shape.parse({}))
 
 /** Merges a change into storage. If storage is unavailable, everything is recomputed on the next visit. */
-export function keepTerm(code: string, change: Partial<Kept>): void {
-  attempt(() => localStorage.setItem(termKey(code), JSON.stringify({ ...keptTerm(code), ...change })), undefined)
+export function storeTerm(code: string, change: Partial<StoredTerm>): void {
+  attempt(() => localStorage.setItem(termKey(code), JSON.stringify({ ...loadStoredTerm(code), ...change })), undefined)
 }

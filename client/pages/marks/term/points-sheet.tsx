@@ -95,7 +95,7 @@ export function PointsSheet({ scale: { points, thresholds }, onChange, onClose }
       )}
       <div class="term-line">
         <Button onClick={reset}>{texts.restoreDefaults}</Button>
-        <small>{texts.kept}</small>
+        <small>{texts.storageNote}</small>
       </div>
     </Sheet>
   )

@@ -62,6 +62,6 @@ async function answerTo({ id, want }: Job, worker: Worker, signal: AbortSignal):
   if (text === null) return null
   const response = await postRequest({ want, text })
   if (want === 'par' || response.metrics !== null) return response
-  const keptFacts = await recordingText(id, signal, '/facts')
-  return keptFacts === null ? null : postRequest({ want, text, keptFacts })
+  const storedFacts = await recordingText(id, signal, '/facts')
+  return storedFacts === null ? null : postRequest({ want, text, storedFacts })
 }

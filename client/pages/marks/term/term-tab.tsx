@@ -16,7 +16,7 @@ import type { Column, Measure } from './columns.tsx'
 import { GradebookSheet } from './gradebook-sheet.tsx'
 import { BY_NAME, Grid } from './grid.tsx'
 import type { Order } from './grid.tsx'
-import { keepTerm, keptTerm } from './kept.ts'
+import { storeTerm, loadStoredTerm } from './kept.ts'
 import type { Scale } from './kept.ts'
 import { listedAfter } from './listed.ts'
 import type { Listed } from './listed.ts'
@@ -60,7 +60,7 @@ function inOrder(rows: readonly StudentRow[], columns: readonly Column[], { key,
 }
 
 function Table({ code, work, rounds }: Pick<TabProps, 'work'> & { code: string; rounds: readonly SeatedRound[] }) {
-  const [scale, setScale] = useState<Scale>(() => keptTerm(code))
+  const [scale, setScale] = useState<Scale>(() => loadStoredTerm(code))
   const { points, thresholds } = scale
   const ids = rounds.toReversed().flatMap(({ clusters }) => clusters.map(({ id }) => id))
   const reckoned = useReckoned(code, ids)
@@ -77,7 +77,7 @@ function Table({ code, work, rounds }: Pick<TabProps, 'work'> & { code: string; 
   const close = (): void => setOpen(null)
   const chooseScale = (chosen: Scale): void => {
     setScale(chosen)
-    keepTerm(code, chosen)
+    storeTerm(code, chosen)
   }
   const takeList = (file: File): void => {
     setOpen('gradebook')

@@ -4,7 +4,7 @@ import type { SeatedRound } from '#shared/wire/rounds.ts'
 import { usePolled } from '../../../components/hooks/use-polled.ts'
 import { fetchSeatings } from '../../../link/api/rounds.ts'
 import type { Access } from '../../../link/api/access.ts'
-import { keepTerm, keptTerm } from './kept.ts'
+import { storeTerm, loadStoredTerm } from './kept.ts'
 import { reckon } from './reckon.ts'
 import type { Reckoning } from './reckon.ts'
 
@@ -26,7 +26,7 @@ const known = <T>(all: ReadonlyMap<string, T | null>): { [id: string]: T } =>
 /** Returns the results of these recordings: cached ones immediately, and the others as they are computed. */
 export function useReckoned(code: string, ids: readonly string[]): Reckoned {
   const reckoning = useMemo((): Reckoning => {
-    const { figures: metrics, pars } = keptTerm(code)
+    const { figures: metrics, pars } = loadStoredTerm(code)
     return { metrics: new Map(Object.entries(metrics)), pars: new Map(Object.entries(pars)) }
   }, [code])
   const copy = (): Reckoned => ({ figures: new Map(reckoning.metrics), pars: new Map(reckoning.pars) })
@@ -37,7 +37,7 @@ export function useReckoned(code: string, ids: readonly string[]): Reckoned {
     const draw = (): void => {
       timer = undefined
       setShown(copy())
-      keepTerm(code, { figures: known(reckoning.metrics), pars: known(reckoning.pars) })
+      storeTerm(code, { figures: known(reckoning.metrics), pars: known(reckoning.pars) })
     }
     reckon(ids, reckoning, () => (timer ??= window.setTimeout(draw, DRAW_EVERY_MS)), mine.signal)
     return () => mine.abort()

@@ -60,7 +60,7 @@ export function PredictionForm({ game, seat }: { game: Game; seat: Seat }) {
     [],
   )
   if (question === null) return null
-  const questionText = question.asks === 'kept' ? texts.predictKept : texts.predictGone
+  const questionText = question.asks === 'kept' ? texts.predictDurable : texts.predictGone
   // Sends the prediction so that the replay can show it. The local feedback does not depend on the request succeeding.
   const foresee = (nextGuess: string, nextSure: Confidence): void => {
     setGuess(nextGuess)

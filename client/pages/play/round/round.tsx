@@ -274,7 +274,7 @@ export function Round({ game, lobby, seat, tools = null, coach = null, aside, wa
                     label: glossed(label),
                     value: glossed(value),
                     note: note === '' ? null : glossed(note),
-                    keptIn: where,
+                    storedIn: where,
                   })),
                 ]}
               />

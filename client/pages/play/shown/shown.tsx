@@ -104,7 +104,7 @@ function contentOf(slide: Slide, sinceMs: number, { code, round }: LobbyView): p
           {slide.sheets.map(sheet => (
             <NewTab key={sheet} address={addressOf(sheet)} label={titleOfSheet(sheet)} />
           ))}
-          <p>{slide.sheets.length === 0 ? texts.home.nothing : texts.home.keep}</p>
+          <p>{slide.sheets.length === 0 ? texts.home.nothing : texts.home.bookmarkHint}</p>
         </section>
       )
     case 'code':

@@ -1,5 +1,5 @@
 import { DO_NOT_KNOW, SURVEY_QUESTIONS } from '#shared/lesson/survey/questions.ts'
-import { keepInTab, keptInTab } from '../../../link/storage/tab.ts'
+import { setTabItem, getTabItem } from '../../../link/storage/tab.ts'
 
 /** Unsent answers are stored only in this tab, not on the server. They survive a round and a reload. */
 
@@ -7,14 +7,14 @@ import { keepInTab, keptInTab } from '../../../link/storage/tab.ts'
 let inMemory: string | null = null
 
 /** Stores the chosen options, one digit each, replacing any other draft. An empty list clears the draft. */
-export function keepDraft(occasion: string, choices: readonly number[]): void {
+export function saveDraft(occasion: string, choices: readonly number[]): void {
   inMemory = choices.length === 0 ? null : `${occasion} ${choices.join('')}`
-  keepInTab('survey-draft', inMemory)
+  setTabItem('survey-draft', inMemory)
 }
 
 /** Returns an empty list if the draft is malformed or belongs to another occasion. */
-export function keptDraft(occasion: string): number[] {
-  const kept = inMemory ?? keptInTab('survey-draft') ?? ''
-  const choices = kept.startsWith(`${occasion} `) ? Array.from(kept.slice(occasion.length + 1), Number) : []
+export function loadDraft(occasion: string): number[] {
+  const stored = inMemory ?? getTabItem('survey-draft') ?? ''
+  const choices = stored.startsWith(`${occasion} `) ? Array.from(stored.slice(occasion.length + 1), Number) : []
   return choices.length <= SURVEY_QUESTIONS.length && choices.every(option => option <= DO_NOT_KNOW) ? choices : []
 }

@@ -8,7 +8,7 @@ import { digitOf } from '../../../model/student/digit-key.ts'
 import type { Game } from '../../../model/student/game.ts'
 import { texts as all } from '../../../texts/survey.ts'
 import { OptionKeys } from '../round/question.tsx'
-import { keepDraft, keptDraft } from './draft.ts'
+import { saveDraft, loadDraft } from './draft.ts'
 
 const texts = all.student
 const count = SURVEY_QUESTIONS.length
@@ -26,7 +26,7 @@ interface SurveyFormProps {
  */
 export function SurveyForm({ game, time, occasion, onLater }: SurveyFormProps) {
   const [orders] = useState(() => SURVEY_QUESTIONS.map(() => shuffledOptions(Math.random)))
-  const [choices, setChoices] = useState(() => keptDraft(occasion))
+  const [choices, setChoices] = useState(() => loadDraft(occasion))
   const [at, setAt] = useState(Math.min(choices.length, count - 1))
   const [isSending, setIsSending] = useState(false)
   const [refusal, setRefusal] = useState<string | null>(null)
@@ -45,14 +45,14 @@ export function SurveyForm({ game, time, occasion, onLater }: SurveyFormProps) {
     if (option === undefined || isSending) return
     const next = [...choices.slice(0, at), option, ...choices.slice(at + 1)]
     setChoices(next)
-    keepDraft(occasion, next)
+    saveDraft(occasion, next)
   }
   const goOn = async (): Promise<void> => {
     if (chosen === undefined || isSending) return
     if (!isLast) return setAt(at + 1)
     setIsSending(true)
     const answer = await game.link.request('survey', { time, choices })
-    if (answer.ok) return keepDraft(occasion, [])
+    if (answer.ok) return saveDraft(occasion, [])
     setRefusal(describeRefusal(answer.reason, null))
     setIsSending(false)
   }

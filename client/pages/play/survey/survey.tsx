@@ -4,7 +4,7 @@ import type { StudentSurveyView } from '#shared/wire/survey.ts'
 import { Button } from '../../../components/controls.tsx'
 import { Icon } from '../../../components/icon.tsx'
 import { Sheet } from '../../../components/sheet.tsx'
-import { keepInTab, keptInTab } from '../../../link/storage/tab.ts'
+import { setTabItem, getTabItem } from '../../../link/storage/tab.ts'
 import { surveyText } from '../../../localized/survey.ts'
 import type { Game } from '../../../model/student/game.ts'
 import { texts as all } from '../../../texts/survey.ts'
@@ -26,7 +26,7 @@ export function Survey({ game, survey }: { game: Game; survey: StudentSurveyView
 /** `occasion` identifies both the student and the survey stage, since two students may share a laptop. */
 function Occasion({ game, survey, occasion }: { game: Game; survey: StudentSurveyView; occasion: string }) {
   const isDone = survey.stage === 'open' && survey.hasAnswered
-  const [isShown, setIsShown] = useState(() => !isDone && keptInTab('survey-put-away') !== occasion)
+  const [isShown, setIsShown] = useState(() => !isDone && getTabItem('survey-put-away') !== occasion)
   useEffect(() => {
     isSurveyOnScreen.value = isShown
     return () => {
@@ -36,7 +36,7 @@ function Occasion({ game, survey, occasion }: { game: Game; survey: StudentSurve
   const title =
     survey.stage === 'open' ? `${all.times[survey.time]}: ${texts.title(SURVEY_QUESTIONS.length)}` : texts.solved
   const putAway = (): void => {
-    keepInTab('survey-put-away', occasion)
+    setTabItem('survey-put-away', occasion)
     setIsShown(false)
   }
   if (!isShown)

@@ -3,15 +3,15 @@ import type { SimMs } from '#shared/sim/model/types.ts'
 import {
   allBookmarks,
   recordedQuestions,
-  keepBookmarks,
-  keptBookmarks,
+  saveBookmarks,
+  loadBookmarks,
   momentBeside,
   notedBookmark,
   recordedBookmarks,
   toggledBookmark,
   withBookmarks,
 } from '../../../model/replay/bookmarks.ts'
-import type { RecordedQuestion, Bookmark, Keeping } from '../../../model/replay/bookmarks.ts'
+import type { RecordedQuestion, Bookmark, BookmarkStorage } from '../../../model/replay/bookmarks.ts'
 import type { Round } from '../../../model/replay/replay.ts'
 import { texts as all } from '../../../texts/replay.ts'
 
@@ -31,7 +31,7 @@ export interface MomentsHeld {
 }
 
 /** Where storage is blocked, even reading `localStorage` throws, so it is read only inside these guarded calls. */
-const storage: Keeping = {
+const storage: BookmarkStorage = {
   getItem: key => localStorage.getItem(key),
   setItem: (key, value) => localStorage.setItem(key, value),
 }
@@ -41,21 +41,21 @@ export function useMoments({ replayed }: Round): MomentsHeld {
   const { digest, recording } = replayed
   const recorded = useMemo(() => recordedBookmarks(recording), [recording])
   const questions = useMemo(() => recordedQuestions(recording), [recording])
-  const [own, setOwn] = useState<readonly Bookmark[]>(() => keptBookmarks(digest, storage))
+  const [own, setOwn] = useState<readonly Bookmark[]>(() => loadBookmarks(digest, storage))
   const [errorText, setErrorText] = useState('')
-  const keep = (marks: readonly Bookmark[] | null): void => {
+  const save = (marks: readonly Bookmark[] | null): void => {
     if (marks === null) return setErrorText(texts.full)
     setOwn(marks)
-    setErrorText(keepBookmarks(digest, marks, storage) ? '' : texts.notKept)
+    setErrorText(saveBookmarks(digest, marks, storage) ? '' : texts.storageUnavailable)
   }
   const bookmarks = useMemo(() => allBookmarks(recorded, own), [recorded, own])
   return {
     bookmarks,
     questions,
     errorText,
-    toggle: ms => keep(toggledBookmark(own, ms)),
-    note: (mark, text) => keep(notedBookmark(own, mark, text)),
-    remove: mark => keep(own.filter(one => one !== mark)),
+    toggle: ms => save(toggledBookmark(own, ms)),
+    note: (mark, text) => save(notedBookmark(own, mark, text)),
+    remove: mark => save(own.filter(one => one !== mark)),
     beside: (ms, by) =>
       momentBeside(
         [...bookmarks, ...questions].map(({ atMs }) => atMs),

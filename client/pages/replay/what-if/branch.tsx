@@ -105,7 +105,7 @@ export function BranchPanel({
           <FirstViolations round={branch.round} name={null} onSeek={onSeek} />
           {fork.taken.length > 0 && (
             <p>
-              {texts.taken(fork.taken.join(' '))} {texts.kept(fork.kept)}
+              {texts.taken(fork.taken.join(' '))} {texts.kept(fork.replayedCount)}
             </p>
           )}
           {fork.dropped.length > 0 && (

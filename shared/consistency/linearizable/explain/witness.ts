@@ -169,8 +169,8 @@ export function buildExplainedWitness(
   const rules: Rules = {
     idle,
     helpful: some => {
-      const kept = new Set([...helpful(some), ...cast].map(({ id }) => id))
-      return some.filter(({ id }) => kept.has(id))
+      const retainedIds = new Set([...helpful(some), ...cast].map(({ id }) => id))
+      return some.filter(({ id }) => retainedIds.has(id))
     },
   }
   const isSame = (some: readonly Operation[]): boolean =>
@@ -183,9 +183,9 @@ export function buildExplainedWitness(
   const start = few.map(which => relaxed(scene.operations, which, rules)).find(isSame) ?? scene.operations
   let operations = start.length <= RELAXED_MAX ? relax(start, isSame, rules, 1) : start
   // `relax` also drops operations that a step makes useless, which can change the sentence. This pass keeps them.
-  const keepingUseless: Rules = { idle, helpful: some => some }
+  const nonDroppingRules: Rules = { idle, helpful: some => some }
   for (const one of operations.length <= RELAXED_MAX ? operations : []) {
-    const less = relaxed(operations, other => other === one, keepingUseless)
+    const less = relaxed(operations, other => other === one, nonDroppingRules)
     if (one.status === 'ok' && isSame(less)) operations = less
   }
   return { operations: inOrder(operations), partition, from: scene.from, edges: [], shape, sentence }

@@ -11,7 +11,7 @@ const STUDENTS = 84
 const PAUSED_MS_MAX = 100_000
 const LOOK_EVERY_MS = 5_000
 /** Most memory that the abandoned rounds may retain. */
-const KEPT_MB_MAX = 20
+const RETAINED_MB_MAX = 20
 
 export const leftRunning: Attack = {
   tried: `the longest and fastest rounds are started and left, on a heap of ${HEAP_MB} MB`,
@@ -40,8 +40,8 @@ export const leftRunning: Attack = {
       await rest(LOOK_EVERY_MS)
       peakMb = Math.max(peakMb, (await first.health()).heapMb)
     }
-    const keptMb = (await first.health()).heapMb - before.heapMb
-    foiled(keptMb < KEPT_MB_MAX, `rounds without anybody kept ${keptMb.toFixed(0)} MB`)
+    const retainedMb = (await first.health()).heapMb - before.heapMb
+    foiled(retainedMb < RETAINED_MB_MAX, `rounds without anybody kept ${retainedMb.toFixed(0)} MB`)
     foiled(!lesson.instructor.lobby.paused, 'a lesson of the same network was paused')
     await first.end()
 
@@ -56,6 +56,6 @@ export const leftRunning: Attack = {
     await until('the lesson', () => Boolean(teacher.lobby.whyPaused))
     await done(teacher.command({ kind: 'resume' }))
     const deferredCount = instructors.filter(({ lobby }) => lobby.readback === 'no-room').length
-    return `the server held ${peakMb.toFixed(0)} MB at most, and kept ${keptMb.toFixed(0)} MB for them; a lesson went on, after a restart too, and ${deferredCount} of ${CLASSES} were told to wait`
+    return `the server held ${peakMb.toFixed(0)} MB at most, and kept ${retainedMb.toFixed(0)} MB for them; a lesson went on, after a restart too, and ${deferredCount} of ${CLASSES} were told to wait`
   },
 }

@@ -197,7 +197,7 @@ describe('message lines', () => {
           const own = of.get(`${fact.message} ${copy}`) ?? []
           const delivered = own.find(one => one.kind === 'delivered')
           const lost = own.find(one => one.kind === 'lost')
-          const kept = own.some(one => one.kind === 'held')
+          const wasHeld = own.some(one => one.kind === 'held')
           expect(legs.filter(leg => leg.first)).toHaveLength(1)
           expect(legs.every(leg => leg.again === copy > 0)).toBe(true)
           expect(legs[0]?.ended ?? null).toBe(lost?.n ?? delivered?.n ?? null)
@@ -217,7 +217,7 @@ describe('message lines', () => {
               !ended ||
                 (leg.fate === 'late') ===
                   (copy === 0 &&
-                    (kept ||
+                    (wasHeld ||
                       overtaken ||
                       leg.packet.arriveMs - leg.packet.departMs >
                         healthyLatencyMsMax(recording.header.settings.latency))),

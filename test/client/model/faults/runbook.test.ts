@@ -197,9 +197,9 @@ test('drops entries for uncaused faults together with the notes that follow them
     { atMs: 3, cue: 'cut', does: 'partition' },
     { atMs: 4, cue: 'after the cut' },
   ]
-  const kept = onlyCaused(
+  const remaining = onlyCaused(
     entries.map(entry => ({ entry, atMs: entry.atMs })),
     ({ does }) => does === 'partition',
   )
-  expect(kept.map(({ entry }) => entry.cue)).toEqual(['calm', 'cut', 'after the cut'])
+  expect(remaining.map(({ entry }) => entry.cue)).toEqual(['calm', 'cut', 'after the cut'])
 })

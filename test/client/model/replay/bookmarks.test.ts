@@ -5,15 +5,15 @@ import {
   BOOKMARK_CHARS_MAX,
   allBookmarks,
   recordedQuestions,
-  keepBookmarks,
-  keptBookmarks,
+  saveBookmarks,
+  loadBookmarks,
   momentBeside,
   notedBookmark,
   recordedBookmarks,
   toggledBookmark,
   withBookmarks,
 } from '#client/model/replay/bookmarks.ts'
-import type { Bookmark, Keeping } from '#client/model/replay/bookmarks.ts'
+import type { Bookmark, BookmarkStorage } from '#client/model/replay/bookmarks.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { readRecording, replay } from '#shared/recording/replay.ts'
@@ -33,7 +33,7 @@ const prediction = (atMs: number, seat: number, n: number, answer: string, confi
 const recordingOf = (more: readonly Input[]): Recording =>
   play(scenarios['heartbeat']!, { seed: 2, level: 'L2', who: 'idle', minutes: 1, chaos: false, more }).recording
 
-function storage(refuses = false): Keeping & { held: Map<string, string> } {
+function storage(refuses = false): BookmarkStorage & { held: Map<string, string> } {
   const held = new Map<string, string>()
   return {
     held,
@@ -82,20 +82,20 @@ describe('bookmarks and questions', () => {
   })
 
   test('stores bookmarks by digest, reports storage failures and ignores invalid data', () => {
-    const kept = storage()
+    const store = storage()
     const marks: Bookmark[] = [{ atMs: 7, text: 'x'.repeat(200), own: true }]
-    expect(keepBookmarks('d1', marks, kept)).toBe(true)
-    expect(keptBookmarks('d1', kept)).toEqual([{ atMs: 7, text: 'x'.repeat(BOOKMARK_CHARS_MAX), own: true }])
-    expect(keptBookmarks('d2', kept)).toEqual([])
-    expect(keepBookmarks('d1', marks, storage(true))).toBe(false)
+    expect(saveBookmarks('d1', marks, store)).toBe(true)
+    expect(loadBookmarks('d1', store)).toEqual([{ atMs: 7, text: 'x'.repeat(BOOKMARK_CHARS_MAX), own: true }])
+    expect(loadBookmarks('d2', store)).toEqual([])
+    expect(saveBookmarks('d1', marks, storage(true))).toBe(false)
     for (const bad of [
       '{',
       '[{"atMs":-1,"text":""}]',
       '{"atMs":1}',
       JSON.stringify(Array.from({ length: BOOKMARKS_MAX + 1 }, () => ({ atMs: 1, text: '' }))),
     ]) {
-      kept.held.set('netsplit-bookmarks-bad', bad)
-      expect(keptBookmarks('bad', kept)).toEqual([])
+      store.held.set('netsplit-bookmarks-bad', bad)
+      expect(loadBookmarks('bad', store)).toEqual([])
     }
   })
 

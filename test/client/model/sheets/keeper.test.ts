@@ -35,11 +35,11 @@ function answer(_path: string, { body }: { body: string }): Promise<Response> {
 
 /** Simulates one browser's storage. */
 function browser(keeps = true): DraftSlot {
-  let kept = 'null'
+  let stored = 'null'
   return {
-    read: () => JSON.parse(kept) as unknown,
+    read: () => JSON.parse(stored) as unknown,
     write(value) {
-      if (keeps) kept = JSON.stringify(value)
+      if (keeps) stored = JSON.stringify(value)
       return keeps
     },
     watch: () => () => undefined,
@@ -80,11 +80,16 @@ describe('SheetSync', () => {
   test('stores edits locally at once, saves them in one write, then deletes the draft', async () => {
     const slot = browser()
     const keeper = open(slot)
-    expect(keeper.kept.value).toBe('untouched')
+    expect(keeper.saveState.value).toBe('untouched')
     for (const text of ['a', 'ab', 'abc']) keeper.change(workWith(text))
-    expect([keeper.kept.value, slot.read(), onServer()]).toMatchObject(['saving', { work: workWith('abc') }, null])
+    expect([keeper.saveState.value, slot.read(), onServer()]).toMatchObject(['saving', { work: workWith('abc') }, null])
     await pass(keeper, SAVE_EVERY_MS)
-    expect([keeper.kept.value, slot.read(), onServer(), server.writes]).toEqual(['server', null, workWith('abc'), 1])
+    expect([keeper.saveState.value, slot.read(), onServer(), server.writes]).toEqual([
+      'server',
+      null,
+      workWith('abc'),
+      1,
+    ])
   })
 
   test("retains a sheet's original data on another device, whatever was played since", async () => {
@@ -99,10 +104,10 @@ describe('SheetSync', () => {
     await type(forgetful, 'lost')
     vi.clearAllTimers()
     await type(keeper, 'offline')
-    expect([keeper.kept.value, forgetful.kept.value]).toEqual(['browser', 'nowhere'])
+    expect([keeper.saveState.value, forgetful.saveState.value]).toEqual(['browser', 'nowhere'])
     server.line = 'up'
     await pass(keeper, RETRY_EVERY_MS)
-    expect([keeper.kept.value, onServer()]).toEqual(['server', workWith('offline')])
+    expect([keeper.saveState.value, onServer()]).toEqual(['server', workWith('offline')])
   })
 
   test('does not report saved while a later edit is unsaved', async () => {
@@ -112,7 +117,7 @@ describe('SheetSync', () => {
       return answer(path, sent)
     })
     await type(keeper, 'a')
-    expect([keeper.kept.value, keeper.work.value, onServer()]).toEqual(['saving', workWith('ab'), workWith('a')])
+    expect([keeper.saveState.value, keeper.work.value, onServer()]).toEqual(['saving', workWith('ab'), workWith('a')])
   })
 
   test.each([
@@ -133,7 +138,7 @@ describe('SheetSync', () => {
     )
     old.choose(which)
     await old.save()
-    expect([old.work.value, onServer(), old.kept.value, slot.read()]).toEqual([
+    expect([old.work.value, onServer(), old.saveState.value, slot.read()]).toEqual([
       workWith(text),
       workWith(text),
       'server',
@@ -177,7 +182,7 @@ describe('SheetSync', () => {
     const slot = browser()
     const alone = () => new SheetKeeper(beginWork('explain'), slot, null)
     alone().change(workWith('mine'))
-    expect([alone().work.value, alone().kept.value]).toEqual([workWith('mine'), 'browser'])
+    expect([alone().work.value, alone().saveState.value]).toEqual([workWith('mine'), 'browser'])
     slot.write({ work: { ...workWith('mine'), given: 7 }, base: 0, unanswered: [] })
     expect(alone().work.value).toEqual(beginWork('explain'))
   })

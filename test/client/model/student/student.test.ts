@@ -1,7 +1,7 @@
 import { compare } from 'fast-json-patch'
 import { beforeEach, describe, expect, test } from 'vitest'
-import { FLIGHTS_KEPT } from '#client/model/student/flights.ts'
-import { OUTCOMES_KEPT, makeStudent } from '#client/model/student/student.ts'
+import { ANIMATED_PACKETS_MAX } from '#client/model/student/flights.ts'
+import { OUTCOMES_MAX, makeStudent } from '#client/model/student/student.ts'
 import type { Did, Student } from '#client/model/student/known.ts'
 import { loadMission } from '#client/localized/missions.ts'
 import { election } from '#shared/missions/election/index.ts'
@@ -176,8 +176,8 @@ describe('StudentModel', () => {
         { kind: 'acted', atMs: 20_000 + n, action: { kind: 'deny', letter: n }, rule: null },
       ])
     }
-    expect(student.outcomes.value.length).toBe(OUTCOMES_KEPT)
-    expect(student.flights().length).toBe(FLIGHTS_KEPT)
+    expect(student.outcomes.value.length).toBe(OUTCOMES_MAX)
+    expect(student.flights().length).toBe(ANIMATED_PACKETS_MAX)
     expect(student.answered.size).toBeLessThanOrEqual(64)
     expect(student.answered.get(200)).toBe('Deny')
   })

@@ -4,11 +4,11 @@ import { join } from 'node:path'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { classOf, done, joinAt, openAt, serve, startRound, until } from '../../harness/classroom.ts'
 import type { Served, TestPage } from '../../harness/classroom.ts'
-import { dropFrames, framesOf, keepFrames } from '../../harness/frames.ts'
+import { dropFrames, framesOf, startRecordingFrames } from '../../harness/frames.ts'
 import { Programs } from '../../harness/program.ts'
 import { httpRequest } from '../../harness/shared-class.ts'
 
-beforeAll(keepFrames)
+beforeAll(startRecordingFrames)
 afterAll(dropFrames)
 
 const answer = async (page: TestPage, seq: number, question: number | null, option: number, confidence = 75) => {

@@ -8,13 +8,13 @@ import { readRecording } from '#shared/recording/replay.ts'
 import type { OpenedClass } from '#shared/wire/messages.ts'
 import { classOf, done, joinAt, serve, startRound, until } from '../../harness/classroom.ts'
 import type { Served, TestPage } from '../../harness/classroom.ts'
-import { dropFrames, framesOf, keepFrames, textOf } from '../../harness/frames.ts'
+import { dropFrames, framesOf, startRecordingFrames, textOf } from '../../harness/frames.ts'
 import { httpRequest } from '../../harness/shared-class.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'netsplit-asking-'))
 let served: Served
 beforeAll(async () => {
-  keepFrames()
+  startRecordingFrames()
   served = await serve({ folder })
 })
 afterAll(async () => {

@@ -81,8 +81,12 @@ describe('the comparison detects mutations of the online checker', () => {
     await withPlanted<typeof online, void>('online/index.ts', changes, copy => {
       // Retain almost nothing, so that the offline search cannot mask a bug in the online one.
       expect(
-        compareOnline(type, { ...copy, startOnline: () => copy.startOnline({ ...ONLINE_LIMITS, kept: 1 }) }, SEEDS, 1)
-          .seed,
+        compareOnline(
+          type,
+          { ...copy, startOnline: () => copy.startOnline({ ...ONLINE_LIMITS, retained: 1 }) },
+          SEEDS,
+          1,
+        ).seed,
       ).not.toBeNull()
     })
   })

@@ -86,16 +86,16 @@ describe('checker state', () => {
       const model = models[type]!.make(init)
       const events = eventsOf(operations, seed)
       const random = randomOf(seed)
-      const kept = startOnline()
+      const original = startOnline()
       const outcomes: unknown[] = []
-      playAll(model, events, kept, outcome => outcomes.push(outcome))
+      playAll(model, events, original, outcome => outcomes.push(outcome))
       let cloned = startOnline()
       const others = events.map(event => {
         if (random(2) === 0) cloned = cloneJson(cloned)
         return play(cloned, model, event)
       })
       expect(cloneJson(others), `seed ${seed}`).toEqual(cloneJson(outcomes))
-      expect(cloneJson(cloned), `seed ${seed}`).toEqual(cloneJson(kept))
+      expect(cloneJson(cloned), `seed ${seed}`).toEqual(cloneJson(original))
     }
   })
 
@@ -123,7 +123,7 @@ describe('evidence', () => {
         operations,
       } = randomHistory(type, seed, { ...sizesSmall, operationsMin: 6, operationsMax: 9 })
       const model = models[type]!.make(init)
-      playAll(model, eventsOf(operations, seed), startOnline({ ...ONLINE_LIMITS, kept: 2 }), outcome => {
+      playAll(model, eventsOf(operations, seed), startOnline({ ...ONLINE_LIMITS, retained: 2 }), outcome => {
         if (outcome.verdict !== 'violated') return
         const { evidence } = outcome
         breaks++
@@ -145,7 +145,7 @@ describe('evidence', () => {
       } = randomHistory(type, seed, { ...sizesSmall, operationsMin: 6, operationsMax: 9 })
       const model = models[type]!.make(init)
       const broken = new Set<string>()
-      playAll(model, eventsOf(operations, seed), startOnline({ ...ONLINE_LIMITS, kept: 2 }), outcome => {
+      playAll(model, eventsOf(operations, seed), startOnline({ ...ONLINE_LIMITS, retained: 2 }), outcome => {
         if (outcome.verdict !== 'violated') return
         const {
           evidence: { partition, operations: all, from, answer },

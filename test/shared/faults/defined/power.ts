@@ -73,7 +73,7 @@ const lostWhileDown =
 
 /** Checks what survives a crash: memory never, a synced write always, and an unsynced write if `unsyncedSurvives`. */
 const leaves =
-  (type: string, kept: boolean) =>
+  (type: string, unsyncedSurvives: boolean) =>
   (registry: FaultRegistry): void => {
     for (let value = 1; value <= 98; value++) {
       const { sim, act, fault, of } = bench({ registry, seed: value, syncMs: 500 })
@@ -83,18 +83,22 @@ const leaves =
       // Each write precedes the fault by less than the duration of an fsync.
       act(2_500 - value, 0, { kind: 'write', value, to: 'B', durable: value % 2 === 0 })
       fault(2_500, 'f', type, { nodes: ['A'] }, 700)
-      ensureEqual(sim.self(0).disk, { value: kept ? value : 99 }, `the disk after ${type}`)
+      ensureEqual(sim.self(0).disk, { value: unsyncedSurvives ? value : 99 }, `the disk after ${type}`)
       ensureEqual([sim.self(0).memory, sim.self(0).inbox], [{}, []], 'nothing is in memory')
       sim.runUntil(20_000)
       ensureEqual(
         sim.self(0),
-        { ...sim.self(0), disk: { value: kept ? value : 99 }, memory: { notes: [], ringAtMs: null, started: 0 } },
+        {
+          ...sim.self(0),
+          disk: { value: unsyncedSurvives ? value : 99 },
+          memory: { notes: [], ringAtMs: null, started: 0 },
+        },
         'it starts anew with what the disk has',
       )
       ensure(of('timer').length === 0, 'no alarm outlives it')
       ensureEqual(
         of('crashed').map(fact => fact.lostWrite),
-        [!kept],
+        [!unsyncedSurvives],
         'whether the last write was lost',
       )
     }
@@ -115,7 +119,7 @@ const overAfter =
     node: (params, node, turn) => (turn.phase > 0 ? null : (fault.node?.(params, node, turn) ?? null)),
   })
 
-const down = (type: string, lastsMs: readonly [number, number], kept: boolean): Definition => ({
+const down = (type: string, lastsMs: readonly [number, number], unsyncedSurvives: boolean): Definition => ({
   sample: { nodes: ['B', 'D'] },
   lastsMs: Math.min(lastsMs[1], 20_000),
   touches: itsNodes,
@@ -132,9 +136,9 @@ const down = (type: string, lastsMs: readonly [number, number], kept: boolean): 
       },
     },
     'what is left of it': {
-      holds: leaves(type, kept),
+      holds: leaves(type, unsyncedSurvives),
       planted: {
-        'after the other sort of blow': instead({ power: kept ? 'power-cut' : 'crash' }),
+        'after the other sort of blow': instead({ power: unsyncedSurvives ? 'power-cut' : 'crash' }),
         'when it only stands still': instead({ power: 'pause' }),
       },
     },

@@ -55,11 +55,11 @@ export function keeps(facts: readonly Fact[], nodes: readonly NodeId[]): DumbVer
   const votes: { node: NodeId; term: number; to: NodeId }[] = []
   const heard: { node: NodeId; term: number; from: NodeId }[] = []
   const led: { node: NodeId; term: number; voters: number }[] = []
-  let kept = true
+  let commitsDurable = true
   let quorum = true
   /** Checks that, for each committed entry, the nodes not known to lack it form a majority. */
   const look = (): void => {
-    kept &&= commits.every(commit =>
+    commitsDurable &&= commits.every(commit =>
       enough(nodes.filter(node => !disks.has(node) || has(disks.get(node), commit)).length),
     )
   }
@@ -116,7 +116,8 @@ export function keeps(facts: readonly Fact[], nodes: readonly NodeId[]): DumbVer
         one => commit.led === null || one.term <= commit.led || one.log === undefined || has(one.log, commit),
       ),
     ),
-    'no-lost-commit': kept && commits.every(a => commits.every(b => a.index !== b.index || a.term === b.term)),
+    'no-lost-commit':
+      commitsDurable && commits.every(a => commits.every(b => a.index !== b.index || a.term === b.term)),
     'state-machine-safety': applied.every(a =>
       applied.every(b => a.index !== b.index || JSON.stringify(a.command) === JSON.stringify(b.command)),
     ),

@@ -38,10 +38,10 @@ function anything(seed: number): Fact[] {
     if (log === undefined) return
     const path = pathTo(place)
     const differs = path.findIndex((one, index) => log.entries[index]?.place !== one)
-    const kept = differs < 0 ? path.length : differs
+    const unchanged = differs < 0 ? path.length : differs
     log.entries = [
-      ...log.entries.slice(0, kept),
-      ...path.slice(kept).map(one => ({ place: one, written: ++log.writes })),
+      ...log.entries.slice(0, unchanged),
+      ...path.slice(unchanged).map(one => ({ place: one, written: ++log.writes })),
     ]
     lay({
       kind: 'stored',
@@ -96,9 +96,9 @@ function parts(
   for (let seed = 1; seed <= seeds; seed++) {
     const facts = anything(seed)
     const breaks = judged(invariant, cluster, facts, facts.length).length > 0
-    const kept = keeps(facts, ids)
-    if (breaks && (id === 'no-lost-commit' || kept['no-lost-commit'])) broken++
-    if (breaks !== kept[id] || (id === 'leader-completeness' && !kept['no-lost-commit'] && !breaks)) continue
+    const oracle = keeps(facts, ids)
+    if (breaks && (id === 'no-lost-commit' || oracle['no-lost-commit'])) broken++
+    if (breaks !== oracle[id] || (id === 'leader-completeness' && !oracle['no-lost-commit'] && !breaks)) continue
     return { seed, broken }
   }
   return { seed: null, broken }

@@ -236,10 +236,10 @@ describe('merge-laws', () => {
         judge,
         cluster,
       )
-    const kept = state.merges['largest']?.kept.map(one => Number(one.state)) ?? []
-    expect(kept).toHaveLength(8)
+    const sample = state.merges['largest']?.states.map(one => Number(one.state)) ?? []
+    expect(sample).toHaveLength(8)
     // The sample is uniform, rather than the first or last eight.
-    expect(kept.filter(one => one >= 250).length).toBeGreaterThan(2)
-    expect(kept.filter(one => one < 750).length).toBeGreaterThan(2)
+    expect(sample.filter(one => one >= 250).length).toBeGreaterThan(2)
+    expect(sample.filter(one => one < 750).length).toBeGreaterThan(2)
   })
 })

@@ -44,7 +44,7 @@ describe('every linearizability witness is minimal and reproduces its violation'
       configurations: 1_024,
       unanswered: 256,
       steps: 50_000,
-      kept: 2,
+      retained: 2,
     })
     const events = roundOf('register', 1, { ...classRound, clients: 3, keys: 1, lostPercent: 0 }, 15)
     expect(aloneOf(invariant, events).complaints).not.toEqual([])

@@ -219,7 +219,7 @@ describe('linearizable', () => {
     const small = {
       ...probe,
       invariants: {
-        linearizable: linearizable(spec, {}, { waiting: 2, configurations: 9, unanswered: 9, steps: 99, kept: 9 }),
+        linearizable: linearizable(spec, {}, { waiting: 2, configurations: 9, unanswered: 9, steps: 99, retained: 9 }),
       },
     } as unknown as Mission
     const one = courtOf(small, 'linearizable', 3)
@@ -257,7 +257,7 @@ describe('random client histories with minimal retention', () => {
         call: ({ request }) => request,
         answer: (_operation, { replied }) => replied,
       }
-      const one = linearizable(history, {}, { ...ONLINE_LIMITS, kept: 2 })
+      const one = linearizable(history, {}, { ...ONLINE_LIMITS, retained: 2 })
       const replied: { key: string; values: { readonly [name: string]: Json } }[] = []
       const judge = {
         nowMs: 0,

@@ -134,11 +134,11 @@ describe('homework code verification', () => {
     const endless = new BitWriter()
     endless.natural(2 ** 38)
     for (let n = 0; n < 300; n++) {
-      const kept = bits.slice(0, drawBetween(1, 'kept', n, 0, 0, bits.length))
+      const prefix = bits.slice(0, drawBetween(1, 'kept', n, 0, 0, bits.length))
       const noise = Array.from({ length: 400 }, (_, at): Bit =>
         drawBetween(1, 'noise', n, at, 0, n % 9) === 0 ? 1 : 0,
       )
-      expect(readSolution(wrap([...kept, ...(n % 2 === 0 ? endless.bits : []), ...noise]), [task]).ok).toBe(false)
+      expect(readSolution(wrap([...prefix, ...(n % 2 === 0 ? endless.bits : []), ...noise]), [task]).ok).toBe(false)
     }
     const [first] = solution.moves
     expect(refusalOf(forged({ moves: Array.from({ length: MOVES_MAX + 1 }, () => first!) }))).toEqual({

@@ -18,21 +18,21 @@ const { lesson, game } = readyPlans
 const at = (minute: number) => ({ here: ['ada'], nowMs: minute * 60_000 })
 
 /** Unwraps a change and synchronises the session, as the server does. */
-function kept(change: Change, minute = 0): ClassRecord {
+function commit(change: Change, minute = 0): ClassRecord {
   if (!change.ok) throw new Error(change.reason)
   return followClass(change.record, minute * 60_000)
 }
-const begun = (plan: SessionPlan): ClassRecord => kept(beginSession(newClass('Tuesday'), plan, at(0)))
+const begun = (plan: SessionPlan): ClassRecord => commit(beginSession(newClass('Tuesday'), plan, at(0)))
 const go = (record: ClassRecord, step: number, cue = 0, minute = 0): ClassRecord =>
-  kept(goTo(record, { step, cue }, at(minute)), minute)
+  commit(goTo(record, { step, cue }, at(minute)), minute)
 const started = (record: ClassRecord, minute = 0): ClassRecord =>
-  kept(startRound(record, [{ recordingId: 'r', seed: 1 }], true, new Set(['ada'])), minute)
+  commit(startRound(record, [{ recordingId: 'r', seed: 1 }], true, new Set(['ada'])), minute)
 const sessionOf = ({ session }: ClassRecord): RunningSession => session as RunningSession
 
 /** Returns the session's steps while the instructor runs rounds without using the session controls. */
 function stepsByHand(first: ClassRecord, rounds: number): number[] {
   let record = first
-  const moves = [(one: ClassRecord) => kept(brief(one, ['ada'])), started, (one: ClassRecord) => kept(debrief(one))]
+  const moves = [(one: ClassRecord) => commit(brief(one, ['ada'])), started, (one: ClassRecord) => commit(debrief(one))]
   return Array.from({ length: rounds }, () => moves.map(move => sessionOf((record = move(record))).at.step)).flat()
 }
 
@@ -44,13 +44,13 @@ test('the session follows rounds that the instructor starts manually', () => {
 test('a round that starts at a manually chosen cue belongs to that cue', () => {
   const playing = started(go(begun(game), 4))
   expect(sessionOf(playing).at).toEqual({ step: 4, cue: 0 })
-  expect(kept(debrief(playing))).toMatchObject({ session: { at: { step: 5 } }, shown: { slide: { kind: 'result' } } })
+  expect(commit(debrief(playing))).toMatchObject({ session: { at: { step: 5 } }, shown: { slide: { kind: 'result' } } })
 })
 
 test("a step's timer runs across all its cues", () => {
   const playing = started(go(begun(lesson), 2, 0, 15), 16)
   expect(followClass(playing, 17 * 60_000)).toBe(playing)
-  expect(stepLeftMs(sessionOf(go(kept(debrief(playing), 20), 3, 1, 21)), 22 * 60_000)).toBe(2 * 60_000)
+  expect(stepLeftMs(sessionOf(go(commit(debrief(playing), 20), 3, 1, 21)), 22 * 60_000)).toBe(2 * 60_000)
 })
 
 test('a round cue sets up and briefs the round, and paging back retains its results', () => {
@@ -61,22 +61,22 @@ test('a round cue sets up and briefs the round, and paging back retains its resu
     plan: { steps: [{ type: 'partition', atMs: 60_000 }] },
   })
   expect(briefed.shown).toBeUndefined()
-  expect(go(kept(debrief(started(briefed))), 2).phase).toBe('debrief')
+  expect(go(commit(debrief(started(briefed))), 2).phase).toBe('debrief')
   const rules = go({ ...begun(game), plan: briefed.plan as never }, 0, 1)
   expect(rules).toMatchObject({ phase: 'briefing', setUp: { scenario: 'election', sameLuck: true } })
   expect(rules.plan).toBeUndefined()
-  expect(go(kept(debrief(started(rules))), 0, 1).phase).toBe('debrief')
+  expect(go(commit(debrief(started(rules))), 0, 1).phase).toBe('debrief')
 })
 
 test('no slide can cover a running round', () => {
-  const playing = started(kept(show(go(begun(lesson), 2), { kind: 'card', card: 'cap' }, 0)))
+  const playing = started(commit(show(go(begun(lesson), 2), { kind: 'card', card: 'cap' }, 0)))
   const refused = { ok: false, reason: 'A round is being played. End it first.' }
   expect(playing.shown).toBeUndefined()
   expect(show(playing, { kind: 'terms' }, 0)).toEqual(refused)
   expect(blank(playing, true, 0)).toEqual(refused)
   expect(goTo(playing, { step: 3, cue: 0 }, at(0))).toEqual(refused)
-  expect(kept(shorten(playing, 2, true, at(0))).shown).toBeUndefined()
-  expect(kept(beginSession(playing, game, at(0)))).toMatchObject({ phase: 'round', session: { at: { step: 2 } } })
+  expect(commit(shorten(playing, 2, true, at(0))).shown).toBeUndefined()
+  expect(commit(beginSession(playing, game, at(0)))).toMatchObject({ phase: 'round', session: { at: { step: 2 } } })
 })
 
 test('reports how late a session is, and shortening a step recovers time', () => {
@@ -84,28 +84,28 @@ test('reports how late a session is, and shortening a step recovers time', () =>
   expect(behindMs(sessionOf(late), 34 * 60_000)).toBe(4 * 60_000)
   expect(behindMs(sessionOf(late), 49 * 60_000)).toBe(6 * 60_000)
   expect(stepToShorten(sessionOf(late))).toBe(5)
-  const short = sessionOf(kept(shorten(late, 5, true, at(34))))
+  const short = sessionOf(commit(shorten(late, 5, true, at(34))))
   expect(behindMs(short, 34 * 60_000)).toBe(60_000)
   expect(stepToShorten(short)).toBe(6)
   expect(placesFrom(short, { step: 5, cue: 1 }, 1)[0]).toEqual({ step: 5, cue: 3 })
 })
 
 test('shortening updates the slide at once, and assigns a shortened worksheet as homework', () => {
-  expect(kept(shorten(go(begun(lesson), 1), 1, true, at(0))).shown?.slide).toEqual({ kind: 'card', card: 'silence' })
-  const short = kept(shorten(go(begun(lesson), 4, 0, 20), 4, true, at(21)))
+  expect(commit(shorten(go(begun(lesson), 1), 1, true, at(0))).shown?.slide).toEqual({ kind: 'card', card: 'silence' })
+  const short = commit(shorten(go(begun(lesson), 4, 0, 20), 4, true, at(21)))
   expect(short.shown).toMatchObject({ slide: { sheet: 'partition-table', minutes: 2 }, sinceMs: 20 * 60_000 })
   expect(go(short, 8, 1).shown?.slide).toEqual({
     kind: 'home',
     sheets: ['time-budget', 'explain', 'reflection', 'partition-table'],
   })
-  expect(kept(shorten(short, 4, false, at(21))).shown?.slide).toMatchObject({ minutes: 5 })
-  expect(kept(shorten(go(begun(game), 4), 4, true, at(0))).setUp.minutes).toBe(4)
+  expect(commit(shorten(short, 4, false, at(21))).shown?.slide).toMatchObject({ minutes: 5 })
+  expect(commit(shorten(go(begun(game), 4), 4, true, at(0))).setUp.minutes).toBe(4)
 })
 
 test('unblanking restores the slide, and unknown slides and cues are rejected', () => {
   const writing = go(begun(lesson), 4)
-  expect(kept(blank(kept(blank(writing, true, 5)), false, 9))).toEqual(writing)
-  expect(kept(blank(kept(blank(newClass(''), true, 5)), false, 9)).shown).toBeUndefined()
+  expect(commit(blank(commit(blank(writing, true, 5)), false, 9))).toEqual(writing)
+  expect(commit(blank(commit(blank(newClass(''), true, 5)), false, 9)).shown).toBeUndefined()
   expect(show(writing, { kind: 'card', card: 'constructor' }, 0).ok).toBe(false)
   expect(show(writing, { kind: 'demo', scenario: 'chess' }, 0).ok).toBe(false)
   expect(goTo(writing, { step: 2, cue: 9 }, at(0)).ok).toBe(false)
@@ -121,7 +121,7 @@ test('every preset runs to its end, has the right length, and can prefill its wo
       expect(cue?.kind !== 'sheet' || (isSheetId(cue.sheet) && isFilledBy(cue.sheet, mission.id))).toBe(true)
       if (cue?.kind !== 'round') continue
       expect(record.plan === undefined ? null : wrongPlan(record.plan, { mission, nodes: 3 })).toBeNull()
-      record = kept(debrief(started(record)))
+      record = commit(debrief(started(record)))
     }
     expect([record.round, minutesOf(plan)]).toEqual(plan.steps === lesson.steps ? [1, 60] : [2, 50])
     expect(plan.mission.level).toBe(mission.defaultLevel ?? 'L2')
@@ -169,7 +169,7 @@ test("built-in text appears at its target cue, and custom notes at the step's fi
 test('the replicated log class plays Figure 8 second with five nodes; unknown positions are rejected', () => {
   const plan = coursePlans.find(({ mission }) => mission.scenario === 'replicated-log') as SessionPlan
   const fresh = newClass('Tuesday')
-  const first = go(kept(beginSession({ ...fresh, setUp: { ...fresh.setUp, clusterSize: 3 } }, plan, at(0))), 2)
+  const first = go(commit(beginSession({ ...fresh, setUp: { ...fresh.setUp, clusterSize: 3 } }, plan, at(0))), 2)
   expect([first.setUp.position, first.setUp.clusterSize]).toEqual([undefined, 3])
   expect(go(first, 4)).toMatchObject({ phase: 'briefing', setUp: { position: 'figure-8', clusterSize: 5 } })
   expect(go(go(first, 4), 2).setUp.position).toBeUndefined()

@@ -9,4 +9,4 @@ const textOf = (name: string): string => gunzipSync(readFileSync(new URL(name, i
 
 export const eager = textOf('eager.jsonl.gz')
 export const refusedInSpanish = textOf('refused-in-spanish.jsonl.gz')
-export const keptInSpanish = textOf('refused-in-spanish.facts.json.gz')
+export const cachedFactsInSpanish = textOf('refused-in-spanish.facts.json.gz')

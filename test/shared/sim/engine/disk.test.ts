@@ -47,11 +47,11 @@ test('the diff of an insertion into a long log contains only the new entry', () 
 test('a snapshot equals a deep copy and shares unchanged values with the previous snapshot', () => {
   fc.assert(
     fc.property(disks, ([before, now]) => {
-      const kept = cloneJson(before)
+      const previous = cloneJson(before)
       const was = cloneJson(now)
-      const copy = copyDisk(now, kept)
+      const copy = copyDisk(now, previous)
       expect(copy).toEqual(was)
-      expect(kept).toEqual(before)
+      expect(previous).toEqual(before)
       expect(JSON.stringify(copy)).toBe(JSON.stringify(was))
     }),
     { seed: 2, numRuns: 2_000 },

@@ -68,10 +68,10 @@ const COMPARED_MIN = 125 * SEEDS
 function withoutOne(
   mission: Mission,
   registry: () => FaultRegistry = () => faults,
-): { changed: string[]; compared: number; keptShare: number } {
+): { changed: string[]; compared: number; unchangedShare: number } {
   const changed: string[] = []
   let compared = 0
-  let kept = 0
+  let unchanged = 0
   let all = 0
   // A mission with little traffic needs more rounds for the same number of messages.
   for (let seed = 1; seed <= (compared > COMPARED_MIN ? SEEDS : 4 * SEEDS); seed++) {
@@ -106,10 +106,10 @@ function withoutOne(
     for (const [delivery, atMs] of whole.deliveries) {
       if (atMs < removed.atMs) continue
       all++
-      if (without.deliveries.has(delivery)) kept++
+      if (without.deliveries.has(delivery)) unchanged++
     }
   }
-  return { changed, compared, keptShare: kept / all }
+  return { changed, compared, unchangedShare: unchanged / all }
 }
 
 /** Returns faults that add a delay based on the number of earlier calls, as draws from one sequential stream would. */
@@ -133,11 +133,11 @@ function drawnInTurn(): FaultRegistry {
 
 describe.each(Object.entries(engineMissions))('%s', (_id, mission) => {
   test('removing a fault does not change the outcome of messages that it did not affect', () => {
-    const { changed, compared, keptShare } = withoutOne(mission)
+    const { changed, compared, unchangedShare } = withoutOne(mission)
     expect(changed).toEqual([])
     expect(compared).toBeGreaterThan(COMPARED_MIN)
     // A sequential stream of random numbers would leave almost no later message unchanged.
-    expect(keptShare).toBeGreaterThan(thresholds.unchangedMessageShareMin(mission.id))
+    expect(unchangedShare).toBeGreaterThan(thresholds.unchangedMessageShareMin(mission.id))
   })
 
   test('a fault that affects no link changes no delivery', () => {

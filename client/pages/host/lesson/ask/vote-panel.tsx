@@ -64,7 +64,7 @@ export function VotePanel({ session, question, inRound }: VotePanelProps) {
           </Button>
         )}
         <Button kind={isOver && !inRound ? 'primary' : 'quiet'} onClick={leave({ kind: 'dismiss' })}>
-          {inRound ? t.keepStill : t.takeOff}
+          {inRound ? t.closeAndStayPaused : t.takeOff}
         </Button>
       </div>
     </div>
@@ -73,10 +73,10 @@ export function VotePanel({ session, question, inRound }: VotePanelProps) {
 
 /** Edits the correct answer stored on the server, keeping a local draft while the explanation is typed. */
 function MarkedOnServer({ session, question: { options, right } }: Omit<VotePanelProps, 'inRound'>) {
-  const kept: Marked = right ?? { option: null, why: '' }
-  const [marked, setMarked] = useState(kept)
-  useEffect(() => setMarked(before => ({ ...before, option: kept.option })), [kept.option])
-  useEffect(() => setMarked(before => ({ ...before, why: kept.why })), [kept.why])
+  const saved: Marked = right ?? { option: null, why: '' }
+  const [marked, setMarked] = useState(saved)
+  useEffect(() => setMarked(before => ({ ...before, option: saved.option })), [saved.option])
+  useEffect(() => setMarked(before => ({ ...before, why: saved.why })), [saved.why])
   return (
     <RightField
       options={options}

@@ -9,7 +9,7 @@ import { LEVELS } from '#shared/sim/model/types.ts'
 import { Button, CopyLink, Notice } from '../../../../components/index.ts'
 import { ownAddress } from '../../../../link/api/origins.ts'
 import { saveFile } from '../../../../link/storage/save-file.ts'
-import { keepPlan, sessionFragment } from '../../../../link/storage/session-plans.ts'
+import { saveSessionPlan, sessionFragment } from '../../../../link/storage/session-plans.ts'
 import { stops } from '../../../../localized/course.ts'
 import { fileName } from '../../../../model/faults/plan-script.ts'
 import { texts as common } from '../../../../texts/common.ts'
@@ -64,9 +64,9 @@ export function PlanEditor({ first, onStart, onBack }: PlanEditorProps) {
     if (read.ok) act(read.plan)
   }
   const save = (valid: SessionPlan): void => {
-    const isKept = keepPlan(valid)
-    if (isKept) unfinished = null
-    setFeedback({ text: isKept ? t.saved : t.notSaved })
+    const isStored = saveSessionPlan(valid)
+    if (isStored) unfinished = null
+    setFeedback({ text: isStored ? t.saved : t.notSaved })
   }
   const share = async (valid: SessionPlan): Promise<void> => {
     const fragment = await sessionFragment(valid)

@@ -6,7 +6,7 @@ import type { ReadSession } from '#shared/lesson/sessions/read-plan.ts'
 import { coursePlans, readyPlans } from '#shared/lesson/sessions/ready.ts'
 import { SHEET_IDS } from '#shared/lesson/sheets/ids.ts'
 import { Button, FilePick, Notice, Sheet } from '../../../../components/index.ts'
-import { dropPlan, keptPlans, sessionInFile, sessionInFragment } from '../../../../link/storage/session-plans.ts'
+import { dropPlan, loadSessionPlans, sessionInFile, sessionInFragment } from '../../../../link/storage/session-plans.ts'
 import { texts as directTexts } from '../../../../texts/direct.ts'
 import { texts } from '../../../../texts/session.ts'
 import type { InRound } from '../../state/session.ts'
@@ -24,7 +24,7 @@ export function PlansSheet({ session, lobby }: InRound) {
   const [edited, setEdited] = useState<SessionPlan | null>(null)
   const [brought, setBrought] = useState<SessionPlan | null>(null)
   const [error, setError] = useState<string | null>(null)
-  const [own, setOwn] = useState(keptPlans)
+  const [own, setOwn] = useState(loadSessionPlans)
   const running = session.running.value
   const close = (): void => {
     session.sheet.value = null
@@ -49,7 +49,7 @@ export function PlansSheet({ session, lobby }: InRound) {
   )
   const leaveEditor = (): void => {
     setEdited(null)
-    setOwn(keptPlans())
+    setOwn(loadSessionPlans())
   }
   return (
     <Sheet
@@ -88,7 +88,7 @@ export function PlansSheet({ session, lobby }: InRound) {
             {own.map(plan =>
               row(plan, () => {
                 dropPlan(plan)
-                setOwn(keptPlans())
+                setOwn(loadSessionPlans())
               }),
             )}
           </ul>
