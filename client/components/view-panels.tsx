@@ -71,7 +71,7 @@ function TablePanel({ panel: { title, head, rows, empty } }: { panel: Extract<Pa
           </tr>
         </thead>
         <tbody>
-          {rows.map(({ key, cells, mark }) => (
+          {rows.map(({ key, cells, highlighted: mark }) => (
             <tr key={key} class={mark === true ? 'is-marked' : ''}>
               {cells.map((cell, at) =>
                 at === 0 ? (

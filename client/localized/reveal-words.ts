@@ -68,7 +68,10 @@ export function describeMoment(moment: Moment, mission: Mission): [what: string,
   const broke = moment.cost > 0 ? `${t.broke} ${t.cost(moment.cost)}` : t.broke
   switch (moment.kind) {
     case 'decision':
-      return [moment.review.did, `${moment.review.was} ${moment.broke === null ? verdictOf(moment) : broke}`.trim()]
+      return [
+        moment.review.knowledge,
+        `${moment.review.actual} ${moment.broke === null ? verdictOf(moment) : broke}`.trim(),
+      ]
     case 'passed':
       return [t.passed(moment.what), t.key(moment.key)]
     case 'left':

@@ -1,7 +1,7 @@
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import type { SoloChoice } from './solo-game.ts'
-import { positionOf } from '#shared/sim/model/shown/position.ts'
+import { findPosition } from '#shared/sim/model/shown/position.ts'
 
 /** Encodes the settings of a practice round in the page's URL, so that the same URL gives the same round. */
 
@@ -20,7 +20,7 @@ export function choiceIn(search: string, missions: { readonly [id: string]: Miss
   const minutes = Number(params.get('minutes'))
   const role = Object.keys(mission?.lesson.roles ?? {}).find(one => one === params.get('role'))
   const position = params.get('position') ?? ''
-  const start = positionOf(mission, position)
+  const start = findPosition(mission, position)
   const level = LEVELS.find(one => one === params.get('level'))
   const parseFlag = (name: 'chaos' | 'hidden'): Partial<SoloChoice> =>
     params.has(name) ? { [name]: params.get(name) === 'yes' } : {}

@@ -1,5 +1,5 @@
 import { registry as faults } from '#shared/faults/index.ts'
-import { start } from '#shared/sim/simulation.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { LAP_MS } from '#shared/chaos/repeat-plan.ts'
 import { NODE_IDS } from '#shared/sim/model/types.ts'
@@ -32,7 +32,7 @@ const CANDIDATES_MIN = 2
 /** Returns the ids of the misconceptions that a single peer may hold in this mission. */
 export function ideasOf(mission: Mission): string[] {
   const all = Object.keys(mission.misconceptions)
-  const own = Object.entries(mission.misconceptions).flatMap(([id, { heldBy, showsInOne }]) =>
+  const own = Object.entries(mission.misconceptions).flatMap(([id, { heldBy, hasCluesInOneNode: showsInOne }]) =>
     heldBy === 'one' || showsInOne === true ? id : [],
   )
   return own.length < CANDIDATES_MIN ? all : own
@@ -56,10 +56,10 @@ function cluesIn({ mission, seed, settings, steps }: Undealt, { node, belief }: 
   const plan = new RunningPlan(steps)
   const untilMs = Math.min(settings.durationMs, LAP_MS)
   const sink = (fact: Fact): void => {
-    leaders.take(fact)
+    leaders.onFact(fact)
     botLogs.take(fact, sim)
   }
-  const sim: Simulation = start({ mission, faults, sink, undigested: true }, seed, {
+  const sim: Simulation = startSimulation({ mission, faults, sink, skipDigest: true }, seed, {
     ...settings,
     beliefs: { [NODE_IDS.indexOf(node)]: belief },
     playedBy: settings.playedBy.with(0, player),

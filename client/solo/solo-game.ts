@@ -23,7 +23,7 @@ import type { Hidden, Undealt } from './hidden-idea.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 import { hiddenOf } from './hidden-idea.ts'
 import { watchBotLogs } from '#shared/reveal/diaries.ts'
-import { positionOf } from '#shared/sim/model/shown/position.ts'
+import { findPosition } from '#shared/sim/model/shown/position.ts'
 
 /** Solo practice: any mission against bots, one of which may hold a misconception. */
 
@@ -54,7 +54,7 @@ export interface Solo extends Readonly<LocalGame> {
 
 /** Returns the student's seat. With a hidden misconception it is seat 0, which `chooseHiddenMisconception` assumes. */
 function seatOf({ mission, hidden, again, position, nodes }: SoloChoice): number {
-  const best = positionOf(mission, position)?.seats[0]
+  const best = findPosition(mission, position)?.seats[0]
   return again?.seat ?? (hidden ? 0 : best === undefined ? (mission.practiceSeat ?? 0) : nodeIds(nodes).indexOf(best))
 }
 
@@ -112,10 +112,10 @@ export function startSolo(choice: SoloChoice, played?: PlayedSoFar): Solo {
       ...(played === undefined ? {} : { played }),
     },
     fact => {
-      watch.take(fact)
+      watch.onFact(fact)
       if (hidden !== null) botLogs.take(fact, own.link.sim)
       foldScore(score, fact, mission)
-      earned.take(fact)
+      earned.onFact(fact)
       trials.take(fact)
       if (fact.kind === 'breached') violations.push(fact)
       if (fact.kind === 'ended') over.value = true

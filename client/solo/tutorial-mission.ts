@@ -1,5 +1,5 @@
-import { messageField, peer } from '#shared/sim/model/fields.ts'
-import { placeOf } from '#shared/sim/engine/inbox.ts'
+import { messageField, peerField } from '#shared/sim/model/fields.ts'
+import { findInboxIndex } from '#shared/sim/engine/inbox.ts'
 import type { PeerView, StudentView } from '#shared/sim/model/shown/screen.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { ClockMs, NodeId, Self as AnySelf } from '#shared/sim/model/types.ts'
@@ -46,16 +46,16 @@ const overdue = (self: HelloSelf): NodeId | null =>
   }) ?? null
 /** Returns the first peer that has not been greeted, or null. */
 const next = (self: HelloSelf): NodeId | null => self.peers.find(id => !known(self, id).greeted) ?? null
-const senderOf = (self: HelloSelf, n: number): NodeId => self.inbox[placeOf(self.inbox, n)]?.from ?? ''
+const senderOf = (self: HelloSelf, n: number): NodeId => self.inbox[findInboxIndex(self.inbox, n)]?.from ?? ''
 
 function peerView(self: HelloSelf, id: NodeId): PeerView {
   const { belief, heardAtMs } = known(self, id)
   return {
     belief: belief === 'suspected' ? 'suspected' : heardAtMs === null ? 'silent' : 'alive',
-    heardAtMs,
-    patienceMs: 60_000,
+    lastHeardAtMs: heardAtMs,
+    suspectAfterMs: 60_000,
     fill: 'empty',
-    pennant: false,
+    isLeader: false,
     note: null,
   }
 }
@@ -74,16 +74,17 @@ function view(self: HelloSelf): StudentView {
   return {
     role: '',
     fill: 'empty',
-    pennant: false,
-    aim: overdue(self) ?? next(self),
-    now: describeNextStep(self),
-    nowAbout: overdue(self) === null ? 'hello' : 'doubt',
-    plate: [
+    isLeader: false,
+    defaultTarget: overdue(self) ?? next(self),
+    prompt: describeNextStep(self),
+    suggestedAction: overdue(self) === null ? 'hello' : 'doubt',
+    statePanel: [
       { label: t.heard, value: heard.join(' ') || t.nobody, where: 'memory' },
       { label: t.doubted, value: doubted.join(' ') || t.nobody, where: 'memory' },
     ],
     peers: Object.fromEntries(self.peers.map(id => [id, peerView(self, id)])),
-    ring: waits === undefined || fromMs === null ? null : { label: t.wait(waits), fromMs, dueMs: fromMs + PATIENCE_MS },
+    countdown:
+      waits === undefined || fromMs === null ? null : { label: t.wait(waits), fromMs, dueMs: fromMs + PATIENCE_MS },
     panels: [
       {
         kind: 'table',
@@ -104,7 +105,7 @@ function view(self: HelloSelf): StudentView {
                     ? t.isUnknown
                     : t.isHeard,
             ],
-            ...(overdue(self) === id ? { mark: true as const } : {}),
+            ...(overdue(self) === id ? { highlighted: true as const } : {}),
           }
         }),
       },
@@ -133,8 +134,8 @@ export const tutorialMission: Mission<Hello> = {
     },
   }),
   messages: {
-    hello: { letter: 'H', family: 'ask', name: 'HELLO', about: () => 'hello' },
-    reply: { letter: 'Y', family: 'answer', name: 'HELLO_BACK', about: () => 'hello' },
+    hello: { letter: 'H', family: 'ask', name: 'HELLO', subject: () => 'hello' },
+    reply: { letter: 'Y', family: 'answer', name: 'HELLO_BACK', subject: () => 'hello' },
   },
   refusals: {},
   bentClocks: false,
@@ -146,22 +147,22 @@ export const tutorialMission: Mission<Hello> = {
   },
   actions: {
     answer: {
-      key: 4,
+      shortcut: 4,
       fields: { letter: messageField('hello') },
       label: () => t.answer,
       consequence: (_self, on) => (on !== null && 'from' in on ? texts.tutorial.to(on.from) : ''),
-      offered: (_self, on) => on !== null && 'body' in on && on.body.kind === 'hello' && !on.handled,
+      isOffered: (_self, on) => on !== null && 'body' in on && on.body.kind === 'hello' && !on.handled,
       perform(self, action, out) {
         out.send(senderOf(self, action.letter), { kind: 'reply' })
       },
     },
     trust: {
-      key: 3,
+      shortcut: 3,
       fields: { letter: messageField('reply') },
       label: () => t.trust,
       consequence: (_self, on) => (on !== null && 'from' in on ? t.again(on.from) : ''),
       // A reply that arrived before the suspicion does not refute it.
-      offered(self, on) {
+      isOffered(self, on) {
         if (on === null || !('body' in on)) return false
         const { belief, helloSentAtMs } = known(self, on.from)
         return belief === 'suspected' && helloSentAtMs === null
@@ -172,10 +173,10 @@ export const tutorialMission: Mission<Hello> = {
       },
     },
     hello: {
-      key: 1,
-      fields: { peer: peer() },
+      shortcut: 1,
+      fields: { peer: peerField() },
       label: () => t.hello,
-      offered: self => next(self) !== null,
+      isOffered: self => next(self) !== null,
       perform(self, action, out) {
         const one = self.memory.of[action.peer]
         if (one !== undefined) {
@@ -186,11 +187,11 @@ export const tutorialMission: Mission<Hello> = {
       },
     },
     doubt: {
-      key: 2,
-      fields: { peer: peer() },
+      shortcut: 2,
+      fields: { peer: peerField() },
       label: () => t.doubt,
       consequence: (_self, _on, to) => (to === null || to === undefined ? '' : t.tooLong(to)),
-      offered: self => overdue(self) !== null,
+      isOffered: self => overdue(self) !== null,
       perform(self, action) {
         const one = self.memory.of[action.peer]
         if (one !== undefined) one.belief = 'suspected'
@@ -216,7 +217,7 @@ export const tutorialMission: Mission<Hello> = {
   chaosLimits: {},
   workload: {
     clientCount: () => 0,
-    gapMs: () => [8_000, 16_000],
+    thinkTimeMs: () => [8_000, 16_000],
     deadlineMs: 20_000,
     stickyPercent: 50,
     operation: () => ({ kind: 'none' }),
@@ -227,8 +228,8 @@ export const tutorialMission: Mission<Hello> = {
     why: null,
     stale: false,
   }),
-  describeRequest: () => ({ command: '', hold: '' }),
+  describeRequest: () => ({ command: '', waitReason: '' }),
   describeReply: () => '',
-  badge: () => ({ fill: 'empty', pennant: false, tab: '', summary: '' }),
+  badge: () => ({ fill: 'empty', isLeader: false, tab: '', summary: '' }),
   allows: () => true,
 }

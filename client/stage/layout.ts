@@ -1,5 +1,5 @@
-import { cornerOf } from '#shared/sim/model/shown/drawing.ts'
-import type { Corner } from '#shared/sim/model/shown/drawing.ts'
+import { peerPosition } from '#shared/sim/model/shown/drawing.ts'
+import type { PeerPosition } from '#shared/sim/model/shown/drawing.ts'
 import type { Spot, StageCut, StageNode, StageScene } from './scene.ts'
 
 /**
@@ -123,10 +123,10 @@ function roundDrawing(
 ): Record<string, Spot> {
   const { r, upperY, lowerY } = frameOf(width, height)
   const far = Math.min(width * 0.385, 480)
-  const at = ({ side, isAbove }: Corner): Spot => ({ x: width / 2 + side * far, y: isAbove ? upperY : lowerY, r })
+  const at = ({ side, isAbove }: PeerPosition): Spot => ({ x: width / 2 + side * far, y: isAbove ? upperY : lowerY, r })
   return Object.fromEntries([
     [own.id, { x: width / 2, y: lowerY - r * 0.15, r: r * 1.3 }],
-    ...peers.map(({ id }, index) => [id, at(cornerOf(index, peers.length))]),
+    ...peers.map(({ id }, index) => [id, at(peerPosition(index, peers.length))]),
   ])
 }
 

@@ -60,7 +60,7 @@ class Tally {
 
   #fold(fact: Fact): void {
     foldScore(this.#score, fact, this.#cluster.mission)
-    this.#earned.take(fact)
+    this.#earned.onFact(fact)
     this.#trials.take(fact)
     if (fact.kind === 'replied')
       this.#note({

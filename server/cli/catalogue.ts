@@ -34,7 +34,7 @@ export function catalogueLines(faults: FaultRegistry): string[] {
         ...Object.entries(fault.fields).map(([name, field]) => [name, `${field.label}: ${describeField(field)}`]),
         [
           'durationMs',
-          `at most ${inSeconds(fault.durationMsMax)} s${fault.untilHealed ? ', or null: until healed' : ''}`,
+          `at most ${inSeconds(fault.durationMsMax)} s${fault.canLastUntilHealed ? ', or null: until healed' : ''}`,
         ],
       ]),
     ),

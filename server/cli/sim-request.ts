@@ -11,7 +11,7 @@ import { chaosOf } from './chaos.ts'
 import { count, grouped } from './print.ts'
 import { shellWord } from './shell.ts'
 import { oneOf, parse, UsageError, whole } from './usage.ts'
-import { positionOf, wrongPosition } from '#shared/sim/model/shown/position.ts'
+import { findPosition, validatePosition } from '#shared/sim/model/shown/position.ts'
 
 /** Maximum length of a round, in simulated minutes. */
 export const MINUTES_MAX = 60
@@ -118,9 +118,9 @@ export function requestOf(args: readonly string[]): SimRequest | null {
   const { position } = values
   const nodes =
     values.nodes === undefined
-      ? (positionOf(mission, position)?.nodes ?? mission.nodes.defaultCount)
+      ? (findPosition(mission, position)?.nodes ?? mission.nodes.defaultCount)
       : whole('nodes', values.nodes, mission.nodes.min, mission.nodes.max)
-  const wrong = wrongPosition(mission, position, nodes)
+  const wrong = validatePosition(mission, position, nodes)
   if (wrong !== null) throw new UsageError(wrong)
   const known = ['good', ...Object.keys(mission.misconceptions)]
   const named = oneOf('rules', values.rules, [...known, 'all'])

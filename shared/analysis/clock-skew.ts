@@ -1,4 +1,4 @@
-import { offsetAt, trueClock } from '../sim/engine/clock.ts'
+import { offsetAt, createClock } from '../sim/engine/clock.ts'
 import type { Clock } from '../sim/model/world.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { NodeId, SimMs } from '../sim/model/types.ts'
@@ -14,7 +14,7 @@ export interface ClocksSeen {
 
 /** `initialOffsetsMs` holds each clock's offset at the start of the round, by seat. */
 export function clocksSeen(nodes: readonly NodeId[], startMs: readonly number[]): ClocksSeen {
-  const clocks = new Map<NodeId, Clock[]>(nodes.map((id, seat) => [id, [trueClock(startMs[seat] ?? 0)]]))
+  const clocks = new Map<NodeId, Clock[]>(nodes.map((id, seat) => [id, [createClock(startMs[seat] ?? 0)]]))
   const offsetMs = (node: NodeId, nowMs: SimMs): number => {
     const clock = clocks.get(node)?.findLast(one => one.sinceMs <= nowMs)
     return clock === undefined ? 0 : offsetAt(clock, nowMs)

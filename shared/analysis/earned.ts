@@ -4,7 +4,7 @@ import type { Mission } from '../sim/model/scenario.ts'
 import type { FactNo, NodeId, RoundStart, Settings, SimMs } from '../sim/model/types.ts'
 import { createMetricFold } from './figures.ts'
 import { serves } from './score.ts'
-import { clusterOf } from '../sim/create.ts'
+import { clusterInfoOf } from '../sim/create.ts'
 import type { EarnedSum } from './public-figures.ts'
 
 /**
@@ -26,7 +26,7 @@ export interface Earned extends EarnedSum {
 
 export interface EarnedWatch {
   /** Call with every fact, in order. */
-  take(fact: Fact): void
+  onFact(fact: Fact): void
   result(nowMs: SimMs): Earned
 }
 
@@ -58,7 +58,7 @@ export function watchEarned(mission: Mission, round: RoundStart): EarnedWatch {
   const answers: { fact: FactNo; node: NodeId; isWrong: boolean }[] = []
   const cluster = { right: 0, wrong: 0, degraded: 0 }
   const { priceOf } = mission.pay
-  const { nodes, timings, roles = {} } = clusterOf(mission, round)
+  const { nodes, timings, roles = {} } = clusterInfoOf(mission, round)
   const seats = new Map(nodes.map(node => [node, newSeat()]))
   const partners = [...seats].filter(([node]) => mission.pay.partners?.includes(roles[node] ?? '') === true)
   const count = (what: keyof typeof cluster, by: number, node: NodeId | undefined): void => {
@@ -74,7 +74,7 @@ export function watchEarned(mission: Mission, round: RoundStart): EarnedWatch {
     count('wrong', 1, node)
   }
   return {
-    take(fact) {
+    onFact(fact) {
       own?.metric.fold(own.state, fact)
       if (fact.kind === 'seat-changed') {
         const seat = seats.get(fact.node) ?? newSeat()
@@ -110,7 +110,7 @@ export function watchEarned(mission: Mission, round: RoundStart): EarnedWatch {
         forfeited,
         total: right - degraded - forfeited - wrongCosts * wrong,
         seats: [...seats].map(([node, seat]) => {
-          const here = own?.metric.valueAt?.(own.state, nowMs, node) ?? seat.right
+          const here = own?.metric.valueForNode?.(own.state, nowMs, node) ?? seat.right
           return here - seat.degraded - forfeitedBy([seat], here, nowMs) - wrongCosts * seat.wrong
         }),
       }
@@ -136,7 +136,7 @@ export function watchCourse(
   return {
     take(fact) {
       noteBefore(fact.atMs)
-      earned.take(fact)
+      earned.onFact(fact)
     },
     result() {
       noteBefore(Infinity)

@@ -2,7 +2,7 @@ import type { Fact } from '../sim/model/facts.ts'
 import type { Mission } from '../sim/model/scenario.ts'
 import type { Metric } from '../sim/model/figure.ts'
 import type { RoundStart, SimMs } from '../sim/model/types.ts'
-import { clusterOf } from '../sim/create.ts'
+import { clusterInfoOf } from '../sim/create.ts'
 
 /** The running state of one mission metric in a round. */
 export interface MetricFold {
@@ -12,7 +12,7 @@ export interface MetricFold {
 }
 
 export function createMetricFold(mission: Mission, id: string, metric: Metric, round: RoundStart): MetricFold {
-  return { id, metric, state: metric.init(clusterOf(mission, round)) }
+  return { id, metric, state: metric.init(clusterInfoOf(mission, round)) }
 }
 
 /** Creates a fold for each metric of a mission. */

@@ -1,6 +1,6 @@
 import type { Fact } from '../sim/model/facts.ts'
 import type { Mission } from '../sim/model/scenario.ts'
-import type { Sums } from '../sim/model/figure.ts'
+import type { MetricTotals } from '../sim/model/figure.ts'
 import type { Json, RoundStart, SimMs } from '../sim/model/types.ts'
 import { createMetricFolds, metricValues, foldMissionMetrics } from './figures.ts'
 
@@ -23,7 +23,7 @@ export interface MetricsWatcher {
   at(nowMs: SimMs): { values: Values; recent: Values; chart?: Json }
 }
 
-const less = (sums: Sums, before: Sums = {}): Sums =>
+const less = (sums: MetricTotals, before: MetricTotals = {}): MetricTotals =>
   Object.fromEntries(Object.entries(sums).map(([name, sum]) => [name, sum - (before[name] ?? 0)]))
 
 /**
@@ -33,13 +33,13 @@ const less = (sums: Sums, before: Sums = {}): Sums =>
 export function watchMetrics(mission: Mission, round: RoundStart): MetricsWatcher {
   const folds = createMetricFolds(mission, round)
   /** The sums of every metric at each step of the window, oldest first. */
-  const marks: (Sums | undefined)[][] = []
+  const marks: (MetricTotals | undefined)[][] = []
   const { chart } = mission
   const charted = chart?.init() ?? {}
   let nextMs = 0
   const markUntil = (nowMs: SimMs): void => {
     for (; nextMs <= nowMs; nextMs += STEP_MS) {
-      marks.push(folds.map(({ metric, state }) => metric.sums?.at(state, nextMs)))
+      marks.push(folds.map(({ metric, state }) => metric.totals?.at(state, nextMs)))
       if (marks.length > RECENT_MS / STEP_MS + 1) marks.shift()
     }
   }
@@ -54,8 +54,8 @@ export function watchMetrics(mission: Mission, round: RoundStart): MetricsWatche
       const values = metricValues(folds, nowMs)
       const recent = { ...values }
       for (const [place, { id, metric, state }] of folds.entries())
-        if (metric.sums !== undefined)
-          recent[id] = metric.sums.value(less(metric.sums.at(state, nowMs), marks[0]?.[place]))
+        if (metric.totals !== undefined)
+          recent[id] = metric.totals.value(less(metric.totals.at(state, nowMs), marks[0]?.[place]))
       return chart === undefined ? { values, recent } : { values, recent, chart: chart.data(charted) }
     },
   }

@@ -2,7 +2,7 @@ import { addTime, newSteps, percentileMs } from '../missions/percentiles.ts'
 import type { Steps } from '../missions/percentiles.ts'
 import { closes, linkEffectOf } from '../faults/effects.ts'
 import type { Fact, FactOf, Severity } from '../sim/model/facts.ts'
-import type { Need, Mission } from '../sim/model/scenario.ts'
+import type { Dependency, Mission } from '../sim/model/scenario.ts'
 import type { NodeId, RequestId, SimMs } from '../sim/model/types.ts'
 import type { EarnedSum, Score as PublicScore } from './public-figures.ts'
 
@@ -27,7 +27,7 @@ interface Waiting {
   node: NodeId
   startedMs: SimMs
   deadlineMs: SimMs
-  needs: Need
+  needs: Dependency
   /** Since when the contacted node has been able to serve the request. Null while it is not. */
   ableSinceMs: SimMs | null
   /** The longest such period that has ended. */
@@ -181,7 +181,7 @@ function cutsOf(fact: FactOf<'fault-started'> | FactOf<'fault-turned'>, ids: rea
 }
 
 /** Returns true if a node is running and has two-way links to the nodes that a request needs. */
-function isAble({ nodes, down, cuts }: ScoreState, id: NodeId, needs: Need): boolean {
+function isAble({ nodes, down, cuts }: ScoreState, id: NodeId, needs: Dependency): boolean {
   const closed = new Set(Object.values(cuts).flat())
   const reaches = (peer: NodeId): boolean =>
     peer === id || (down[peer] === undefined && !closed.has(`${id}>${peer}`) && !closed.has(`${peer}>${id}`))

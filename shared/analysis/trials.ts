@@ -1,5 +1,5 @@
-import type { Folds, Judge, Trials, Tried } from '../sim/model/claim.ts'
-import { clusterOf } from '../sim/create.ts'
+import type { FactHandlers, Checker, Coverage, CoverageState } from '../sim/model/claim.ts'
+import { clusterInfoOf } from '../sim/create.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { Mission } from '../sim/model/scenario.ts'
 import type { RoundStart, SimMs } from '../sim/model/types.ts'
@@ -28,30 +28,33 @@ export interface TrialsWatch {
 }
 
 interface Watched {
-  trials: Trials
-  state: Tried
+  trials: Coverage
+  state: CoverageState
   isSafety: boolean
   broken: number
 }
 
 /** Tracks the coverage of all invariants from the start of a round. */
 export function watchTrials(mission: Mission, round: RoundStart): TrialsWatch {
-  const cluster = clusterOf(mission, round)
+  const cluster = clusterInfoOf(mission, round)
   const watched = new Map<string, Watched>()
   const folds = new Map<string, ((fact: Fact) => void)[]>()
   let factMs = 0
   let ended = false
-  const judge: Judge = {
+  const judge: Checker = {
     get nowMs() {
       return factMs
     },
     reportViolation: () => undefined,
     checkAt: () => undefined,
   }
-  for (const [id, { trials, severity }] of Object.entries(mission.invariants)) {
+  for (const [id, { coverage: trials, severity }] of Object.entries(mission.invariants)) {
     const state = trials.init(cluster)
     watched.set(id, { trials, state, isSafety: severity !== 'liveness', broken: 0 })
-    for (const [kind, fold] of Object.entries(trials.folds) as [string, NonNullable<Folds<Tried>[Fact['kind']]>][]) {
+    for (const [kind, fold] of Object.entries(trials.folds) as [
+      string,
+      NonNullable<FactHandlers<CoverageState>[Fact['kind']]>,
+    ][]) {
       const known = folds.get(kind) ?? []
       known.push(fact => fold(state, fact as never, judge, cluster))
       folds.set(kind, known)
@@ -59,9 +62,9 @@ export function watchTrials(mission: Mission, round: RoundStart): TrialsWatch {
   }
   const standing = ({ trials, state, broken }: Watched, nowMs: SimMs): Standing => {
     if (broken > 0) return { state: 'broken', times: broken }
-    const open = trials.open?.(state, cluster) ?? []
+    const open = trials.pendingUntilMs?.(state, cluster) ?? []
     const running = open.filter(atMs => atMs > nowMs)
-    const times = state.tried + open.length - running.length
+    const times = state.exercisedCount + open.length - running.length
     if (times > 0) return { state: 'kept', times }
     if (running.length === 0) return { state: 'untried' }
     const atMs = Math.min(...running)

@@ -28,7 +28,7 @@ export function watchLeaderless(mission: Pick<Mission, 'leading'>): {
       : longestSoFar
   return {
     take(fact) {
-      leaders.take(fact)
+      leaders.onFact(fact)
       const isLed = leaders.now().length > 0
       if (isLed && sinceMs !== null) {
         longestSoFar = upTo(fact.atMs)

@@ -11,7 +11,7 @@ export interface Holder {
 /** A tracker of a cluster's leaders and lock holder. */
 export interface Leaders {
   /** Must be called with every fact of the run, in order. */
-  take(fact: Fact): void
+  onFact(fact: Fact): void
   /** Returns the current leaders. If there are several, the first counts as "the leader". */
   now(): readonly NodeId[]
   /** Returns the last node to acquire the lock, or null if there is none or the mission has no `locking`. */
@@ -27,14 +27,14 @@ export function watchLeaders({ leading, locking }: Pick<Mission, 'leading' | 'lo
   const led = leading?.init() ?? {}
   const locked = locking?.init() ?? {}
   return {
-    take(fact) {
+    onFact(fact) {
       leading?.fold(led, fact)
       locking?.fold(locked, fact)
     },
     now: () => leading?.leaders(led) ?? [],
     holder() {
       const node = locking?.holder(locked) ?? null
-      return node === null ? null : { node, isAtWork: locking?.isAtWork(locked) === true }
+      return node === null ? null : { node, isAtWork: locking?.isInCriticalSection(locked) === true }
     },
   }
 }

@@ -5,7 +5,7 @@ import type { MissionStep, PlanStep } from '../sim/model/plan.ts'
 import type { Mission } from '../sim/model/scenario.ts'
 import type { Seed, SimMs } from '../sim/model/types.ts'
 import { lapsOf } from './repeat-plan.ts'
-import { positionOf } from '../sim/model/shown/position.ts'
+import { findPosition } from '../sim/model/shown/position.ts'
 
 /** Approximate time that players need to notice a fault and react, in simulated ms. */
 const NOTICED_MS = 20_000
@@ -20,7 +20,7 @@ type Planning = Pick<Mission, 'chaos' | 'positions'>
  * unchanged and does not repeat.
  */
 export const fittedSteps = (mission: Planning, durationMs: SimMs, position?: string): readonly MissionStep[] =>
-  positionOf(mission, position)?.chaos ??
+  findPosition(mission, position)?.chaos ??
   lapsOf(durationMs, () => mission.chaos).filter(({ atMs }) => fitsRound(atMs, durationMs))
 
 /**
@@ -28,7 +28,7 @@ export const fittedSteps = (mission: Planning, durationMs: SimMs, position?: str
  * from an earlier replay.
  */
 export const drawnSteps = (steps: readonly MissionStep[], seed: Seed): PlanStep[] =>
-  steps.map(({ lateMs = 0, ...step }, place) => ({
+  steps.map(({ jitterMs: lateMs = 0, ...step }, place) => ({
     ...step,
     atMs: step.atMs + 1_000 * drawBetween(seed, 'late step', place, 0, 0, Math.floor(lateMs / 1_000)),
   }))

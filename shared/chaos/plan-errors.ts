@@ -1,4 +1,4 @@
-import type { Expected, FaultRefusal } from '../sim/model/refusals.ts'
+import type { ExpectedValue, FaultRefusal } from '../sim/model/refusals.ts'
 
 /** An error in a fault plan: a code and the values for its text. `path` names the field, e.g. `steps[2].type`. */
 export type PlanError =
@@ -20,7 +20,7 @@ export type PlanError =
 
 /** The expected value of a plan's field. */
 export type PlanExpected =
-  | Expected
+  | ExpectedValue
   | { code: 'whole-or-null'; least: number; most: number; unit: string }
   | { code: 'one-of-or-null'; options: readonly string[] }
   /** A node id, or a selector such as `leader`. */

@@ -18,7 +18,7 @@ export type PlanInput = FaultInput | Extract<Input, { kind: 'halt' }>
 
 /** The cluster state that a plan needs to evaluate its conditions and choose its targets. */
 export interface Scene {
-  world: Pick<World, 'nowMs' | 'faults' | 'broken' | 'seed'>
+  world: Pick<World, 'nowMs' | 'faults' | 'violations' | 'seed'>
   ids: readonly NodeId[]
   /** The leader according to the global state, or null. */
   leader: NodeId | null
@@ -199,8 +199,8 @@ export class RunningPlan {
         return hasReached?.(when.milestone) === true
       case 'breach':
         return when.claim === null
-          ? Object.values(world.broken).some(keys => keys.length > 0)
-          : (world.broken[when.claim] ?? []).length > 0
+          ? Object.values(world.violations).some(keys => keys.length > 0)
+          : (world.violations[when.claim] ?? []).length > 0
     }
   }
 }

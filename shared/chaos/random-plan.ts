@@ -3,8 +3,8 @@ import type { Seed, Json, NodeId, SimMs } from '../sim/model/types.ts'
 import { assert } from '../sim/model/assert.ts'
 import { nodeIds } from '../sim/create.ts'
 import type { Fault, FaultField } from '../sim/model/fault.ts'
-import { wrongParams } from '../sim/fault-check.ts'
-import type { ChaosLimits, Mission } from '../sim/model/scenario.ts'
+import { validateFaultParams } from '../sim/fault-check.ts'
+import type { RandomFaultLimits, Mission } from '../sim/model/scenario.ts'
 import type { PlannedFault, PlanStep } from '../sim/model/plan.ts'
 import { registry } from '../faults/index.ts'
 
@@ -58,7 +58,7 @@ function sample(
 function paramsFor(
   type: string,
   fault: Fault,
-  limits: ChaosLimits,
+  limits: RandomFaultLimits,
   n: number,
   pick: Pick,
   ids: readonly NodeId[],
@@ -70,7 +70,7 @@ function paramsFor(
         sample(field, limits[type]?.params?.[name], `${type} ${name} ${attempt}`, n, pick, ids),
       ]),
     )
-    if (wrongParams(fault, params, ids) === null) return params
+    if (validateFaultParams(fault, params, ids) === null) return params
   }
   return null
 }
@@ -83,7 +83,7 @@ function paramsFor(
  */
 export function monkeyPlan(
   seed: Seed,
-  limits: ChaosLimits,
+  limits: RandomFaultLimits,
   ids: readonly NodeId[],
   fromMs: SimMs,
   untilMs: SimMs,

@@ -1,4 +1,4 @@
-import { isSame } from '../sim/engine/disk.ts'
+import { isDeepEqual } from '../sim/engine/disk.ts'
 import type { Mission } from '../sim/model/scenario.ts'
 import type { MissionStep, PlanStep } from '../sim/model/plan.ts'
 import type { Seed, SimMs } from '../sim/model/types.ts'
@@ -48,6 +48,6 @@ export function chosenSteps(
   nodes: number,
   durationMs: SimMs,
 ): readonly PlanStep[] {
-  if (seed === null || !isSame(steps, monkeyLap(mission, seed, nodes))) return steps
+  if (seed === null || !isDeepEqual(steps, monkeyLap(mission, seed, nodes))) return steps
   return lapsOf(durationMs, lap => monkeyLap(mission, seed + lap, nodes))
 }

@@ -14,7 +14,7 @@ import { scenarios } from '../missions/index.ts'
 import { nodeIds } from '../sim/create.ts'
 import type { Fault, FaultParams } from '../sim/model/fault.ts'
 import { NODES_MAX } from '../sim/model/limits.ts'
-import { notAllowed, wrongDuration, wrongParams } from '../sim/fault-check.ts'
+import { checkFaultAllowed, validateFaultDuration, validateFaultParams } from '../sim/fault-check.ts'
 import type { Mission } from '../sim/model/scenario.ts'
 import type { PlanCondition, PlannedFault, PlanStep } from '../sim/model/plan.ts'
 import type { FaultRefusal } from '../sim/model/refusals.ts'
@@ -189,9 +189,9 @@ function wrongStep(
         )
       : []
   if (error !== null && !sizes.some(size => wrongAt(fault, step, path, nodeIds(size)) === null)) return error
-  const duration = wrongDuration(fault, step.durationMs)
+  const duration = validateFaultDuration(fault, step.durationMs)
   if (duration !== null) return refused([...path, 'durationMs'], duration)
-  const refusal = mission === undefined ? null : notAllowed(fault, resolved(fault, step, defaultIds), mission)
+  const refusal = mission === undefined ? null : checkFaultAllowed(fault, resolved(fault, step, defaultIds), mission)
   return refusal === null ? null : refused([...path, 'type'], refusal)
 }
 
@@ -221,7 +221,7 @@ function resolved(fault: Fault, { params }: PlannedFault, ids: readonly NodeId[]
 const refused = (path: Path, refusal: FaultRefusal): PlanError => ({ code: 'refused', path: pathText(path), refusal })
 
 function wrongAt(fault: Fault, step: PlannedFault, path: Path, ids: readonly NodeId[]): PlanError | null {
-  const wrong = wrongParams(fault, { ...resolved(fault, step, ids) }, ids)
+  const wrong = validateFaultParams(fault, { ...resolved(fault, step, ids) }, ids)
   if (wrong === null) return null
   // Report the value as written in the plan, not with its selectors resolved.
   if (wrong.code === 'must-be') return must([...path, wrong.name], wrong.expected, step.params[wrong.name])

@@ -1,6 +1,6 @@
 import type { ChaosPlan } from '../chaos/plan.ts'
 import { scenarios } from '../missions/index.ts'
-import { wrongChoice } from '../sim/create.ts'
+import { validateParameters } from '../sim/create.ts'
 import type { Seed } from '../sim/model/types.ts'
 import { no, yes } from './class-record.ts'
 import type { Change, ClassRecord, Playing, SetUp } from './class-record.ts'
@@ -8,7 +8,7 @@ import { CLUSTER_SIZE_MAX, CLUSTER_SIZE_MIN, CLUSTERS_MAX } from './limits.ts'
 import { ROUND_MINUTES_DEFAULT, maxRoundMinutes, simulatedMs } from './round-length.ts'
 import { nextTurn, noteSeats } from './seatings.ts'
 import { atBestSeats, formClusters } from './seats.ts'
-import { positionOf, wrongPosition } from '../sim/model/shown/position.ts'
+import { findPosition, validatePosition } from '../sim/model/shown/position.ts'
 
 /** Phase transitions of a class: lobby, briefing, round, debrief and closed. */
 
@@ -28,8 +28,8 @@ export function setUp(record: ClassRecord, wanted: SetUp): Change {
   if ((wanted.minutes ?? ROUND_MINUTES_DEFAULT) > longest)
     return no(`At ${wanted.level} a round of this mission lasts at most ${longest} minutes.`)
   const wrong =
-    wrongPosition(mission, wanted.position, wanted.clusterSize) ??
-    wrongChoice(mission, wanted.clusterSize, wanted.chosen)
+    validatePosition(mission, wanted.position, wanted.clusterSize) ??
+    validateParameters(mission, wanted.clusterSize, wanted.chosen)
   if (wrong !== null) return no(wrong)
   return yes({ ...record, phase: record.phase === 'briefing' ? 'lobby' : record.phase, setUp: { ...wanted } })
 }
@@ -56,7 +56,7 @@ export function brief(record: ClassRecord, here: readonly string[]): Change {
       `${here.length} students do not fit into ${CLUSTERS_MAX} clusters of ${clusterSize}. Choose larger clusters.`,
     )
   const { question: _question, shown: _shown, ...rest } = record
-  const best = positionOf(scenarios[missionId], position)?.seats ?? []
+  const best = findPosition(scenarios[missionId], position)?.seats ?? []
   return yes({ ...rest, phase: 'briefing', clusters: clusters.map(one => atBestSeats(one, best)) })
 }
 

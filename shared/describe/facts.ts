@@ -3,7 +3,7 @@ import { clientName } from '../invariants/common/words.ts'
 import { unreachable } from '../sim/model/assert.ts'
 import type { Translation } from '../i18n/catalogue.ts'
 import type { Fact, FactOf, LossReason } from '../sim/model/facts.ts'
-import type { CaughtHow } from '../sim/model/inputs.ts'
+import type { InterceptMode } from '../sim/model/inputs.ts'
 import type { FaultParams, FaultRegistry } from '../sim/model/fault.ts'
 import type { Mission } from '../sim/model/scenario.ts'
 import type { Json } from '../sim/model/types.ts'
@@ -33,7 +33,7 @@ const lost: { readonly [R in LossReason]: string } = {
   overflow: 'was lost: too much was waiting',
   caught: 'was taken out of the air',
 }
-const caught: { readonly [H in CaughtHow]: string } = {
+const caught: { readonly [H in InterceptMode]: string } = {
   lose: 'is caught',
   hold: 'is caught, and held back',
   hurry: 'is hurried on',

@@ -1,15 +1,15 @@
 import { faults } from '../faults/index.ts'
 import type { Found, PlanError, PlanExpected } from '../chaos/plan-errors.ts'
-import type { FaultRefusal, Sentences } from '../sim/model/refusals.ts'
+import type { FaultRefusal, RefusalFormatters } from '../sim/model/refusals.ts'
 import { english as refusals, describeFaultRefusal, sentenceIn } from './refusals.ts'
 
 /** Formats the validation errors of fault plans. */
 
 /** The text of fault plan errors in one language. A missing error code is a compile error. */
 export interface PlanErrorText {
-  expected: Sentences<PlanExpected>
-  found: Sentences<Exclude<Found, { code: 'nothing' }>>
-  errors: Sentences<PlanError>
+  expected: RefusalFormatters<PlanExpected>
+  found: RefusalFormatters<Exclude<Found, { code: 'nothing' }>>
+  errors: RefusalFormatters<PlanError>
 }
 
 const expected: PlanErrorText['expected'] = {

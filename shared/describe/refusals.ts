@@ -1,6 +1,6 @@
-import type { Sentence } from '../sim/model/facts.ts'
+import type { LegacyRefusalText } from '../sim/model/facts.ts'
 import type { FaultRegistry } from '../sim/model/fault.ts'
-import type { ActionRefusal, Expected, FaultRefusal, Refusal, Sentences } from '../sim/model/refusals.ts'
+import type { ActionRefusal, ExpectedValue, FaultRefusal, Refusal, RefusalFormatters } from '../sim/model/refusals.ts'
 import type { Mission } from '../sim/model/scenario.ts'
 
 /**
@@ -11,8 +11,8 @@ import type { Mission } from '../sim/model/scenario.ts'
 /** The text of rejections in one language. A missing code is a compile error. */
 export interface RefusalText {
   /** Requirements on a value, as phrases that follow "must". */
-  expected: Sentences<Expected>
-  refusals: Sentences<ActionRefusal | Exclude<FaultRefusal, { code: 'invalid' }>>
+  expected: RefusalFormatters<ExpectedValue>
+  refusals: RefusalFormatters<ActionRefusal | Exclude<FaultRefusal, { code: 'invalid' }>>
   /** The fallback for a code that this version does not know. */
   unknown(code: string): string
 }
@@ -65,9 +65,9 @@ export interface Refusing {
    * Formats a rejected action. `mission` supplies mission-specific text in the same language; null uses only generic
    * text.
    */
-  describeRefusal(refusal: Refusal | Sentence, mission: Pick<Mission, 'refusals'> | null): string
+  describeRefusal(refusal: Refusal | LegacyRefusalText, mission: Pick<Mission, 'refusals'> | null): string
   /** Formats a rejected fault or a generic action rejection. `registry` must be in the same language. */
-  describeFaultRefusal(refusal: FaultRefusal | ActionRefusal | Sentence, registry: FaultRegistry): string
+  describeFaultRefusal(refusal: FaultRefusal | ActionRefusal | LegacyRefusalText, registry: FaultRegistry): string
 }
 
 /** Creates the formatters for a catalogue. */
@@ -81,8 +81,10 @@ export function refusingIn(t: RefusalText): Refusing {
       if (typeof refusal === 'string') return refusal
       if (refusal.code !== 'invalid') return sentenceIn(t.refusals, refusal) ?? t.unknown(refusal.code)
       const { why } = refusal
-      const fault = Object.values(registry).find(({ invalid }) => Object.hasOwn(invalid?.sentences ?? {}, why))
-      return fault?.invalid?.sentences[why] ?? t.unknown(why)
+      const fault = Object.values(registry).find(({ validator: invalid }) =>
+        Object.hasOwn(invalid?.sentences ?? {}, why),
+      )
+      return fault?.validator?.sentences[why] ?? t.unknown(why)
     },
   }
 }

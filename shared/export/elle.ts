@@ -1,6 +1,6 @@
 import { sameJson } from '../consistency/json.ts'
 import type { HistorySpec } from '../sim/model/scenario.ts'
-import type { Json, Shape } from '../sim/model/types.ts'
+import type { Json, MissionTypes } from '../sim/model/types.ts'
 import { asksIn } from './calls.ts'
 import { edn } from './edn.ts'
 import { ednLines } from './edn-history.ts'
@@ -64,7 +64,7 @@ function valueOf(key: string | null, { reads, writes }: Transaction, read: Json)
 
 const ABSENT: Transaction = { reads: false, writes: undefined }
 
-function readingOf(spec: HistorySpec<Shape>): EdnReading {
+function readingOf(spec: HistorySpec<MissionTypes>): EdnReading {
   return {
     setUp: [],
     call({ operation }): EdnCall {
@@ -73,7 +73,7 @@ function readingOf(spec: HistorySpec<Shape>): EdnReading {
     },
     answer({ operation }, { reply }): EdnAnswer {
       const { f, key, arg } = spec.call(operation)
-      const { status, result } = spec.answer(operation, reply)
+      const { status, result } = spec.response(operation, reply)
       const transaction = transactionOf(f, arg) ?? ABSENT
       if (status !== 'ok') return { type: status }
       if (f === 'cas')
@@ -88,10 +88,10 @@ function readingOf(spec: HistorySpec<Shape>): EdnReading {
 }
 
 /** Maps the register's initial value to nil. This is unambiguous because rounds that write that value are rejected. */
-const startsAsNil = (spec: HistorySpec<Shape>, value: Json): Json => (sameJson(value, spec.init) ? null : value)
+const startsAsNil = (spec: HistorySpec<MissionTypes>, value: Json): Json => (sameJson(value, spec.init) ? null : value)
 
 /** Returns the reason why a round cannot be exported for Elle, or null if it can. */
-function wrongFor({ facts }: Round, spec: HistorySpec<Shape>): string | null {
+function wrongFor({ facts }: Round, spec: HistorySpec<MissionTypes>): string | null {
   const written = new Map<string, string>()
   for (const fact of asksIn(facts)) {
     const { f, key, arg } = spec.call(fact.operation)

@@ -3,7 +3,7 @@ import { endOf } from '../invariants/replication/calls.ts'
 import type { OpenCalls } from '../invariants/replication/calls.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { HistorySpec } from '../sim/model/scenario.ts'
-import type { RequestId, Shape } from '../sim/model/types.ts'
+import type { RequestId, MissionTypes } from '../sim/model/types.ts'
 import { callEventOf } from './calls.ts'
 
 /**
@@ -11,7 +11,7 @@ import { callEventOf } from './calls.ts'
  * of the invocation and the response. An operation that the client abandoned, or that is still open when the facts end,
  * is `info`. If the client abandoned it before any node began processing it, it is `fail`, and `ret` marks that moment.
  */
-export function historyOf(facts: Iterable<Fact>, spec: HistorySpec<Shape>): History {
+export function historyOf(facts: Iterable<Fact>, spec: HistorySpec<MissionTypes>): History {
   const operations: Operation[] = []
   const places = new Map<RequestId, number>()
   const open: OpenCalls = {}

@@ -1,7 +1,7 @@
 import { sameJson } from '../consistency/json.ts'
 import { models } from '../consistency/models/index.ts'
 import type { HistorySpec } from '../sim/model/scenario.ts'
-import type { Json, Shape } from '../sim/model/types.ts'
+import type { Json, MissionTypes } from '../sim/model/types.ts'
 import { asksIn } from './calls.ts'
 import { edn, ednFields, keyword } from './edn.ts'
 import { ednLines } from './edn-history.ts'
@@ -62,7 +62,7 @@ const plainReading: EdnReading = {
  * state.
  */
 function objectReading(
-  spec: HistorySpec<Shape>,
+  spec: HistorySpec<MissionTypes>,
   keys: readonly (string | null)[],
   { key: chosen }: Choice,
 ): EdnReading | null {
@@ -82,7 +82,7 @@ function objectReading(
     },
     answer({ operation }, { reply }): EdnAnswer {
       const { f, key, arg } = spec.call(operation)
-      const { status, result } = spec.answer(operation, reply)
+      const { status, result } = spec.response(operation, reply)
       const type = status === 'ok' ? typeOf(f, result) : status
       const jepsenOp = namedOf(f, arg)
       return type === 'ok'
@@ -137,7 +137,7 @@ function typeOf(f: string, result: Json | undefined): EdnAnswer['type'] {
  * Returns the operations that establish the initial state, because Jepsen's checkers assume the model's default. Values
  * are EDN text. Returns null if there are no such operations for this model.
  */
-function startOf({ model, init }: HistorySpec<Shape>): { f: string; value: string }[] | null {
+function startOf({ model, init }: HistorySpec<MissionTypes>): { f: string; value: string }[] | null {
   if (model === 'register' || model === 'cas-register') return [{ f: 'write', value: dataOf(init) }]
   if (sameJson(init, models[model]?.defaultInit)) return []
   switch (model) {
@@ -155,7 +155,7 @@ function startOf({ model, init }: HistorySpec<Shape>): { f: string; value: strin
 }
 
 /** Returns the keys of all objects that clients accessed. An unnamed object has the key null. */
-function keysOf({ facts }: Round, spec: HistorySpec<Shape>): (string | null)[] {
+function keysOf({ facts }: Round, spec: HistorySpec<MissionTypes>): (string | null)[] {
   const keys = new Set<string | null>()
   for (const { operation } of asksIn(facts)) keys.add(spec.call(operation).key)
   return [...keys]

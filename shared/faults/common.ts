@@ -1,5 +1,5 @@
 import { and } from '../i18n/format.ts'
-import type { FaultField, FaultParams, Invalid } from '../sim/model/fault.ts'
+import type { FaultField, FaultParams, ParamValidator } from '../sim/model/fault.ts'
 import type { NodeId } from '../sim/model/types.ts'
 
 /** The fields of a link fault: it affects the links from each node in `from` to each node in `to`. */
@@ -30,7 +30,7 @@ export function names(params: FaultParams, from: NodeId, to: NodeId): boolean {
 export const invalid = <const Why extends string>(
   sentences: { readonly [W in Why]: string },
   check: (params: FaultParams, ids: readonly NodeId[]) => NoInfer<Why> | null,
-): Invalid<Why> => ({ sentences, check })
+): ParamValidator<Why> => ({ sentences, check })
 
 /** Formats a parameter that lists nodes: `A`, `A and B`, `A, B and C`. */
 export const formatNodes = (value: unknown): string => and(list(value))
@@ -61,5 +61,5 @@ const DEFAULT_DURATION_MS = 30_000
 export const lasting = {
   defaultDurationMs: DEFAULT_DURATION_MS,
   durationMsMax: DURATION_MS_MAX,
-  untilHealed: true,
+  canLastUntilHealed: true,
 } as const

@@ -19,20 +19,20 @@ function fieldIn(field: FaultField, label: string, { options, units }: FaultText
 
 /** Returns the fault with its text translated. */
 function faultIn(fault: Fault, t: FaultText): Fault {
-  const { invalid } = fault
+  const { validator: invalid } = fault
   return {
     ...fault,
     title: t.title,
-    composes: t.composes,
+    compositionHelp: t.composes,
     sentence: params => t.sentence(params),
     fields: Object.fromEntries(
       Object.entries(fault.fields).map(([name, field]) => [name, fieldIn(field, t.fields[name] ?? name, t)]),
     ),
     presets: fault.presets.map((preset, at) => {
-      const [title = preset.title, unled = preset.unled] = [t.presets[at] ?? []].flat()
-      return { ...preset, title, ...(unled === undefined ? {} : { unled }) }
+      const [title = preset.title, unled = preset.leaderlessTitle] = [t.presets[at] ?? []].flat()
+      return { ...preset, title, ...(unled === undefined ? {} : { leaderlessTitle: unled }) }
     }),
-    ...(invalid === undefined || t.invalid === undefined ? {} : { invalid: { ...invalid, sentences: t.invalid } }),
+    ...(invalid === undefined || t.invalid === undefined ? {} : { validator: { ...invalid, sentences: t.invalid } }),
   }
 }
 

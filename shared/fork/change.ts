@@ -2,8 +2,8 @@ import { faults } from '../faults/index.ts'
 import { describeFaultRefusal } from '../describe/refusals.ts'
 import { inputsOf } from '../recording/format.ts'
 import type { Recording } from '../recording/format.ts'
-import { wrongBelief } from '../sim/create.ts'
-import { wrongStart } from '../sim/fault-check.ts'
+import { validateMisconception } from '../sim/create.ts'
+import { validateFaultStart } from '../sim/fault-check.ts'
 import type { FaultRegistry } from '../sim/model/fault.ts'
 import type { Input, RecordedAction } from '../sim/model/inputs.ts'
 import type { Mission } from '../sim/model/scenario.ts'
@@ -62,7 +62,7 @@ function wrongChange(
       if (beginsMs < atMs) return `The new fault begins at ${beginsMs} ms, before the fork at ${atMs} ms.`
       if (fault === undefined) return `There is no fault ${type}.`
       if (inputs.some(one => one.kind === 'fault' && one.id === id)) return `There is a fault ${id} already.`
-      const refusal = wrongStart(fault, params, durationMs, nodes, mission)
+      const refusal = validateFaultStart(fault, params, durationMs, nodes, mission)
       return refusal === null ? null : describeFaultRefusal(refusal, faults)
     }
     case 'withdraw':
@@ -74,6 +74,6 @@ function wrongChange(
     case 'play':
       if (change.seat < 0 || change.seat >= nodes.length)
         return `There is no seat ${change.seat} in a cluster of ${nodes.length}.`
-      return change.belief === null ? null : wrongBelief(mission, change.belief)
+      return change.belief === null ? null : validateMisconception(mission, change.belief)
   }
 }

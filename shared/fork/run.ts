@@ -16,7 +16,7 @@ import type { Input } from '../sim/model/inputs.ts'
 import type { Refusal } from '../sim/model/refusals.ts'
 import type { Mission } from '../sim/model/scenario.ts'
 import { cloneJson } from '../sim/model/json.ts'
-import { resume } from '../sim/simulation.ts'
+import { resumeSimulation } from '../sim/simulation.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import type { World } from '../sim/model/world.ts'
 import type { Change, ForkPlan, InputNo } from './change.ts'
@@ -137,12 +137,12 @@ const SLICE_MS = 1_000
 /** Returns the number of inputs before `atMs`. Inputs at exactly the fork time are not part of the shared history. */
 const pastOf = (inputs: readonly Input[], atMs: SimMs): number => inputs.findLastIndex(input => input.atMs < atMs) + 1
 /** Returns the ids of the violated invariants. */
-const brokenIn = ({ broken }: World): string[] =>
+const brokenIn = ({ violations: broken }: World): string[] =>
   Object.keys(broken).filter(invariant => (broken[invariant]?.length ?? 0) > 0)
 
 /** Resumes from the checkpoint, submits the inputs before index `until`, and advances to `atMs`. */
 function simAt({ mission, inputs, checkpoint }: Origin, until: InputNo, atMs: SimMs): Simulation {
-  const sim = resume({ mission, faults }, JSON.parse(checkpoint.world) as World)
+  const sim = resumeSimulation({ mission, faults }, JSON.parse(checkpoint.world) as World)
   for (const input of inputs.slice(checkpoint.inputs, until)) sim.submit(input)
   sim.runUntil(Math.max(atMs, sim.world.nowMs))
   return sim
@@ -193,11 +193,11 @@ class ForkRun {
     this.#endMs = endMs
     this.#aim = aim
     this.forked = { inputs: inputs.slice(0, from), dropped: [], takenOver: [], appliedCount: 0 }
-    const sim = (this.#sim = resume(
+    const sim = (this.#sim = resumeSimulation(
       {
         mission,
         faults,
-        ...(undigested === undefined ? {} : { undigested }),
+        ...(undigested === undefined ? {} : { skipDigest: undigested }),
         sink: fact => {
           sink?.(fact)
           const seat = fact.node === null ? -1 : sim.ids.indexOf(fact.node)
@@ -239,7 +239,7 @@ class ForkRun {
     for (const [seat, node] of world.nodes.entries()) {
       if (this.#replaced.has(seat) || (node.playedBy !== 'student' && !students.has(seat))) continue
       if (facts === null) this.#takeOver(seat)
-      else this.#watches.set(seat, new Watch(facts, ids[seat] ?? '', world.facts))
+      else this.#watches.set(seat, new Watch(facts, ids[seat] ?? '', world.factCount))
     }
   }
 

@@ -14,7 +14,7 @@ export function leadersAtFaults(mission: Mission, facts: readonly Fact[]): Reado
   for (const fact of facts) {
     const leader = fact.kind === 'fault-started' ? foremost(leaders) : undefined
     if (fact.kind === 'fault-started' && leader !== undefined) led.set(fact.fault, leader)
-    leaders.take(fact)
+    leaders.onFact(fact)
   }
   return led
 }

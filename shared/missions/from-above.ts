@@ -1,15 +1,17 @@
 import { NODE_IDS } from '../sim/model/types.ts'
-import type { NodeId, Shape } from '../sim/model/types.ts'
-import type { Surprise, TrueNode, Truth } from '../sim/model/shown/screen.ts'
+import type { NodeId, MissionTypes } from '../sim/model/types.ts'
+import type { Surprise, GlobalNodeState, GlobalState } from '../sim/model/shown/screen.ts'
 
 /** What missions ask of the truth, when they settle a bet or look back on a decision. */
 
 /** The names of the nodes of which something holds. */
-export const nodesWhere = <S extends Shape>({ nodes }: Truth<S>, holds: (node: TrueNode<S>) => boolean): NodeId[] =>
-  nodes.filter(holds).map(({ self }) => self.id)
+export const nodesWhere = <S extends MissionTypes>(
+  { nodes }: GlobalState<S>,
+  holds: (node: GlobalNodeState<S>) => boolean,
+): NodeId[] => nodes.filter(holds).map(({ self }) => self.id)
 
 /** The nodes that would answer a node now, itself included. */
-export const inReach = <S extends Shape>(truth: Truth<S>, of: NodeId): NodeId[] =>
+export const inReach = <S extends MissionTypes>(truth: GlobalState<S>, of: NodeId): NodeId[] =>
   nodesWhere(
     truth,
     ({ self: { id }, state }) =>
@@ -17,7 +19,10 @@ export const inReach = <S extends Shape>(truth: Truth<S>, of: NodeId): NodeId[] 
   )
 
 /** Settles a bet whose answers are no and yes: in this order yes has the key Y. */
-export const yesIf = (holds: boolean, was: string): { right: number; was: string } => ({ right: holds ? 1 : 0, was })
+export const yesIf = (holds: boolean, was: string): { answerIndex: number; actual: string } => ({
+  answerIndex: holds ? 1 : 0,
+  actual: was,
+})
 
 /** The node at a seat that a bet names. */
 export const nameAt = (seat = 0): NodeId => NODE_IDS[seat] ?? '?'

@@ -14,10 +14,10 @@ const ALIVE_MS = 20_000
 /** A peer on the screen of a node that suspects nobody: all that it knows is when it last heard of it. */
 export const heardView = (heard: LastHeard, peer: NodeId, note: string | null = null): PeerView => ({
   belief: heard[peer] === undefined ? 'silent' : 'alive',
-  heardAtMs: heard[peer] ?? null,
+  lastHeardAtMs: heard[peer] ?? null,
   aliveMs: ALIVE_MS,
-  patienceMs: PATIENCE_MS,
+  suspectAfterMs: PATIENCE_MS,
   fill: 'empty',
-  pennant: false,
+  isLeader: false,
   note,
 })

@@ -1,8 +1,8 @@
-import type { LineStyle, PlainMark, Point, TextStyle, Tone } from '../sim/model/shown/drawing.ts'
+import type { LineStyle, PlainMark, Point, TextStyle, BoxStyle } from '../sim/model/shown/drawing.ts'
 
 /** Short names for the marks of a mission's drawing. Lengths in px of its canvas. */
 
-export const box = (at: Point, width: number, height: number, tone: Tone): PlainMark => ({
+export const box = (at: Point, width: number, height: number, tone: BoxStyle): PlainMark => ({
   kind: 'box',
   at,
   width,
@@ -20,15 +20,21 @@ export const text = (at: Point, words: string, style: TextStyle = {}): PlainMark
 export const line = (points: readonly Point[], style: LineStyle = {}): PlainMark => ({ kind: 'line', points, ...style })
 
 /** The ink that can be read on a box of this tone. */
-export const inkOn = (tone: Tone): TextStyle =>
-  tone === 'own' ? { ink: 'on-own' } : tone === 'told' ? { ink: 'on-told' } : tone === 'empty' ? { ink: 'strong' } : {}
+export const inkOn = (tone: BoxStyle): TextStyle =>
+  tone === 'own'
+    ? { color: 'on-own' }
+    : tone === 'told'
+      ? { color: 'on-told' }
+      : tone === 'empty'
+        ? { color: 'strong' }
+        : {}
 
 /** A box with one line of words in its middle. */
 export const labelled = (
   [x, y]: Point,
   width: number,
   height: number,
-  tone: Tone,
+  tone: BoxStyle,
   words: string,
   style: TextStyle = {},
 ): PlainMark[] => [

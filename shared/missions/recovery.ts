@@ -1,5 +1,5 @@
 import type { Metric } from '../sim/model/figure.ts'
-import type { NodeId, Shape, SimMs } from '../sim/model/types.ts'
+import type { NodeId, MissionTypes, SimMs } from '../sim/model/types.ts'
 
 interface State {
   faults: string[]
@@ -50,8 +50,8 @@ export function whileAsked(metric: Metric, { onlyKnown = false } = {}): Metric {
 /** Liveness as a figure: from the last heal until a customer is served. Nothing to say while something is broken. */
 export const recovery = (
   title: string,
-  serves: (reply: Shape['reply']) => boolean,
-  shares: NonNullable<Metric['shares']>,
+  serves: (reply: MissionTypes['reply']) => boolean,
+  shares: NonNullable<Metric['percentileBounds']>,
 ): Metric => ({
   title,
   unit: 'ms',
@@ -70,5 +70,5 @@ export const recovery = (
     return nowMs - calmMs > PATIENCE_MS ? nowMs - calmMs : null
   },
   objective: { atMost: 60_000 },
-  shares,
+  percentileBounds: shares,
 })

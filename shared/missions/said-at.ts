@@ -1,6 +1,6 @@
 import { secondsText } from '../i18n/format.ts'
 import { fail } from '../sim/model/assert.ts'
-import type { Timed } from '../sim/model/shown/screen.ts'
+import type { TimedText } from '../sim/model/shown/screen.ts'
 import type { Mission } from '../sim/model/scenario.ts'
 import type { Level } from '../sim/model/types.ts'
 
@@ -8,7 +8,7 @@ import type { Level } from '../sim/model/types.ts'
  * A text of a mission as it reads at a level: the durations that it names are those of a round there. Throws on a name
  * that the mission's timings do not have.
  */
-export function saidAt(text: Timed, { id, timings }: Pick<Mission, 'id' | 'timings'>, level: Level): string {
+export function saidAt(text: TimedText, { id, timings }: Pick<Mission, 'id' | 'timings'>, level: Level): string {
   if (typeof text === 'string') return text
   const durations = timings(level)
   return text(name => secondsText(durations[name] ?? fail(`${id} has no duration named ${name}`)))

@@ -1,11 +1,11 @@
 import type { InvariantText } from '../sim/model/claim.ts'
-import type { Timed } from '../sim/model/shown/screen.ts'
+import type { TimedText } from '../sim/model/shown/screen.ts'
 import type { Mission } from '../sim/model/scenario.ts'
-import type { Shape } from '../sim/model/types.ts'
+import type { MissionTypes } from '../sim/model/types.ts'
 
 /** Words that every mission's catalogue has for its rules, claims and figures. */
 export interface CommonWords {
-  rules: { readonly [id: string]: Timed }
+  rules: { readonly [id: string]: TimedText }
   invariants: { readonly [id: string]: InvariantText }
   metrics: { readonly [id: string]: string }
   /** Misconceptions, as somebody who holds them would say them. */
@@ -17,7 +17,7 @@ type Worded = 'rules' | 'invariants' | 'metrics' | 'misconceptions'
 /**
  * Rules, claims, figures and misconceptions of a mission, in the words of a language. What they do stays what it is.
  */
-export function wordedIn<S extends Shape>(
+export function wordedIn<S extends MissionTypes>(
   { rules, invariants, metrics, misconceptions }: Pick<Mission<S>, Worded>,
   words: CommonWords,
 ): Pick<Mission<S>, Worded> {
@@ -33,6 +33,6 @@ export function wordedIn<S extends Shape>(
       return { statement: said.statement, prevention: said.prevention, sentence: values => said.sentence(values) }
     }),
     metrics: each(metrics, (id, part) => ({ title: words.metrics[id] ?? part.title })),
-    misconceptions: each(misconceptions, (id, part) => ({ idea: words.ideas[id] ?? part.idea })),
+    misconceptions: each(misconceptions, (id, part) => ({ statement: words.ideas[id] ?? part.statement })),
   }
 }

@@ -63,7 +63,7 @@ export function fromCache(recording: Recording, damage: string | null, facts: re
   const digests = new Digests(recording.entries)
   const running = new FactsDigest()
   for (const one of facts) {
-    running.take(one)
+    running.observe(one)
     digests.see(one.n, () => running.hex)
   }
   const end = recording.entries.findLast(entry => entry.t === 'closed')

@@ -1,4 +1,4 @@
-import { changedDisk, diskChange } from '../sim/engine/disk.ts'
+import { applyDiskChange, diffDisk } from '../sim/engine/disk.ts'
 import type { Disk, DiskChange } from '../sim/engine/disk.ts'
 import type { Fact, FactOf } from '../sim/model/facts.ts'
 import type { NodeId } from '../sim/model/types.ts'
@@ -23,7 +23,7 @@ export class FactPacker {
     const now = disk as Disk
     const before = this.#disks.get(fact.node) ?? {}
     this.#disks.set(fact.node, now)
-    return { ...rest, change: diskChange(before, now) }
+    return { ...rest, change: diffDisk(before, now) }
   }
 
   /** Restores the whole disk. Unchanged parts are shared with earlier facts. */
@@ -34,7 +34,7 @@ export class FactPacker {
       return packed
     }
     const { change, ...rest } = packed
-    const disk = changedDisk(this.#disks.get(packed.node) ?? {}, change)
+    const disk = applyDiskChange(this.#disks.get(packed.node) ?? {}, change)
     this.#disks.set(packed.node, disk)
     return { ...rest, disk }
   }

@@ -41,16 +41,16 @@ export function cursorOf(replayed: Replayed, badgeSource?: Pick<Mission, 'badge'
     at(ms) {
       const sim = runner.to(ms)
       const { world } = sim
-      if (badgesOfWorld !== world || badgesFacts !== world.facts) {
+      if (badgesOfWorld !== world || badgesFacts !== world.factCount) {
         badges = allBadges(badgeSource ?? mission, world)
         badgesOfWorld = world
-        badgesFacts = world.facts
+        badgesFacts = world.factCount
       }
       return {
         badges,
         selves: world.nodes.map((_, seat) => sim.self(seat)),
         students: world.nodes.map(node => node.playedBy === 'student'),
-        up: world.nodes.map(node => node.up),
+        up: world.nodes.map(node => node.isUp),
       }
     },
   }

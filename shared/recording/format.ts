@@ -3,7 +3,7 @@
 // a damaged file can be read up to the first bad line.
 
 import { assert } from '../sim/model/assert.ts'
-import { hexOfText } from '../sim/engine/hash.ts'
+import { checksumHex } from '../sim/engine/hash.ts'
 import type { Input } from '../sim/model/inputs.ts'
 import type { Seed, NodeId, Settings, SimMs } from '../sim/model/types.ts'
 
@@ -50,7 +50,7 @@ export const FACTS_PER_DIGEST = 1_000
 /** Encodes one line of a recording file as the JSON array `[checksum, content]`. */
 export function encodeLine(content: Header | Entry): string {
   const text = JSON.stringify(content)
-  return `["${hexOfText(text)}",${text}]`
+  return `["${checksumHex(text)}",${text}]`
 }
 
 /** Encodes a recording as JSON lines, with a trailing newline. */
@@ -64,7 +64,7 @@ export type Decoded = { ok: true; recording: Recording; damage: string | null } 
 function decodeLine(line: string): unknown {
   const comma = line.indexOf(',')
   const text = line.slice(comma + 1, -1)
-  if (!line.endsWith(']') || line.slice(0, comma + 1) !== `["${hexOfText(text)}",`) return undefined
+  if (!line.endsWith(']') || line.slice(0, comma + 1) !== `["${checksumHex(text)}",`) return undefined
   try {
     return JSON.parse(text)
   } catch {

@@ -1,5 +1,5 @@
 import { drawBetween } from '../sim/engine/random.ts'
-import { clockErrorMs, nodeIds, timingsOf } from '../sim/create.ts'
+import { clockErrorMs, nodeIds, initialTimings } from '../sim/create.ts'
 import type { Mission } from '../sim/model/scenario.ts'
 import type { Level, PlayedBy, Seed, Settings } from '../sim/model/types.ts'
 import { SIM_VERSION } from '../sim/simulation.ts'
@@ -17,7 +17,7 @@ export function settingsFor(
   beliefs: Settings['beliefs'] = {},
   chosen?: Settings['chosen'],
 ): Settings {
-  const errorMs = clockErrorMs(timingsOf(mission, level, nodes, chosen))
+  const errorMs = clockErrorMs(initialTimings(mission, level, nodes, chosen))
   return {
     nodes,
     level,

@@ -4,7 +4,7 @@ import type { Fact } from '../sim/model/facts.ts'
 import type { Input } from '../sim/model/inputs.ts'
 import type { Mission } from '../sim/model/scenario.ts'
 import type { PlanStep } from '../sim/model/plan.ts'
-import { start } from '../sim/simulation.ts'
+import { startSimulation } from '../sim/simulation.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import { faults } from '../faults/index.ts'
 import { monkeySteps } from '../chaos/random-plan.ts'
@@ -16,7 +16,7 @@ import type { ChaosPlan } from '../chaos/plan.ts'
 import type { Entry, Recording } from './format.ts'
 import { headerOf, settingsFor } from './header.ts'
 import { missionSteps } from '../chaos/mission-plan.ts'
-import { positionOf } from '../sim/model/shown/position.ts'
+import { findPosition } from '../sim/model/shown/position.ts'
 
 /**
  * Options for a round that only bots play, without a server. Used by the command line, contract tests and benchmarks.
@@ -59,7 +59,7 @@ export function whereItShows(mission: Mission, plan: RoundPlan): RoundPlan {
   const position = plan.position ?? mission.misconceptions[plan.rules]?.position
   return position === undefined
     ? plan
-    : { ...plan, position, nodes: positionOf(mission, position)?.nodes ?? plan.nodes }
+    : { ...plan, position, nodes: findPosition(mission, position)?.nodes ?? plan.nodes }
 }
 
 /**
@@ -105,12 +105,12 @@ export function playRound(
 ): { sim: Simulation; inputs: Input[]; settings: Settings } {
   const settings = botSettings(mission, plan)
   const leaders = watchLeaders(mission)
-  const sim = start(
+  const sim = startSimulation(
     {
       mission,
       faults,
       sink: fact => {
-        leaders.take(fact)
+        leaders.onFact(fact)
         sink(fact)
       },
     },
@@ -146,7 +146,7 @@ export function recordInputs(
   cluster = 'Headless',
 ): Recording {
   const entries: Entry[] = []
-  const sim = start(
+  const sim = startSimulation(
     {
       mission,
       faults,
@@ -163,6 +163,6 @@ export function recordInputs(
     entries.push({ t: 'input', input })
     sim.submit(input)
   }
-  entries.push({ t: 'closed', atMs: sim.world.nowMs, facts: sim.world.facts, digest: sim.digest() })
+  entries.push({ t: 'closed', atMs: sim.world.nowMs, facts: sim.world.factCount, digest: sim.digest() })
   return { header: headerOf(mission, seed, settings, cluster, 1), entries }
 }

@@ -11,7 +11,7 @@ import { assert, AssertionFailed } from '../sim/model/assert.ts'
 import type { Fact, FactOf } from '../sim/model/facts.ts'
 import type { Mission } from '../sim/model/scenario.ts'
 import { runThrough } from './run-steps.ts'
-import { SIM_VERSION, start } from '../sim/simulation.ts'
+import { SIM_VERSION, startSimulation } from '../sim/simulation.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import type { FactNo, SimMs } from '../sim/model/types.ts'
 
@@ -171,7 +171,7 @@ export function* replaySteps(recording: Recording, damage: string | null = null)
   const digests = new Digests(entries)
   const mission = missionOf(header)
   const recordedMs = endOf(recording)
-  const sim: Simulation = start(
+  const sim: Simulation = startSimulation(
     {
       mission,
       faults,

@@ -3,7 +3,7 @@ import type { Replayed } from './replay.ts'
 import { Runner } from './seek.ts'
 import { RECENT_FACTS_MAX, SeatView } from '../seat/seat-view.ts'
 import type { SeatPage } from '../seat/seat-view.ts'
-import { bend, clockAt, trueClock } from '../sim/engine/clock.ts'
+import { adjustClock, clockAt, createClock } from '../sim/engine/clock.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import { cloneJson } from '../sim/model/json.ts'
 import type { ClockMs, NodeId, Self, SimMs } from '../sim/model/types.ts'
@@ -125,7 +125,7 @@ export class SeatReplay {
       facts,
       recording: { header },
     } = this.#replayed
-    const clock = trueClock(header.settings.clockOffsetsMs[this.#seat] ?? 0)
+    const clock = createClock(header.settings.clockOffsetsMs[this.#seat] ?? 0)
     const past: Past[] = []
     let clockMinMs = 0
     let stoodMs: SimMs | null = null
@@ -136,7 +136,7 @@ export class SeatReplay {
       if (fact.kind === 'resumed' || fact.kind === 'restarted') stoodMs = null
       if (fact.kind === 'clock-bent') {
         clockMinMs = Math.max(clockMinMs, clockAt(clock, stoodMs ?? fact.atMs))
-        bend(clock, fact.atMs, fact.byMs, fact.driftPpm)
+        adjustClock(clock, fact.atMs, fact.byMs, fact.driftPpm)
       }
       const seen = visibleTo(fact, { kind: 'student', node: this.#node, clock })
       if (seen === null) continue

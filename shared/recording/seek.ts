@@ -4,7 +4,7 @@ import { missionOf } from './replay.ts'
 import type { Checkpoint, Replayed } from './replay.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { Input } from '../sim/model/inputs.ts'
-import { resume } from '../sim/simulation.ts'
+import { resumeSimulation } from '../sim/simulation.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import type { SimMs } from '../sim/model/types.ts'
 import type { World } from '../sim/model/world.ts'
@@ -68,12 +68,12 @@ export class Runner {
     const parts = {
       mission: missionOf(this.#replayed.recording.header),
       faults,
-      undigested: true as const,
+      skipDigest: true as const,
       sink: (fact: Fact) => {
         if (this.#isForwarding) this.#sink(fact)
       },
     }
-    return { sim: resume(parts, JSON.parse(checkpoint.world) as World), inputs: checkpoint.inputs }
+    return { sim: resumeSimulation(parts, JSON.parse(checkpoint.world) as World), inputs: checkpoint.inputs }
   }
 
   #on(place: Place, atMs: SimMs): Simulation {

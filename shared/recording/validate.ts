@@ -8,9 +8,9 @@ import { formatExpectation } from '../describe/plan-errors.ts'
 import { RECORDING_FORMAT, TEXT_LENGTH_MAX } from './format.ts'
 import type { Header } from './format.ts'
 import { scenarios } from '../missions/index.ts'
-import { nodeIds, wrongSettings } from '../sim/create.ts'
-import { CAUGHT_HOW } from '../sim/model/inputs.ts'
-import { NODES_MAX, TIME_MS_MAX, TRAVEL_MS_MAX } from '../sim/model/limits.ts'
+import { nodeIds, validateSettings } from '../sim/create.ts'
+import { INTERCEPT_MODES } from '../sim/model/inputs.ts'
+import { NODES_MAX, TIME_MS_MAX, LATENCY_MS_MAX } from '../sim/model/limits.ts'
 import type { Settings } from '../sim/model/types.ts'
 import { SEAT_REASONS } from '../sim/model/types.ts'
 import { betFields } from '../seat/bet-shape.ts'
@@ -34,7 +34,7 @@ const values = plainValues(TEXT_LENGTH_MAX)
 const digest = z.string().regex(/^[0-9a-f]{16}$/)
 
 const ms = z.int().min(0).max(TIME_MS_MAX)
-const travelMs = z.int().min(0).max(TRAVEL_MS_MAX)
+const travelMs = z.int().min(0).max(LATENCY_MS_MAX)
 const latency = z.discriminatedUnion('shape', [
   z.strictObject({ shape: z.literal('constant'), ms }),
   z.strictObject({ shape: z.literal('uniform'), leastMs: ms, mostMs: ms }),
@@ -110,7 +110,7 @@ const input = z.discriminatedUnion('kind', [
     atMs,
     message: z.string().min(1).max(200),
     copy: z.int().min(0).max(99),
-    how: z.enum(CAUGHT_HOW),
+    how: z.enum(INTERCEPT_MODES),
   }),
   z.strictObject({ kind: z.literal('luck'), atMs, seed }),
   z.strictObject({ kind: z.literal('level'), atMs, seat, level }),
@@ -174,7 +174,7 @@ export function wrongHeader(value: unknown): string | null {
     return `there is no mission ${JSON.stringify(id)} here; there is ${Object.keys(scenarios).join(', ')}.`
   const { latency: shape } = given
   if ('leastMs' in shape && shape.leastMs > shape.mostMs) return 'the shortest latency is longer than the longest.'
-  const wrong = wrongSettings(mission, seed, given satisfies Settings)
+  const wrong = validateSettings(mission, seed, given satisfies Settings)
   if (wrong !== null) return wrong
   return nodes.join() === nodeIds(given.nodes).join()
     ? null

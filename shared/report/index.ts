@@ -48,7 +48,7 @@ export function* reportSteps(
   for (const [at, fact] of facts.entries()) {
     for (const watch of [requests, burdens, power, skew, seats]) watch.take(fact)
     foldScore(score, fact, mission)
-    earned.take(fact)
+    earned.onFact(fact)
     trials.take(fact)
     foldMissionMetrics(folds, fact)
     if (at % FACTS_PER_SLICE === 0) yield
@@ -65,8 +65,8 @@ export function* reportSteps(
     const value = metric.value(state, endMs)
     return { id, title: metric.title, unit: metric.unit, value, objective: metric.objective, met: meets(metric, value) }
   })
-  const without = folds.find(({ id }) => id === mission.leading?.timeWithout)
-  const withoutMs = without?.metric.sums?.at(without.state, endMs)['withoutMs'] ?? null
+  const without = folds.find(({ id }) => id === mission.leading?.leaderlessMetric)
+  const withoutMs = without?.metric.totals?.at(without.state, endMs)['withoutMs'] ?? null
   return {
     format: REPORT_FORMAT,
     missionId: header.scenario,

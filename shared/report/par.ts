@@ -8,7 +8,7 @@ import type { Origin } from '../fork/run.ts'
 import { nearestRank } from './watch.ts'
 import { leadersAtFaults, withSwapped } from '../fork/same-aim.ts'
 import { foremost, watchLeaders } from '../chaos/leaders.ts'
-import { clusterOf, createWorld } from '../sim/create.ts'
+import { clusterInfoOf, createWorld } from '../sim/create.ts'
 import type { Recording } from '../recording/format.ts'
 import type { Mission } from '../sim/model/scenario.ts'
 
@@ -50,7 +50,7 @@ function startOfPar(origin: Origin): Origin {
     const tuned: Mission = { ...mission, timings: level => ({ ...mission.timings(level), ...parTimings(level) }) }
     return { ...origin, ready: createWorld(tuned, header.seed, header.settings) }
   }
-  return mission.isSafeWith?.(clusterOf(mission, header)) === false
+  return mission.isSafeWith?.(clusterInfoOf(mission, header)) === false
     ? { ...origin, ready: createWorld(mission, header.seed, { ...header.settings, chosen: {} }) }
     : broughtTo(origin, 0)
 }
@@ -72,7 +72,7 @@ export function parRounds(origin: Origin): (n: number) => ParRound {
       undigested: true,
       sink: fact => {
         earned.take(fact)
-        leaders.take(fact)
+        leaders.onFact(fact)
       },
       aim: fault => withSwapped(fault, led.get(fault.id), foremost(leaders)),
     })

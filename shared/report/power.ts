@@ -42,7 +42,7 @@ export function watchPower(nodes: readonly NodeId[], mission: Pick<Mission, 'lea
         one.upMs.set(one.up ? 1 : 0, fact.atMs)
         one.runningMs.set(one.up && !one.paused ? 1 : 0, fact.atMs)
       }
-      leaders.take(fact)
+      leaders.onFact(fact)
       leaderless.set(leaders.now().some(runs) ? 0 : 1, fact.atMs)
     },
     result(endMs: SimMs) {

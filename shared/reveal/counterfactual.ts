@@ -2,7 +2,7 @@ import { watchEarned } from '../analysis/earned.ts'
 import { endOf, inputsOf } from '../recording/format.ts'
 import type { Recording } from '../recording/format.ts'
 import type { Mission } from '../sim/model/scenario.ts'
-import type { Served } from '../sim/model/shown/counterfactual.ts'
+import type { ReplyCounts } from '../sim/model/shown/counterfactual.ts'
 import type { Input } from '../sim/model/inputs.ts'
 import type { Settings } from '../sim/model/types.ts'
 import { playAgain } from './play-again.ts'
@@ -20,14 +20,17 @@ function* served(
   recording: Recording,
   settings: Settings,
   inputs: readonly Input[],
-): Generator<void, Served, void> {
+): Generator<void, ReplyCounts, void> {
   const earned = watchEarned(mission, recording.header)
   yield* playAgain(mission, recording, [earned], { settings, inputs })
   const { right, wrong } = earned.result(endOf(recording))
   return { right, wrong }
 }
 
-const sum = (one: Served, other: Served): Served => ({ right: one.right + other.right, wrong: one.wrong + other.wrong })
+const sum = (one: ReplyCounts, other: ReplyCounts): ReplyCounts => ({
+  right: one.right + other.right,
+  wrong: one.wrong + other.wrong,
+})
 
 /**
  * Totals the right and wrong answers in the given rounds and in their forks into the `alternative` design. Yields
@@ -37,8 +40,8 @@ export function* counterfactualSteps(
   mission: Mission,
   other: Mission,
   recordings: readonly Recording[],
-): Generator<void, { round: Served; fork: Served }, void> {
-  let round: Served = { right: 0, wrong: 0 }
+): Generator<void, { round: ReplyCounts; fork: ReplyCounts }, void> {
+  let round: ReplyCounts = { right: 0, wrong: 0 }
   let fork = round
   for (const recording of recordings) {
     const { settings } = recording.header

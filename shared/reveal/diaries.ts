@@ -35,7 +35,7 @@ export function watchBotLogs(
       if ((fact.kind !== 'acted' && fact.kind !== 'timer') || fact.node === sim.ids[seat]) return
       const at = sim.ids.indexOf(fact.node)
       // A node that has just started running again has not caught up yet.
-      if (fact.atMs === sim.world.nodes[at]?.runsSinceMs) return
+      if (fact.atMs === sim.world.nodes[at]?.runningSinceMs) return
       const line = mission.botLog?.(sim.self(at), fact.kind === 'acted' ? fact.action : null) ?? null
       if (line === null) return
       // Take turns, so that the number of its lines does not give a peer away.

@@ -1,5 +1,5 @@
 import type { Recording } from '../recording/format.ts'
-import type { Closing, Ending } from '../sim/model/shown/position.ts'
+import type { ClosingQuestion, PositionOutcome } from '../sim/model/shown/position.ts'
 import type { Mission } from '../sim/model/scenario.ts'
 import { playAgain } from './play-again.ts'
 
@@ -8,20 +8,20 @@ import { playAgain } from './play-again.ts'
  */
 export function* endingSteps(
   mission: Mission,
-  closing: Closing,
+  closing: ClosingQuestion,
   recordings: readonly Recording[],
-): Generator<void, Ending[], void> {
-  const endings: Ending[] = []
+): Generator<void, PositionOutcome[], void> {
+  const endings: PositionOutcome[] = []
   for (const recording of recordings) {
     const watch = closing.watch()
     yield* playAgain(mission, recording, [watch])
-    endings.push(watch.ending())
+    endings.push(watch.outcome())
   }
   return endings
 }
 
 /** Counts the rounds with each verdict, most common first. */
-export function verdictsOf(endings: readonly Ending[]): { verdict: string; rounds: number }[] {
+export function verdictsOf(endings: readonly PositionOutcome[]): { verdict: string; rounds: number }[] {
   return [...new Set(endings.map(({ verdict }) => verdict))]
     .map(verdict => ({ verdict, rounds: endings.filter(one => one.verdict === verdict).length }))
     .toSorted((a, b) => b.rounds - a.rounds)

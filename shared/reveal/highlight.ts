@@ -1,7 +1,7 @@
 import type { Played } from '../analysis/worst-first.ts'
 import { endOf } from '../recording/format.ts'
 import type { Fact, FactKind, FactOf } from '../sim/model/facts.ts'
-import type { NodeId, Shape, SimMs } from '../sim/model/types.ts'
+import type { NodeId, MissionTypes, SimMs } from '../sim/model/types.ts'
 import type { Recording } from '../recording/format.ts'
 import type { Mission } from '../sim/model/scenario.ts'
 import type { Sight } from './sight.ts'
@@ -20,7 +20,7 @@ import { worthShowing } from '../analysis/worst-first.ts'
 interface Arrow {
   from: NodeId
   to: NodeId
-  body: Shape['message']
+  body: MissionTypes['message']
   atMs: SimMs
 }
 const ARROWS_MAX = 6
@@ -43,7 +43,7 @@ function* mapAt(mission: Mission, recording: Recording, atMs: SimMs): Generator<
 
 function* factsOf(mission: Mission, recording: Recording): Generator<void, Fact[], void> {
   const facts: Fact[] = []
-  yield* playAgain(mission, recording, [{ take: fact => facts.push(fact) }])
+  yield* playAgain(mission, recording, [{ onFact: fact => facts.push(fact) }])
   return facts
 }
 

@@ -1,9 +1,9 @@
 import type { Decision } from '../analysis/decisions/judge-decision.ts'
 import type { Fact, FactOf } from '../sim/model/facts.ts'
-import type { FactNo, Level, RoundStart, Self, Shape, SimMs } from '../sim/model/types.ts'
+import type { FactNo, Level, RoundStart, Self, MissionTypes, SimMs } from '../sim/model/types.ts'
 import type { NodeWorld } from '../sim/model/world.ts'
 import type { Onlooker } from './play-again.ts'
-import type { Review } from '../sim/model/shown/screen.ts'
+import type { DecisionReview } from '../sim/model/shown/screen.ts'
 import type { Mission } from '../sim/model/scenario.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import { eventOf } from '../analysis/decisions/offers.ts'
@@ -28,7 +28,7 @@ export type Moment = {
   /** The points that it cost the cluster. */
   cost: number
 } & (
-  | { kind: 'decision'; action: string; review: Review; broke: string | null; isByRule: boolean }
+  | { kind: 'decision'; action: string; review: DecisionReview; broke: string | null; isByRule: boolean }
   /**
    * The student ignored something for ten seconds. `buttonLabel` names the action that a correct rule would have taken.
    */
@@ -60,7 +60,7 @@ const REACTION_MS = 6_000
 /** Resisting a wrong action for this long counts as a decision. */
 const TEMPTS_MS = 10_000
 
-const verdictOf = (isSound: boolean, { fitted }: Review): Verdict =>
+const verdictOf = (isSound: boolean, { suitedActual: fitted }: DecisionReview): Verdict =>
   isSound ? (fitted ? 'good' : 'unknowable') : fitted ? 'luck' : 'mistake'
 
 /**
@@ -71,10 +71,10 @@ const isAlreadyReported = (moments: readonly Moment[], what: string, atMs: SimMs
   moments.some(one => one.kind === 'passed' && one.what === what && atMs - one.atMs < 30_000)
 
 /** Returns the label of an action's button. For a choice, it is the label of the chosen option. */
-function keyOf({ actions }: Mission, self: Self, action: Shape['action']): string {
+function keyOf({ actions }: Mission, self: Self, action: MissionTypes['action']): string {
   const spec = actions[action.kind]
   const [, word] = Object.entries(action).find(([name]) => spec?.fields[name]?.type === 'choice') ?? []
-  return (word === undefined ? undefined : spec?.option?.(self, String(word)).label) ?? spec?.label(self) ?? ''
+  return (word === undefined ? undefined : spec?.optionLabel?.(self, String(word)).label) ?? spec?.label(self) ?? ''
 }
 
 /** Emits a moment for each client that times out at a seat. */
@@ -82,14 +82,14 @@ function watchLeft(
   mission: Mission,
   seat: number,
   emit: (moment: Moment) => void,
-): Required<Pick<Onlooker, 'take' | 'look'>> {
+): Required<Pick<Onlooker, 'onFact' | 'look'>> {
   /** By request: its text at the last sample, and since when its button has been available. */
-  const tickets = new Map<number, { command: string; hold: string; key: string | null; sinceMs: SimMs }>()
+  const tickets = new Map<number, { command: string; waitReason: string; key: string | null; sinceMs: SimMs }>()
   return {
     look(sim) {
       const node = sim.world.nodes[seat]
       const self = sim.self(seat)
-      if (node?.up !== true || node.playedBy !== 'student') return tickets.clear()
+      if (node?.isUp !== true || node.playedBy !== 'student') return tickets.clear()
       if (self.requests.length === 0) return
       const actions = openQuestions(mission, node.level, self).flatMap(({ action }) => action ?? [])
       for (const request of self.requests) {
@@ -103,11 +103,11 @@ function watchLeft(
         })
       }
     },
-    take(fact, sim) {
+    onFact(fact, sim) {
       const ticket = fact.kind === 'expired' && fact.node === sim.ids[seat] ? tickets.get(fact.local ?? -1) : undefined
       if (ticket === undefined) return
       const key = fact.atMs - ticket.sinceMs >= REACTION_MS ? ticket.key : null
-      const hold = sim.world.nodes[seat]?.pausedAtMs === null ? ticket.hold : null
+      const hold = sim.world.nodes[seat]?.pausedAtMs === null ? ticket.waitReason : null
       emit({
         kind: 'left',
         atMs: fact.atMs,
@@ -199,7 +199,9 @@ export function watchMoments(mission: Mission, round: RoundStart, seat: number):
           atMs: fact.atMs,
           // A parameter change is evaluated by the metrics instead.
           verdict:
-            fact.rule === null && mission.actions[fact.action.kind]?.now === undefined ? verdictOf(true, review) : null,
+            fact.rule === null && mission.actions[fact.action.kind]?.currentValues === undefined
+              ? verdictOf(true, review)
+              : null,
           isByRule: fact.rule !== null,
           cost: 0,
           action: fact.action.kind,
@@ -212,12 +214,12 @@ export function watchMoments(mission: Mission, round: RoundStart, seat: number):
   }
   return {
     look: left.look,
-    take(fact, sim) {
+    onFact(fact, sim) {
       running = sim
-      quality.take(fact)
-      left.take(fact, sim)
+      quality.onFact(fact)
+      left.onFact(fact, sim)
       const before = fact.kind === 'breached' ? earned.result(fact.atMs).wrong : 0
-      earned.take(fact)
+      earned.onFact(fact)
       if (fact.kind === 'breached') {
         const { wrong, wrongCosts } = earned.result(fact.atMs)
         onViolation(fact, (wrong - before) * wrongCosts)
@@ -244,13 +246,16 @@ export function watchMoments(mission: Mission, round: RoundStart, seat: number):
 function promptOf(mission: Mission, level: Level, self: Self, fact: Fact): { what: string; key: string } | null {
   const event = eventOf(self, fact)
   if (event === null) return null
-  const action = waitingActs(mission, level, self, event).find(({ kind }) => mission.actions[kind]?.key !== undefined)
+  const action = waitingActs(mission, level, self, event).find(
+    ({ kind }) => mission.actions[kind]?.shortcut !== undefined,
+  )
   if (action === undefined) return null
   const key = keyOf(mission, self, action)
   const request = self.requests.find(({ n }) => n === action.request)
   if (request !== undefined) return { what: mission.describeRequest(self, request).command, key }
   return {
-    what: event.on === 'message' ? mission.describeMessage(self, event.letter).text : (mission.view(self).now ?? key),
+    what:
+      event.on === 'message' ? mission.describeMessage(self, event.letter).text : (mission.view(self).prompt ?? key),
     key,
   }
 }

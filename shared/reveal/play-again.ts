@@ -1,5 +1,5 @@
 import { registry as faults } from '../faults/index.ts'
-import { start } from '../sim/simulation.ts'
+import { startSimulation } from '../sim/simulation.ts'
 import { endOf, inputsOf } from '../recording/format.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { Input } from '../sim/model/inputs.ts'
@@ -13,7 +13,7 @@ const LOOKS = 300
 
 /** Observes a replay: each fact as it happens, and the world between events at each sample time. */
 export interface Onlooker {
-  take?(fact: Fact, sim: Simulation): void
+  onFact?(fact: Fact, sim: Simulation): void
   look?(sim: Simulation): void
   alsoAtMs?: readonly SimMs[]
 }
@@ -40,9 +40,9 @@ export function* playAgain(
     endMs,
   ])
   const sink = (fact: Fact): void => {
-    for (const one of onlookers) one.take?.(fact, sim)
+    for (const one of onlookers) one.onFact?.(fact, sim)
   }
-  const sim: Simulation = start({ mission, faults, sink, undigested: true }, seed, settings)
+  const sim: Simulation = startSimulation({ mission, faults, sink, skipDigest: true }, seed, settings)
   let next = 0
   for (const atMs of [...times].toSorted((a, b) => a - b)) {
     for (let input = inputs[next]; input !== undefined && input.atMs <= atMs; input = inputs[++next]) sim.submit(input)

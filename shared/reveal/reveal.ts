@@ -68,7 +68,7 @@ export function* debriefSteps(mission: Mission, recording: Recording, seat: numb
     const healed = fact.kind === 'fault-ended' ? faults.findLast(({ id }) => id === fact.fault) : undefined
     if (healed !== undefined) healed.durationMs = Math.max(1, fact.atMs - healed.atMs)
   }
-  yield* playAgain(mission, recording, [sight, moments, bets, { take }])
+  yield* playAgain(mission, recording, [sight, moments, bets, { onFact: take }])
   return {
     node,
     endMs,

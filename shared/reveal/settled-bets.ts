@@ -41,7 +41,7 @@ export function watchSettled(
     look(sim) {
       for (const { input, bet, settled, dueMs } of placed) {
         if (dueMs !== sim.world.nowMs) continue
-        const { right, was } = bet.settle(truthOf(sim), sim.self(seat), input.values)
+        const { answerIndex: right, actual: was } = bet.settle(truthOf(sim), sim.self(seat), input.values)
         settled.outcome = { isWon: right === input.answer, right: bet.answers[right] ?? '', was }
       }
     },

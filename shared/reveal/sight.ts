@@ -1,7 +1,7 @@
 import type { NodeId, Self, SimMs } from '../sim/model/types.ts'
 import type { FactOf } from '../sim/model/facts.ts'
 import type { Onlooker } from './play-again.ts'
-import type { PeerView, Surprise, Truth } from '../sim/model/shown/screen.ts'
+import type { PeerView, Surprise, GlobalState } from '../sim/model/shown/screen.ts'
 import type { Mission } from '../sim/model/scenario.ts'
 import type { TrueMap } from './truth.ts'
 import { closes, linkEffectOf } from '../faults/effects.ts'
@@ -45,7 +45,7 @@ export interface Sight extends TrueMap {
 function errorOf(
   mission: Mission,
   self: Self,
-  truth: Truth,
+  truth: GlobalState,
   cutForMs: number,
   violations: readonly FactOf<'breached'>[],
 ): Blindness | null {
@@ -72,7 +72,7 @@ const sceneOf = (error: Blindness | null): Surprise['scene'] => (error?.kind ===
 const worthOf = ({ error, cut }: Pick<Sight, 'error' | 'cut'>): number =>
   (error?.weight ?? 0) + (cut === null && sceneOf(error) === undefined ? 0 : 10)
 
-function peersOf(mission: Mission, self: Self, truth: Truth, error: Blindness | null): PeerSight[] {
+function peersOf(mission: Mission, self: Self, truth: GlobalState, error: Blindness | null): PeerSight[] {
   const { peers } = mission.view(self)
   return truth.nodes.flatMap(({ self: peer, state }) => {
     const believed = peers[peer.id]
@@ -82,8 +82,8 @@ function peersOf(mission: Mission, self: Self, truth: Truth, error: Blindness | 
       {
         id: peer.id,
         believed,
-        silentMs: believed.heardAtMs === null ? null : Math.max(0, self.clockMs - believed.heardAtMs),
-        held: held?.was ?? null,
+        silentMs: believed.lastHeardAtMs === null ? null : Math.max(0, self.clockMs - believed.lastHeardAtMs),
+        held: held?.actual ?? null,
         differs: held?.differs === true || believed.belief === (state === 'ok' ? 'suspected' : 'alive'),
       },
     ]
@@ -106,7 +106,7 @@ export function watchSight(
   let cut: Sight['cut'] = null
   const violations: FactOf<'breached'>[] = []
   return {
-    take(fact, sim) {
+    onFact(fact, sim) {
       const id = sim.ids[seat] ?? ''
       if (fact.kind === 'breached') violations.push(fact)
       if (fact.kind === 'seat-changed' && fact.node === id && fact.reason === 'latecomer') worst = null

@@ -1,4 +1,4 @@
-import type { Badge, TrueNode, Truth } from '../sim/model/shown/screen.ts'
+import type { Badge, GlobalNodeState, GlobalState } from '../sim/model/shown/screen.ts'
 import type { NodeId, SimMs } from '../sim/model/types.ts'
 import type { Mission } from '../sim/model/scenario.ts'
 import type { Simulation } from '../sim/simulation.ts'
@@ -8,10 +8,10 @@ import { closes, linkEffectOf } from '../faults/effects.ts'
  * Returns the true current state of all nodes and links. It aliases the world, so read it before the simulation
  * advances.
  */
-export function truthOf(sim: Simulation): Truth {
+export function truthOf(sim: Simulation): GlobalState {
   const { world, ids } = sim
   return {
-    nodes: world.nodes.map(({ up, pausedAtMs }, seat) => ({
+    nodes: world.nodes.map(({ isUp: up, pausedAtMs }, seat) => ({
       self: sim.self(seat),
       state: !up ? 'crashed' : pausedAtMs === null ? 'ok' : 'paused',
     })),
@@ -28,7 +28,7 @@ export function truthOf(sim: Simulation): Truth {
 /** A snapshot of a cluster for drawing. */
 export interface TrueMap {
   atMs: SimMs
-  nodes: readonly (Badge & { id: NodeId; state: TrueNode['state']; isBot: boolean })[]
+  nodes: readonly (Badge & { id: NodeId; state: GlobalNodeState['state']; isBot: boolean })[]
   /** Directed links that deliver nothing. */
   closed: readonly (readonly [from: NodeId, to: NodeId])[]
 }

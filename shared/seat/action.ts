@@ -1,10 +1,10 @@
-import { machineFills } from '../sim/node/student-action.ts'
+import { autofillFields } from '../sim/node/student-action.ts'
 import { parseFields } from '../sim/model/fields.ts'
 import type { RecordedAction } from '../sim/model/inputs.ts'
 import type { ActionRefusal } from '../sim/model/refusals.ts'
 import { toGlobalMessageId } from '../sim/engine/inbox.ts'
 import type { ActionSpec } from '../sim/model/scenario.ts'
-import type { Json, Shape } from '../sim/model/types.ts'
+import type { Json, MissionTypes } from '../sim/model/types.ts'
 import type { Played } from './seat-view.ts'
 
 export type ReadAction = { ok: true; action: RecordedAction } | { ok: false; refusal: ActionRefusal }
@@ -20,11 +20,11 @@ export type SentAction = { kind: string; [field: string]: Json | undefined }
  */
 export function actionOf(cluster: Pick<Played, 'mission' | 'sim'>, seat: number, sent: SentAction): ReadAction {
   const node = cluster.sim.world.nodes[seat]
-  const actions: { readonly [kind: string]: ActionSpec<Shape, Shape['action']> } = cluster.mission.actions
+  const actions: { readonly [kind: string]: ActionSpec<MissionTypes, MissionTypes['action']> } = cluster.mission.actions
   const spec = Object.hasOwn(actions, sent.kind) ? actions[sent.kind] : undefined
   if (node === undefined || spec === undefined) return no({ code: 'unknown-action' })
-  if (!node.up) return no({ code: 'crashed' })
-  const fills = machineFills(node, spec, sent)
+  if (!node.isUp) return no({ code: 'crashed' })
+  const fills = autofillFields(node, spec, sent)
   const parsed = parseFields(spec.fields, { ...fills, ...sent }, node.self)
   if (!parsed.ok) return parsed
   const { letter: message, request, ...fields } = parsed.value

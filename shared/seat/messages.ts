@@ -1,5 +1,5 @@
 import type { Operation } from 'fast-json-patch'
-import type { Level, Self, Shape } from '../sim/model/types.ts'
+import type { Level, Self, MissionTypes } from '../sim/model/types.ts'
 import type { Seen } from './visibility.ts'
 
 export interface SelfSnapshot {
@@ -14,7 +14,7 @@ export interface SelfSnapshot {
    * Present while the node is paused: the simulated time since the pause began, and the student's queued actions. A
    * page that stayed connected tracks both itself.
    */
-  asleep?: { forMs: number; pressed: Shape['action'][] }
+  asleep?: { forMs: number; pressed: MissionTypes['action'][] }
   crashed: { backInMs: number | null } | null
 }
 

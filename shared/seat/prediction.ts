@@ -1,6 +1,6 @@
 import type { Input } from '../sim/model/inputs.ts'
 import { NODES_MAX } from '../sim/model/limits.ts'
-import type { PlateValue } from '../sim/model/shown/screen.ts'
+import type { StatePanelValue } from '../sim/model/shown/screen.ts'
 import type { Mission } from '../sim/model/scenario.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import type { Self } from '../sim/model/types.ts'
@@ -18,7 +18,7 @@ const optionsMax = 3
  * Builds the question from the node's state panel before the crash, so that exactly one option differs from the others
  * in durability. Returns null if the values are all on disk or all in memory.
  */
-export function predictionOf(plate: readonly PlateValue[]): Prediction | null {
+export function predictionOf(plate: readonly StatePanelValue[]): Prediction | null {
   const disk = plate.filter(value => value.where === 'disk')
   const memory = plate.filter(value => value.where === 'memory')
   const asks = memory.length <= disk.length ? 'gone' : 'kept'
@@ -45,14 +45,14 @@ export function foreseen(
   { option, confidence }: { option: number; confidence: number },
 ): Omit<Extract<Input, { kind: 'prediction' }>, 'atMs'> | null {
   const node = sim.world.nodes[seat]
-  if (node === undefined || node.up) return null
-  const crashQuestion = predictionOf(mission.view(lastState).plate)
+  if (node === undefined || node.isUp) return null
+  const crashQuestion = predictionOf(mission.view(lastState).statePanel)
   const answer = crashQuestion?.options[option]
   if (crashQuestion === null || answer === undefined) return null
   return {
     kind: 'prediction',
     seat,
-    n: CRASH_QUESTIONS_FROM + node.boots * NODES_MAX + seat,
+    n: CRASH_QUESTIONS_FROM + node.restartCount * NODES_MAX + seat,
     question: `${lastState.id} has crashed. Which of these will be ${crashQuestion.asks}?`,
     answer,
     confidence,

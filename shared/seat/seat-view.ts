@@ -1,6 +1,6 @@
 import type { Operation } from 'fast-json-patch'
 import { keepsDown } from '../faults/effects.ts'
-import { copyDisk, copyList } from '../sim/engine/disk.ts'
+import { snapshotDisk, copyList } from '../sim/engine/disk.ts'
 import type { Disk } from '../sim/engine/disk.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import { MIN_RNG } from '../sim/engine/dice.ts'
@@ -8,12 +8,12 @@ import { cloneJson } from '../sim/model/json.ts'
 import type { Mission } from '../sim/model/scenario.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import type { NodeWorld } from '../sim/model/world.ts'
-import type { InboxMessage, Self, Shape } from '../sim/model/types.ts'
+import type { InboxMessage, Self, MissionTypes } from '../sim/model/types.ts'
 import { patchBetween } from './json-patch.ts'
 import { visibleTo } from './visibility.ts'
 import type { Seen } from './visibility.ts'
 import type { ToSeat, SelfSnapshot } from './messages.ts'
-import { localise } from '../sim/node/student-action.ts'
+import { toLocalAction } from '../sim/node/student-action.ts'
 
 /** A cluster that is being played, on the server or locally in the browser. */
 export interface Played {
@@ -90,14 +90,15 @@ export class SeatView {
       return
     }
     const node = this.#node
-    if (!node.up) {
+    if (!node.isUp) {
       // A node that restarted and crashed again between two flushes has a new restart time.
-      if (!this.#sentDown || node.boots !== this.#sentRestartCount) page.send('crashed', { backInMs: this.#backInMs() })
+      if (!this.#sentDown || node.restartCount !== this.#sentRestartCount)
+        page.send('crashed', { backInMs: this.#backInMs() })
       this.#sentDown = true
-      this.#sentRestartCount = node.boots
+      this.#sentRestartCount = node.restartCount
       return
     }
-    if (this.#sentDown || node.boots !== this.#sentRestartCount) return this.sendSnapshot(page)
+    if (this.#sentDown || node.restartCount !== this.#sentRestartCount) return this.sendSnapshot(page)
     const frozen = node.pausedAtMs !== null
     // A paused node sends no steps, except for the facts from just before the pause.
     if (!frozen || seen.length > 0) {
@@ -114,7 +115,7 @@ export class SeatView {
   leapt(page: SeatPage | null): void {
     const node = this.#node
     if (page === null || this.#sentState === null) return
-    if (!node.up) return page.send('crashed', { backInMs: this.#backInMs() })
+    if (!node.isUp) return page.send('crashed', { backInMs: this.#backInMs() })
     if (node.pausedAtMs !== null) return this.sendSnapshot(page)
     this.#sendStep(page, this.#sentState, [])
   }
@@ -129,7 +130,7 @@ export class SeatView {
   sendSnapshot(page: SeatPage): void {
     const snapshot = this.snapshot()
     this.#sentState = snapshot.self
-    this.#sentRestartCount = this.#node.boots
+    this.#sentRestartCount = this.#node.restartCount
     this.#sentFrozen = snapshot.frozen
     this.#sentDown = snapshot.crashed !== null
     this.#stepped = false
@@ -155,7 +156,7 @@ export class SeatView {
       ...(node.pausedAtMs === null
         ? {}
         : { asleep: { forMs: sim.world.nowMs - node.pausedAtMs, pressed: pressedAt(node) } }),
-      crashed: node.up ? null : { backInMs: this.#backInMs() },
+      crashed: node.isUp ? null : { backInMs: this.#backInMs() },
     }
   }
 
@@ -171,8 +172,8 @@ export class SeatView {
     }
     return {
       ...self,
-      disk: copyDisk(self.disk as Disk, (sentState?.disk ?? {}) as Disk, this.#cluster.mission.settled),
-      memory: copyDisk(self.memory as Disk, (sentState?.memory ?? {}) as Disk),
+      disk: snapshotDisk(self.disk as Disk, (sentState?.disk ?? {}) as Disk, this.#cluster.mission.settled),
+      memory: snapshotDisk(self.memory as Disk, (sentState?.memory ?? {}) as Disk),
       inbox: copyList(self.inbox.map(copyMessage), sentState?.inbox),
       requests: copyList(self.requests, sentState?.requests),
     }
@@ -184,9 +185,9 @@ export class SeatView {
    */
   #selfNow(before: Self | null = null): Self {
     const node = this.#node
-    if (node.up && node.pausedAtMs === null) return this.#copyOf(this.#cluster.sim.self(this.#seat), before)
+    if (node.isUp && node.pausedAtMs === null) return this.#copyOf(this.#cluster.sim.self(this.#seat), before)
     const self = this.#copyOf(node.self, before)
-    if (node.up) return self
+    if (node.isUp) return self
     // Use a constant generator, so that the page does not learn the draws that the restarted node will make.
     const { memory } = this.#cluster.mission.state(self.id, self.peers, self.clockMs, self.timings, true, MIN_RNG)
     return { ...self, memory: cloneJson(memory) }
@@ -208,10 +209,10 @@ export class SeatView {
 }
 
 /** Returns the student's actions in the node's backlog, with local numbers. The rest of the backlog stays hidden. */
-function pressedAt(node: NodeWorld): Shape['action'][] {
-  return node.held.flatMap(held => {
+function pressedAt(node: NodeWorld): MissionTypes['action'][] {
+  return node.backlog.flatMap(held => {
     if (held.kind !== 'act') return []
-    const found = localise(node, held.action)
+    const found = toLocalAction(node, held.action)
     return found.ok ? [{ ...found.local, kind: held.action.kind }] : []
   })
 }

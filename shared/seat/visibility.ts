@@ -2,7 +2,7 @@ import { clockAt } from '../sim/engine/clock.ts'
 import type { Clock } from '../sim/model/world.ts'
 import { unreachable } from '../sim/model/assert.ts'
 import type { Fact, FactOf } from '../sim/model/facts.ts'
-import type { ClockMs, InboxMessage, NodeId, OpenRequest, Shape } from '../sim/model/types.ts'
+import type { ClockMs, InboxMessage, NodeId, PendingRequest, MissionTypes } from '../sim/model/types.ts'
 
 /**
  * A fact as one student may see it. This module alone decides what that is: only facts of the student's own node, with
@@ -10,17 +10,17 @@ import type { ClockMs, InboxMessage, NodeId, OpenRequest, Shape } from '../sim/m
  * ids are withheld, because they would reveal what happened at other nodes.
  */
 export type Seen = { atMs: ClockMs } & (
-  | { kind: 'requested'; request: OpenRequest['n']; operation: Shape['operation'] }
-  | { kind: 'sent'; to: NodeId; body: Shape['message'] }
-  | { kind: 'delivered'; letter: InboxMessage['n']; from: NodeId; body: Shape['message'] }
-  | { kind: 'acted'; action: Shape['action']; rule: string | null }
+  | { kind: 'requested'; request: PendingRequest['n']; operation: MissionTypes['operation'] }
+  | { kind: 'sent'; to: NodeId; body: MissionTypes['message'] }
+  | { kind: 'delivered'; letter: InboxMessage['n']; from: NodeId; body: MissionTypes['message'] }
+  | { kind: 'acted'; action: MissionTypes['action']; rule: string | null }
   | { kind: 'refused'; reason: FactOf<'refused'>['reason'] }
   | { kind: 'stored' }
   | { kind: 'chosen'; by: NodeId; values: FactOf<'chosen'>['values'] }
   | { kind: 'timer'; name: string }
-  | { kind: 'replied'; request: OpenRequest['n']; reply: Shape['reply'] }
-  | { kind: 'redirected'; request: OpenRequest['n']; to: NodeId }
-  | { kind: 'expired'; request: OpenRequest['n'] }
+  | { kind: 'replied'; request: PendingRequest['n']; reply: MissionTypes['reply'] }
+  | { kind: 'redirected'; request: PendingRequest['n']; to: NodeId }
+  | { kind: 'expired'; request: PendingRequest['n'] }
   | { kind: 'crashed' }
   | { kind: 'restarted' }
   | { kind: 'resumed'; pausedMs: number; heldCount: number }

@@ -6,7 +6,7 @@ import type { Seed, Settings, SimMs } from '../sim/model/types.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { Input } from '../sim/model/inputs.ts'
 import type { Mission } from '../sim/model/scenario.ts'
-import { start } from '../sim/simulation.ts'
+import { startSimulation } from '../sim/simulation.ts'
 
 /** Everything needed to reproduce a run, apart from its mission. */
 export interface Round {
@@ -48,7 +48,7 @@ function play(
   sink: (fact: Fact) => void,
   look: (nowMs: SimMs, inputs: number) => boolean,
 ): void {
-  const sim = start({ mission, faults, sink }, seed, settings)
+  const sim = startSimulation({ mission, faults, sink }, seed, settings)
   let applied = 0
   const ranTo = (atMs: SimMs): boolean => {
     while (sim.world.nowMs < atMs && !sim.world.ended) {

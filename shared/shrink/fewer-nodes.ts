@@ -1,10 +1,10 @@
 import { registry } from '../faults/index.ts'
 import type { Round } from './failure.ts'
-import { nodeIds, turnIn } from '../sim/create.ts'
+import { nodeIds, specialSeatOf } from '../sim/create.ts'
 import type { FaultParams } from '../sim/model/fault.ts'
 import type { Fields } from '../sim/model/fields.ts'
 import type { Input, RecordedAction } from '../sim/model/inputs.ts'
-import { wrongParams } from '../sim/fault-check.ts'
+import { validateFaultParams } from '../sim/fault-check.ts'
 import type { Mission } from '../sim/model/scenario.ts'
 import type { Json, NodeId } from '../sim/model/types.ts'
 
@@ -30,7 +30,9 @@ export function withoutSeats(mission: Mission, { seed, settings, inputs }: Round
       nodes: remaining.length,
       clockOffsetsMs: settings.clockOffsetsMs.filter(stays),
       playedBy: settings.playedBy.filter(stays),
-      ...(mission.cast === undefined ? {} : { turn: Math.max(0, remaining.indexOf(turnIn({ seed, settings }))) }),
+      ...(mission.cast === undefined
+        ? {}
+        : { turn: Math.max(0, remaining.indexOf(specialSeatOf({ seed, settings }))) }),
       beliefs: Object.fromEntries(
         remaining.flatMap((seat, at) => {
           const belief = settings.beliefs[String(seat)]
@@ -75,7 +77,7 @@ function renameParams(type: string, params: Json, renamed: Renamed, ids: readonl
       ]
     }),
   )
-  return wrongParams(fault, changed, ids) === null ? changed : null
+  return validateFaultParams(fault, changed, ids) === null ? changed : null
 }
 
 /** The sender and receiver at the start of a message id, as in `A>C ask-vote 3 #1`. */

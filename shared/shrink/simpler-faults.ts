@@ -2,7 +2,7 @@ import { registry } from '../faults/index.ts'
 import type { FaultParams } from '../sim/model/fault.ts'
 import type { Input } from '../sim/model/inputs.ts'
 import { TIME_MS_MAX } from '../sim/model/limits.ts'
-import { wrongParams } from '../sim/fault-check.ts'
+import { validateFaultParams } from '../sim/fault-check.ts'
 import type { Json, NodeId, SimMs } from '../sim/model/types.ts'
 
 type FaultInput = Extract<Input, { kind: 'fault' }>
@@ -72,5 +72,5 @@ export function simpler(input: FaultInput, ids: readonly NodeId[]): FaultInput[]
       ? value.map((_, at): FaultParams => ({ ...params, [name]: value.toSpliced(at, 1) as Json[] }))
       : []
   })
-  return changed.filter(one => wrongParams(fault, one, ids) === null).map(one => ({ ...input, params: one }))
+  return changed.filter(one => validateFaultParams(fault, one, ids) === null).map(one => ({ ...input, params: one }))
 }

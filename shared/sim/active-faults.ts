@@ -2,20 +2,20 @@
 // of active faults, so overlapping faults compose regardless of the order in which they began.
 
 import { assert } from './model/assert.ts'
-import { bendClocks, unbendClocks } from './node/clock-faults.ts'
-import { phaseMsOf, reach, wrongInput } from './fault-check.ts'
+import { applyClockFaults, revertClockFaults } from './node/clock-faults.ts'
+import { phaseMsOf, computeFaultScope, validateFaultInput } from './fault-check.ts'
 import type { Fault, FaultParams, NodeEffect } from './model/fault.ts'
 import { NAME_LENGTH_MAX } from './model/fields.ts'
 import type { FaultRefusal } from './model/refusals.ts'
-import { rerateLanes } from './network/rate-limit.ts'
+import { updateRateLimiters } from './network/rate-limit.ts'
 import { FAULTS_MAX } from './model/limits.ts'
-import { linkTable } from './network/links.ts'
-import { releaseParked } from './network/held-messages.ts'
+import { buildLinkTable } from './network/links.ts'
+import { releaseHeldMessages } from './network/held-messages.ts'
 import { crash, pause, restart, resume } from './node/lifecycle.ts'
 import { emit, nodeAt, schedule } from './engine/context.ts'
 import type { Run } from './model/run.ts'
 import type { FactNo, Json, NodeId, SimMs } from './model/types.ts'
-import { slowDown } from './node/dispatch.ts'
+import { setProcessingTime } from './node/dispatch.ts'
 import type { ActiveFault } from './model/world.ts'
 
 /** Returns the current effect of an active fault on a node, which is empty for most faults. */
@@ -32,61 +32,68 @@ interface Change {
  * Returns the fact to blame for a node's change: the last change of a fault that affects it, or else the last of all.
  */
 function causeFor(run: Run, changes: readonly Change[], node: NodeId): FactNo {
-  const found = changes.findLast(({ fault }) => Object.keys(effectOn(run, fault, node)).length > 0) ?? changes.at(-1)
-  assert(found !== undefined, 'something changed')
-  return found.fact
+  const cause = changes.findLast(({ fault }) => Object.keys(effectOn(run, fault, node)).length > 0) ?? changes.at(-1)
+  assert(cause !== undefined, 'something changed')
+  return cause.fact
 }
 
 /** Applies the active faults to every node. A power failure takes precedence over a crash, and a crash over a pause. */
-function settle(run: Run, changes: readonly Change[]): void {
+function applyNodeFaults(run: Run, changes: readonly Change[]): void {
   for (let seat = 0; seat < run.ids.length; seat++) {
     const node = nodeAt(run, seat)
-    const effects = run.world.faults.map(one => effectOn(run, one, node.self.id))
+    const effects = run.world.faults.map(activeFault => effectOn(run, activeFault, node.self.id))
     const because = causeFor(run, changes, node.self.id)
-    const powers = effects.map(one => one.power)
+    const powers = effects.map(activeFault => activeFault.power)
     const lostWrite = powers.includes('power-cut')
     const crashed = lostWrite || powers.includes('crash')
     const paused = powers.includes('pause')
-    const workMs = Math.max(0, ...effects.map(one => one.workMs ?? 0))
-    if (node.up && crashed) crash(run, seat, because, lostWrite)
-    else if (!node.up && !crashed) {
-      node.workMs = workMs
+    const processingMs = Math.max(0, ...effects.map(activeFault => activeFault.workMs ?? 0))
+    if (node.isUp && crashed) crash(run, seat, because, lostWrite)
+    else if (!node.isUp && !crashed) {
+      node.processingMs = processingMs
       restart(run, seat, because, paused)
-    } else if (node.up) {
+    } else if (node.isUp) {
       if (node.pausedAtMs === null && paused) pause(run, seat, because)
-      slowDown(run, seat, workMs)
+      setProcessingTime(run, seat, processingMs)
       if (node.pausedAtMs !== null && !paused) resume(run, seat, because)
     }
   }
 }
 
 /** Updates links, nodes and held messages in one step, after faults began, toggled or ended. */
-function rewire(run: Run, changes: readonly Change[]): void {
-  run.links = linkTable(run.world, run.faults, run.ids)
-  settle(run, changes)
-  rerateLanes(run)
-  releaseParked(run)
+function applyFaultChanges(run: Run, changes: readonly Change[]): void {
+  run.links = buildLinkTable(run.world, run.faults, run.ids)
+  applyNodeFaults(run, changes)
+  updateRateLimiters(run)
+  releaseHeldMessages(run)
 }
 
 /** Returns the fault's definition if it can be started now, otherwise the refusal. */
-function startable(run: Run, id: string, type: string, params: Json, durationMs: number | null): Fault | FaultRefusal {
+function checkStartable(
+  run: Run,
+  id: string,
+  type: string,
+  params: Json,
+  durationMs: number | null,
+): Fault | FaultRefusal {
   const fault = Object.hasOwn(run.faults, type) ? run.faults[type] : undefined
   if (fault === undefined) return { code: 'unknown-fault', type: type.slice(0, NAME_LENGTH_MAX) }
-  if (run.world.faults.some(one => one.id === id)) return { code: 'fault-active', id: id.slice(0, NAME_LENGTH_MAX) }
+  if (run.world.faults.some(activeFault => activeFault.id === id))
+    return { code: 'fault-active', id: id.slice(0, NAME_LENGTH_MAX) }
   if (run.world.faults.length >= FAULTS_MAX) return { code: 'too-many-faults', most: FAULTS_MAX }
-  return wrongInput(fault, params, durationMs, run.ids, run.mission) ?? fault
+  return validateFaultInput(fault, params, durationMs, run.ids, run.mission) ?? fault
 }
 
 /** Starts a fault, or emits `fault-refused`. */
 export function startFault(run: Run, id: string, type: string, params: Json, durationMs: number | null): void {
-  const fault = startable(run, id, type, params, durationMs)
+  const fault = checkStartable(run, id, type, params, durationMs)
   if ('code' in fault) {
     emit(run, { n: 0, atMs: 0, kind: 'fault-refused', node: null, fault: id, reason: fault, before: [], because: [] })
     return
   }
   const startedMs = run.world.nowMs
   const endsAtMs = durationMs === null ? null : startedMs + durationMs
-  const { nodes, links } = reach(fault, params as FaultParams, run.ids)
+  const { nodes, links } = computeFaultScope(fault, params as FaultParams, run.ids)
   const fact = emit(run, {
     n: 0,
     atMs: 0,
@@ -109,32 +116,32 @@ export function startFault(run: Run, id: string, type: string, params: Json, dur
     endsAtMs,
     fact,
     phase: 0,
-    bends: {},
+    clockShiftsMs: {},
   }
   run.world.faults.push(active)
   if (endsAtMs !== null) schedule(run, endsAtMs, { kind: 'faults' })
-  turnLater(run, active)
-  if (fault.clock !== undefined) bendClocks(run, fact)
-  rewire(run, [{ fault: active, fact }])
+  scheduleToggle(run, active)
+  if (fault.clock !== undefined) applyClockFaults(run, fact)
+  applyFaultChanges(run, [{ fault: active, fact }])
 }
 
 /** Returns the time at which a fault next toggles, or null if it is not intermittent. */
-function turnsAtMs(run: Run, { type, params, startedMs, phase }: ActiveFault): SimMs | null {
+function nextToggleMs(run: Run, { type, params, startedMs, phase }: ActiveFault): SimMs | null {
   const fault = run.faults[type]
   const phaseMs = fault === undefined ? null : phaseMsOf(fault, params)
   return phaseMs === null ? null : startedMs + (phase + 1) * phaseMs
 }
 
-function turnLater(run: Run, active: ActiveFault): void {
-  const atMs = turnsAtMs(run, active)
+function scheduleToggle(run: Run, active: ActiveFault): void {
+  const atMs = nextToggleMs(run, active)
   if (atMs !== null) schedule(run, atMs, { kind: 'faults' })
 }
 
 /** Heals a fault: ends it and reverts any clock shift that it applied. Does nothing if the fault is not active. */
-export function endFault(run: Run, id: string): void {
-  change(
+export function healFault(run: Run, id: string): void {
+  endAndToggle(
     run,
-    run.world.faults.filter(one => one.id === id),
+    run.world.faults.filter(activeFault => activeFault.id === id),
     'undone',
   )
 }
@@ -142,42 +149,45 @@ export function endFault(run: Run, id: string): void {
 /**
  * Ends and toggles all faults that are due in this millisecond, in one step so that their start order is irrelevant.
  */
-export function faultsDue(run: Run): void {
+export function processDueFaults(run: Run): void {
   const { nowMs, faults } = run.world
-  const ending = faults.filter(one => one.endsAtMs === nowMs)
-  change(
+  const ending = faults.filter(activeFault => activeFault.endsAtMs === nowMs)
+  endAndToggle(
     run,
     ending,
     'over',
-    faults.filter(one => !ending.includes(one) && turnsAtMs(run, one) === nowMs),
+    faults.filter(activeFault => !ending.includes(activeFault) && nextToggleMs(run, activeFault) === nowMs),
   )
 }
 
 /**
  * Ends all faults in one step. Clock shifts remain unless their effect sets `revertsOnEnd`; `resetClocks` clears them.
  */
-export function endAll(run: Run): void {
-  change(run, [...run.world.faults], 'halted')
+export function endAllFaults(run: Run): void {
+  endAndToggle(run, [...run.world.faults], 'halted')
 }
 
-function change(
+function endAndToggle(
   run: Run,
   ending: readonly ActiveFault[],
   how: 'undone' | 'over' | 'halted',
-  turning: readonly ActiveFault[] = [],
+  toggling: readonly ActiveFault[] = [],
 ): void {
-  run.world.faults = run.world.faults.filter(one => !ending.includes(one))
-  const changes = [...ending.map(one => noteEnd(run, one, how)), ...turning.map(one => turn(run, one))]
+  run.world.faults = run.world.faults.filter(activeFault => !ending.includes(activeFault))
+  const changes = [
+    ...ending.map(activeFault => emitFaultEnded(run, activeFault, how)),
+    ...toggling.map(activeFault => toggleFault(run, activeFault)),
+  ]
   if (changes.length === 0) return
-  const bent = changes.findLast(({ fault }) => run.faults[fault.type]?.clock !== undefined)
-  if (bent !== undefined) {
-    unbendClocks(run, ending, how === 'undone', bent.fact)
-    bendClocks(run, bent.fact)
+  const clockChange = changes.findLast(({ fault }) => run.faults[fault.type]?.clock !== undefined)
+  if (clockChange !== undefined) {
+    revertClockFaults(run, ending, how === 'undone', clockChange.fact)
+    applyClockFaults(run, clockChange.fact)
   }
-  rewire(run, changes)
+  applyFaultChanges(run, changes)
 }
 
-function noteEnd(run: Run, fault: ActiveFault, how: 'undone' | 'over' | 'halted'): Change {
+function emitFaultEnded(run: Run, fault: ActiveFault, how: 'undone' | 'over' | 'halted'): Change {
   const fact = emit(run, {
     n: 0,
     atMs: 0,
@@ -193,7 +203,7 @@ function noteEnd(run: Run, fault: ActiveFault, how: 'undone' | 'over' | 'halted'
 }
 
 /** Moves an intermittent fault to its next phase. */
-function turn(run: Run, active: ActiveFault): Change {
+function toggleFault(run: Run, active: ActiveFault): Change {
   const fault = run.faults[active.type]
   assert(fault !== undefined, `a fault that acts is known, unlike ${active.type}`)
   active.phase++
@@ -206,10 +216,10 @@ function turn(run: Run, active: ActiveFault): Change {
     type: active.type,
     params: active.params,
     phase: active.phase,
-    ...reach(fault, active.params, run.ids, [active.phase]),
+    ...computeFaultScope(fault, active.params, run.ids, [active.phase]),
     before: [],
     because: [active.fact],
   })
-  turnLater(run, active)
+  scheduleToggle(run, active)
   return { fault: active, fact }
 }

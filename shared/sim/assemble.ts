@@ -1,83 +1,83 @@
 import { emit, schedule } from './engine/context.ts'
 import { createRng } from './engine/dice.ts'
-import type { Invariant, Judge } from './model/claim.ts'
+import type { Invariant, Checker } from './model/claim.ts'
 import type { Fact } from './model/facts.ts'
 import type { FaultRegistry } from './model/fault.ts'
 import type { Mission } from './model/scenario.ts'
 import type { World } from './model/world.ts'
-import type { Folding, Run, Seated } from './model/run.ts'
-import { linkTable } from './network/links.ts'
+import type { BoundFactHandler, Run, BoundInvariant } from './model/run.ts'
+import { buildLinkTable } from './network/links.ts'
 import { rescheduleTimers } from './node/alarms.ts'
-import { outOf } from './node/out.ts'
-import { clusterOf } from './create.ts'
+import { createEffects } from './node/out.ts'
+import { clusterInfoOf } from './create.ts'
 import type { Roles } from './model/types.ts'
 
 /**
  * The dependencies of a simulation. `sink` receives every fact. With `skipDigest`, `digest()` throws; it speeds up
  * large batches of forks that are not recorded.
  */
-export interface Parts {
+export interface SimulationDeps {
   mission: Mission
   faults: FaultRegistry
   sink?: (fact: Fact) => void
-  undigested?: true
+  skipDigest?: true
 }
 
 /** Returns the roles stored in the world. They cannot be recomputed from the seed, which a fork may have changed. */
-function castIn({ nodes }: World): { roles?: Roles } {
+function storedRoles({ nodes }: World): { roles?: Roles } {
   const roles = nodes[0]?.self.roles
   return roles === undefined ? {} : { roles }
 }
 
 /** Builds a run from a world. Everything that it adds is derived from the world and holds no state of its own. */
-export function assemble(parts: Parts, world: World): Run {
+export function assembleRun(deps: SimulationDeps, world: World): Run {
   const ids = world.nodes.map(node => node.self.id)
-  const invariants = new Map<string, Seated>()
-  const folds = new Map<string, Folding[]>()
+  const invariants = new Map<string, BoundInvariant>()
+  const folds = new Map<string, BoundFactHandler[]>()
   const run: Run = {
     world,
-    mission: parts.mission,
-    faults: parts.faults,
+    mission: deps.mission,
+    faults: deps.faults,
     ids,
-    seatOf: new Map(ids.map((id, seat) => [id, seat])),
-    sink: parts.sink ?? (() => {}),
-    isDigested: parts.undigested !== true,
+    seatById: new Map(ids.map((id, seat) => [id, seat])),
+    sink: deps.sink ?? (() => {}),
+    computesDigest: deps.skipDigest !== true,
     folds,
     invariants,
     links: null,
-    cluster: { ...clusterOf(parts.mission, world), ...castIn(world) },
+    cluster: { ...clusterInfoOf(deps.mission, world), ...storedRoles(world) },
     timerAtMs: ids.map(() => Infinity),
     rules: ids.map(() => null),
-    outs: [],
+    effects: [],
     nodeRngs: [],
-    openings: ids.flatMap(() => ids.map(() => new Map())),
+    idPrefixes: ids.flatMap(() => ids.map(() => new Map())),
     clientRngs: [],
   }
-  ids.forEach((_, seat) => run.outs.push(outOf(run, seat)))
+  ids.forEach((_, seat) => run.effects.push(createEffects(run, seat)))
   reseed(run)
-  for (const [id, invariant] of Object.entries(parts.mission.invariants)) {
-    const judge = judgeOf(run, id, invariant)
-    invariants.set(id, { id, invariant, judge })
+  for (const [id, invariant] of Object.entries(deps.mission.invariants)) {
+    const checker = createChecker(run, id, invariant)
+    invariants.set(id, { id, invariant, checker })
     // Folds mutate this object in place, so a clone of the world includes the invariant's current state.
-    const state = (world.invariants[id] ??= invariant.init(run.cluster, judge) as never)
+    const state = (world.invariants[id] ??= invariant.init(run.cluster, checker) as never)
     for (const [kind, fold] of Object.entries(invariant.folds))
-      folds.set(kind, [...(folds.get(kind) ?? []), { fold: fold as Folding['fold'], state, judge }])
+      folds.set(kind, [...(folds.get(kind) ?? []), { fold: fold as BoundFactHandler['fold'], state, checker }])
   }
   ids.forEach((_, seat) => rescheduleTimers(run, seat))
   return run
 }
 
 /** Creates the interface through which an invariant reports violations, once per key, and schedules checks. */
-function judgeOf(run: Run, id: string, invariant: Invariant): Judge {
+function createChecker(run: Run, id: string, invariant: Invariant): Checker {
   const { world } = run
   return {
     get nowMs() {
       return world.nowMs
     },
     reportViolation(key, witness, values) {
-      const known = (world.broken[id] ??= [])
-      if (known.includes(key)) return
-      known.push(key)
+      const reportedKeys = (world.violations[id] ??= [])
+      if (reportedKeys.includes(key)) return
+      reportedKeys.push(key)
       emit(run, {
         n: 0,
         atMs: 0,
@@ -104,5 +104,5 @@ export function reseed(run: Run): void {
   world.clients.forEach((_, client) => {
     run.clientRngs[client] = createRng(world.seed, `customer ${client}`)
   })
-  run.links = linkTable(world, run.faults, ids)
+  run.links = buildLinkTable(world, run.faults, ids)
 }

@@ -2,32 +2,32 @@
 // inputs are applied at their timestamps. All state is in a plain JSON world and all randomness comes from its seed, so
 // the same seed, settings and inputs always produce the same facts.
 
-import { catchMessage } from './network/caught-messages.ts'
+import { interceptMessage } from './network/caught-messages.ts'
 import { assert, fail, unreachable } from './model/assert.ts'
-import { refusalOf } from './node/student-action.ts'
+import { checkStudentAction } from './node/student-action.ts'
 import { clockAt } from './engine/clock.ts'
-import { arriveRequest, startRequest, expire } from './node/clients.ts'
+import { deliverRequest, startRequest, expireRequest } from './node/clients.ts'
 import { digestHex } from './engine/digest.ts'
 import type { Seed, Json, NodeId, Self, Settings, SimMs } from './model/types.ts'
 import type { Input, RecordedAction } from './model/inputs.ts'
 import { cloneJson } from './model/json.ts'
 import { TIMERS_PER_MS_MAX, TIME_MS_MAX } from './model/limits.ts'
 import { departNext } from './network/rate-limit.ts'
-import { refuse, reoffer, ring } from './node/node.ts'
+import { refuse, changeActiveRules, fireTimer } from './node/node.ts'
 import type { Refusal } from './model/refusals.ts'
-import { endAll, endFault, faultsDue, startFault } from './active-faults.ts'
-import { arrival, overdue } from './network/held-messages.ts'
-import { setClocks } from './node/clock-faults.ts'
+import { endAllFaults, healFault, processDueFaults, startFault } from './active-faults.ts'
+import { applyArrivalFaults, releaseOverdue } from './network/held-messages.ts'
+import { resetClocks } from './node/clock-faults.ts'
 import { pop } from './engine/event-queue.ts'
-import { handOver, workNext } from './node/dispatch.ts'
-import { waits } from './node/backlog.ts'
-import { emit, emitAt, nodeAt, since } from './engine/context.ts'
+import { dispatchToNode, processNextItem } from './node/dispatch.ts'
+import { isPausedOrSlow } from './node/backlog.ts'
+import { emit, emitAt, nodeAt, predecessorsOf } from './engine/context.ts'
 import type { Run } from './model/run.ts'
-import { assemble, reseed } from './assemble.ts'
-import type { Parts } from './assemble.ts'
+import { assembleRun, reseed } from './assemble.ts'
+import type { SimulationDeps } from './assemble.ts'
 import { createWorld } from './create.ts'
-import type { NodeWorld, Scheduled, ScheduledEvent, World } from './model/world.ts'
-import { positionOf } from './model/shown/position.ts'
+import type { NodeWorld, QueueEntry, ScheduledEvent, World } from './model/world.ts'
+import { findPosition } from './model/shown/position.ts'
 
 /** The version of the simulation. A recording from another version may not replay to the same facts. */
 export const SIM_VERSION = 6
@@ -62,58 +62,59 @@ export interface Simulation {
 }
 
 /** Creates a simulation at time 0. The first facts are emitted by the first `runUntil`. */
-export function start(parts: Parts, seed: Seed, settings: Settings): Simulation {
-  const world = createWorld(parts.mission, seed, settings)
-  const sim = resume(parts, world)
+export function startSimulation(deps: SimulationDeps, seed: Seed, settings: Settings): Simulation {
+  const world = createWorld(deps.mission, seed, settings)
+  const sim = resumeSimulation(deps, world)
   return sim
 }
 
 /** Continues from a world, which it mutates. Pass a clone to preserve the original. */
-export function resume(parts: Parts, world: World): Simulation {
-  assert(parts.mission.id === world.missionId, `this world is of mission ${world.missionId}`)
-  const run = assemble(parts, world)
+export function resumeSimulation(deps: SimulationDeps, world: World): Simulation {
+  assert(deps.mission.id === world.missionId, `this world is of mission ${world.missionId}`)
+  const run = assembleRun(deps, world)
   return {
     world,
     ids: run.ids,
     submit: input => submit(run, input),
     runUntil: atMs => runUntil(run, atMs),
-    nextAtMs: () => nextAt(run),
+    nextAtMs: () => nextEventTime(run),
     self: seat => ({ ...nodeAt(run, seat).self, clockMs: clockAt(nodeAt(run, seat).clock, world.nowMs) }),
     hasReached(milestone) {
-      const { milestones = {} } = positionOf(run.mission, world.settings.position) ?? {}
+      const { milestones = {} } = findPosition(run.mission, world.settings.position) ?? {}
       return (
         Object.hasOwn(milestones, milestone) &&
         milestones[milestone]?.isReached(world.nodes.map(({ self }) => self.disk)) === true
       )
     },
     digest() {
-      assert(run.isDigested, 'no digest is kept of this run')
+      assert(run.computesDigest, 'no digest is kept of this run')
       return digestHex(world.digest)
     },
     refusalOf: (seat, action) =>
-      nodeAt(run, seat).up && waits(nodeAt(run, seat)) ? null : refusalOf(run, seat, action),
+      nodeAt(run, seat).isUp && isPausedOrSlow(nodeAt(run, seat)) ? null : checkStudentAction(run, seat, action),
   }
 }
 
 /** Returns an independent simulation with the same past. */
-export function fork(parts: Parts, sim: Simulation): Simulation {
-  return resume(parts, cloneJson(sim.world))
+export function forkSimulation(deps: SimulationDeps, sim: Simulation): Simulation {
+  return resumeSimulation(deps, cloneJson(sim.world))
 }
 
 /** Returns the seat whose timer is due first. Ties go to the lower seat. */
 function earliestTimer(run: Run): number {
-  const at = run.timerAtMs
+  const dueTimes = run.timerAtMs
   let best = 0
-  for (let seat = 1; seat < at.length; seat++) if ((at[seat] as number) < (at[best] as number)) best = seat
+  for (let seat = 1; seat < dueTimes.length; seat++)
+    if ((dueTimes[seat] as number) < (dueTimes[best] as number)) best = seat
   return best
 }
 
-function nextAt(run: Run): SimMs | null {
+function nextEventTime(run: Run): SimMs | null {
   if (run.world.ended) return null
   const timerMs = run.timerAtMs[earliestTimer(run)] as number
-  const queued = run.world.queue[0]?.atMs ?? Infinity
-  const at = Math.min(timerMs, queued)
-  return at === Infinity ? null : Math.max(at, run.world.nowMs)
+  const eventMs = run.world.queue[0]?.atMs ?? Infinity
+  const nextMs = Math.min(timerMs, eventMs)
+  return nextMs === Infinity ? null : Math.max(nextMs, run.world.nowMs)
 }
 
 function runUntil(run: Run, atMs: SimMs): void {
@@ -122,24 +123,24 @@ function runUntil(run: Run, atMs: SimMs): void {
     `simulated time is a whole number of ms up to ${TIME_MS_MAX}, not ${atMs}`,
   )
   const { world } = run
-  let rung = 0
+  let firings = 0
   while (!world.ended) {
     const seat = earliestTimer(run)
     // A timer that is overdue, after a pause or a clock jump, fires now.
     const timerMs = Math.max(run.timerAtMs[seat] as number, world.nowMs)
-    const queued = world.queue[0]?.atMs ?? Infinity
-    const at = Math.min(timerMs, queued)
-    if (at > atMs) break
-    if (at > world.nowMs) {
-      world.nowMs = at
-      rung = 0
+    const eventMs = world.queue[0]?.atMs ?? Infinity
+    const nextMs = Math.min(timerMs, eventMs)
+    if (nextMs > atMs) break
+    if (nextMs > world.nowMs) {
+      world.nowMs = nextMs
+      firings = 0
     }
     // Events precede timers, so a message that arrives in the same millisecond as a timeout is still in time.
-    if (queued <= timerMs) dispatch(run, (pop(world.queue) as Scheduled).event)
+    if (eventMs <= timerMs) dispatch(run, (pop(world.queue) as QueueEntry).event)
     else {
-      if (++rung > TIMERS_PER_MS_MAX * run.ids.length)
+      if (++firings > TIMERS_PER_MS_MAX * run.ids.length)
         fail(`the alarms of ${run.ids[seat]} never come to rest at ${world.nowMs} ms`)
-      ring(run, seat)
+      fireTimer(run, seat)
     }
   }
   if (!world.ended && atMs > world.nowMs) world.nowMs = atMs
@@ -148,42 +149,48 @@ function runUntil(run: Run, atMs: SimMs): void {
 function dispatch(run: Run, event: ScheduledEvent): void {
   switch (event.kind) {
     case 'deliver':
-      if (arrival(run, event.flight) === 'handle')
-        handOver(run, event.flight.to, { kind: 'deliver', flight: event.flight })
+      if (applyArrivalFaults(run, event.packet) === 'handle')
+        dispatchToNode(run, event.packet.to, { kind: 'deliver', packet: event.packet })
       return
     case 'start':
       if (run.world.settings.position !== undefined) emitInitialDisk(run, event.seat)
-      handOver(run, event.seat, { kind: 'start', restarted: false })
+      dispatchToNode(run, event.seat, { kind: 'start', restarted: false })
       return
     case 'synced': {
       const node = nodeAt(run, event.seat)
-      if (node.up && event.boot === node.boots) handOver(run, event.seat, { kind: 'synced', boot: event.boot })
+      if (node.isUp && event.restartCount === node.restartCount)
+        dispatchToNode(run, event.seat, { kind: 'synced', restartCount: event.restartCount })
       return
     }
     case 'ask':
       startRequest(run, event.client)
       return
     case 'arrive':
-      arriveRequest(run, event.client, event.n, event.seat)
+      deliverRequest(run, event.client, event.n, event.seat)
       return
     case 'expire':
-      expire(run, event.client, event.n)
+      expireRequest(run, event.client, event.n)
       return
     case 'faults':
-      faultsDue(run)
+      processDueFaults(run)
       return
     case 'work':
-      workNext(run, event.seat)
+      processNextItem(run, event.seat)
       return
     case 'depart':
       departNext(run, event.from, event.to)
       return
     case 'overdue':
-      overdue(run, event.message, event.copy)
+      releaseOverdue(run, event.message, event.copy)
       return
     case 'check': {
-      const seated = run.invariants.get(event.invariant)
-      seated?.invariant.due?.(run.world.invariants[event.invariant] as never, event.key, seated.judge, run.cluster)
+      const bound = run.invariants.get(event.invariant)
+      bound?.invariant.onCheckDue?.(
+        run.world.invariants[event.invariant] as never,
+        event.key,
+        bound.checker,
+        run.cluster,
+      )
       return
     }
     default:
@@ -198,7 +205,7 @@ function emitInitialDisk(run: Run, seat: number): void {
   emitAt(
     run,
     node,
-    { n: 0, atMs: 0, kind: 'stored', node: id, disk: cloneJson(disk), before: since(node), because: [] },
+    { n: 0, atMs: 0, kind: 'stored', node: id, disk: cloneJson(disk), before: predecessorsOf(node), because: [] },
     {},
   )
 }
@@ -216,15 +223,15 @@ function submit(run: Run, input: Input): void {
     case 'fault':
       return startFault(run, input.id, input.type, input.params, input.durationMs)
     case 'heal':
-      return endFault(run, input.id)
+      return healFault(run, input.id)
     case 'set-clocks':
-      return setClocks(run)
+      return resetClocks(run)
     case 'halt':
-      return endAll(run)
+      return endAllFaults(run)
     case 'seat':
       return submitSeat(run, input)
     case 'catch':
-      return catchMessage(run, input.message, input.copy, input.how)
+      return interceptMessage(run, input.message, input.copy, input.how)
     case 'luck':
       run.world.seed = input.seed
       return reseed(run)
@@ -237,11 +244,11 @@ function submit(run: Run, input: Input): void {
           kind: 'level-changed',
           node: node.self.id,
           level: input.level,
-          before: since(node),
+          before: predecessorsOf(node),
           because: [],
         })
       }
-      return nodeAt(run, input.seat).level === input.level ? undefined : reoffer(run, input.seat, change)
+      return nodeAt(run, input.seat).level === input.level ? undefined : changeActiveRules(run, input.seat, change)
     }
     case 'end':
       emit(run, { n: 0, atMs: 0, kind: 'ended', node: null, before: [], because: [] })
@@ -260,14 +267,22 @@ function submit(run: Run, input: Input): void {
   }
 }
 
-function submitSeat(run: Run, { seat, playedBy, reason, belief, leaves }: Extract<Input, { kind: 'seat' }>): void {
-  const { playedBy: before, belief: believed } = nodeAt(run, seat)
-  if (before === playedBy && (belief === undefined || belief === believed) && leaves === undefined) return
-  reoffer(run, seat, node => {
+function submitSeat(
+  run: Run,
+  { seat, playedBy, reason, belief: misconception, leaves: reservedIds }: Extract<Input, { kind: 'seat' }>,
+): void {
+  const { playedBy: before, misconception: previousMisconception } = nodeAt(run, seat)
+  if (
+    before === playedBy &&
+    (misconception === undefined || misconception === previousMisconception) &&
+    reservedIds === undefined
+  )
+    return
+  changeActiveRules(run, seat, node => {
     node.playedBy = playedBy
-    if (belief !== undefined) node.belief = belief
-    if (leaves === undefined) delete node.leaves
-    else node.leaves = leaves
+    if (misconception !== undefined) node.misconception = misconception
+    if (reservedIds === undefined) delete node.reservedIds
+    else node.reservedIds = reservedIds
     emitAt(run, node, {
       n: 0,
       atMs: 0,
@@ -275,7 +290,7 @@ function submitSeat(run: Run, { seat, playedBy, reason, belief, leaves }: Extrac
       node: node.self.id,
       playedBy,
       ...(reason === undefined ? {} : { reason }),
-      before: since(node),
+      before: predecessorsOf(node),
       because: [],
     })
   })
@@ -283,6 +298,6 @@ function submitSeat(run: Run, { seat, playedBy, reason, belief, leaves }: Extrac
 
 function submitAction(run: Run, input: Extract<Input, { kind: 'act' }>): void {
   const node = nodeAt(run, input.seat)
-  if (!node.up) refuse(run, node, input.action as Json, { code: 'crashed' })
-  else handOver(run, input.seat, { kind: 'act', action: input.action })
+  if (!node.isUp) refuse(run, node, input.action as Json, { code: 'crashed' })
+  else dispatchToNode(run, input.seat, { kind: 'act', action: input.action })
 }

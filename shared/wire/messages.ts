@@ -3,7 +3,7 @@ import type { Phase, Readback } from '../classroom/phase.ts'
 import type { PackedFact } from '../recording/compact-facts.ts'
 import type { ChaosPlan } from '../chaos/plan.ts'
 import type { SelfSnapshot, ToSeat } from '../seat/messages.ts'
-import type { CaughtHow, PlacedBet } from '../sim/model/inputs.ts'
+import type { InterceptMode, PlacedBet } from '../sim/model/inputs.ts'
 import type { Seed, Json, Level, MessageId, NodeId, SimMs } from '../sim/model/types.ts'
 import type { Badge } from '../sim/model/shown/screen.ts'
 import type { PlanStep } from '../sim/model/plan.ts'
@@ -96,7 +96,7 @@ export type InstructorCommand =
   | { kind: 'fault'; cluster: number | null; type: string; params: Json; durationMs: number | null }
   | { kind: 'heal'; cluster: number; id: string }
   /** Intercepts one message in flight. */
-  | { kind: 'catch'; cluster: number; message: MessageId; copy: number; how: CaughtHow }
+  | { kind: 'catch'; cluster: number; message: MessageId; copy: number; how: InterceptMode }
   /** Ends all faults and cancels all fault plans. */
   | { kind: 'halt'; cluster: number | null }
   /**

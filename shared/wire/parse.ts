@@ -16,7 +16,7 @@ import { KEEPS } from './keeping.ts'
 import type { RetentionOption } from './keeping.ts'
 import { SHARE_DAYS_MAX } from './share.ts'
 import type { WantedShare } from './share.ts'
-import { CAUGHT_HOW } from '../sim/model/inputs.ts'
+import { INTERCEPT_MODES } from '../sim/model/inputs.ts'
 import { LEVELS } from '../sim/model/types.ts'
 import type { Json } from '../sim/model/types.ts'
 import { betFields } from '../seat/bet-shape.ts'
@@ -104,7 +104,7 @@ const command = z.discriminatedUnion('kind', [
     cluster,
     message: z.string().min(1).max(TEXT_LENGTH_MAX),
     copy: z.int().min(0).max(99),
-    how: z.enum(CAUGHT_HOW),
+    how: z.enum(INTERCEPT_MODES),
   }),
   z.strictObject({ kind: z.literal('halt'), cluster: cluster.nullable() }),
   z.strictObject({

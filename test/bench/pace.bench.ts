@@ -1,5 +1,5 @@
 import { parseMissionArgs } from './sim/missions-asked.ts'
-import { clusterOf } from '#shared/sim/create.ts'
+import { clusterInfoOf } from '#shared/sim/create.ts'
 import type { Thing } from '../shared/reveal/students.ts'
 import { median, print } from './table.ts'
 import { secondsText } from '#shared/i18n/format.ts'
@@ -37,7 +37,7 @@ const results = missions.flatMap(mission =>
     // In a mission with roles, a seat's role changes between rounds, so group the rows by role.
     const played = Array.from({ length: ROUNDS }, (_, n) => {
       const { recording, things } = sit(mission, { seed: n + 1, level, seats: SEATS })
-      const { nodes, roles } = clusterOf(mission, recording.header)
+      const { nodes, roles } = clusterInfoOf(mission, recording.header)
       return nodes.map((node, at) => ({ seat: roles?.[node] ?? node, things: things[at] ?? [] }))
     }).flat()
     return [...new Set(played.map(({ seat }) => seat))].toSorted().map(seat => ({

@@ -1,5 +1,5 @@
 import { table } from '#server/cli/print.ts'
-import { finish, mix } from '#shared/sim/engine/hash.ts'
+import { finalizeHash, mix } from '#shared/sim/engine/hash.ts'
 
 /** Work done by one benchmark run, with its wall-clock time and its CPU time over all threads. */
 export interface Run {
@@ -64,7 +64,7 @@ let hashed = 0
 export function hashLoop(iterations: number): number {
   let h = hashed | 1
   for (let word = 0; word < iterations; word++) h = mix(h, word)
-  hashed = finish(h)
+  hashed = finalizeHash(h)
   return iterations
 }
 

@@ -4,7 +4,7 @@ import { parseMissionArgs } from './sim/missions-asked.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { play } from '../shared/analysis/decisions.ts'
 import { playersOf } from '../shared/analysis/nights.ts'
-import { clusterOf } from '#shared/sim/create.ts'
+import { clusterInfoOf } from '#shared/sim/create.ts'
 import { print } from './table.ts'
 import { parSteps } from '#shared/report/par.ts'
 import { originOf } from '#shared/fork/run.ts'
@@ -31,10 +31,10 @@ function playedBy(mission: Mission, who: string, role?: string): { earned: numbe
     const watch = watchEarned(mission, header)
     const replayed = replay(recording)
     const { facts, endMs } = replayed
-    for (const fact of facts) watch.take(fact)
+    for (const fact of facts) watch.onFact(fact)
     earned += watch.result(endMs).total / ROUNDS
     par += (runThrough(parSteps(originOf(mission, replayed, 0)))?.total ?? 0) / ROUNDS
-    const { roles } = clusterOf(mission, header)
+    const { roles } = clusterInfoOf(mission, header)
     for (const one of all.filter(({ node }) => role === undefined || roles?.[node] === role)) {
       offered += one.offered
       agreed += one.agreed

@@ -1,7 +1,7 @@
 import { faults } from '#shared/faults/index.ts'
 import { FACTS_PER_DIGEST } from '#shared/recording/format.ts'
 import { missionOf, readRecording } from '#shared/recording/replay.ts'
-import { start } from '#shared/sim/simulation.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Answer, Given, History, Played } from './answer.ts'
 import { tables } from './tables.ts'
 
@@ -18,7 +18,7 @@ function historyOf(text: string): History {
   const { header, entries } = read.recording
   const digests: History['digests'] = []
   let facts = 0
-  const sim = start(
+  const sim = startSimulation(
     {
       mission: missionOf(header),
       faults,

@@ -1,8 +1,8 @@
 import { digestHex, mixValue } from '#shared/sim/engine/digest.ts'
-import { draw, drawBetween, spread, threefry } from '#shared/sim/engine/random.ts'
-import { finish, hashOnce, hashText, hexOfText, mix } from '#shared/sim/engine/hash.ts'
-import { latencyMs } from '#shared/sim/network/latency.ts'
-import type { LatencyShape } from '#shared/sim/model/types.ts'
+import { draw, drawBetween, scaleToRange, threefry } from '#shared/sim/engine/random.ts'
+import { finalizeHash, hashOnce, hashText, checksumHex, mix } from '#shared/sim/engine/hash.ts'
+import { sampleLatencyMs } from '#shared/sim/network/latency.ts'
+import type { LatencyDistribution } from '#shared/sim/model/types.ts'
 
 /**
  * Digests of the arithmetic that the simulation relies on, including edge cases that a run seldom reaches. When a
@@ -60,7 +60,9 @@ const TEXTS: readonly string[] = [
   '\u6f22'.repeat(5_000),
 ]
 /** The type requires samples of every latency distribution. */
-const SHAPES: { readonly [Name in LatencyShape['shape']]: readonly Extract<LatencyShape, { shape: Name }>[] } = {
+const SHAPES: {
+  readonly [Name in LatencyDistribution['shape']]: readonly Extract<LatencyDistribution, { shape: Name }>[]
+} = {
   constant: [
     { shape: 'constant', ms: 0 },
     { shape: 'constant', ms: 40 },
@@ -91,7 +93,7 @@ function digestOf(values: Iterable<unknown>): string {
   let h = 0
   let count = 0
   for (const value of values) h = mixValue(mix(h, count++), value)
-  return digestHex([finish(h), count])
+  return digestHex([finalizeHash(h), count])
 }
 
 function* threefryOutputs(): Generator<number> {
@@ -108,12 +110,12 @@ function* drawnBetween(): Generator<number> {
   for (const seed of [0, 1, 2 ** 31, 2 ** 32 + 5, Number.MAX_SAFE_INTEGER]) {
     for (const text of TEXTS) for (const key of UINT32_EDGES) yield drawBetween(seed, text, key, 3, -1_000, 1_000)
   }
-  for (const bits of GRID) yield spread(bits, -3, 2 ** 21 - 5)
+  for (const bits of GRID) yield scaleToRange(bits, -3, 2 ** 21 - 5)
 }
 
 function* hashes(): Generator<number | string> {
-  for (const text of TEXTS) yield* [hashOnce(text), hashText(text), hashText(text), hexOfText(text)]
-  for (const h of UINT32_EDGES) for (const k of UINT32_EDGES) yield* [mix(h, k), finish(mix(h, k))]
+  for (const text of TEXTS) yield* [hashOnce(text), hashText(text), hashText(text), checksumHex(text)]
+  for (const h of UINT32_EDGES) for (const k of UINT32_EDGES) yield* [mix(h, k), finalizeHash(mix(h, k))]
 }
 
 /** Yields fractions of many magnitudes. The digest hashes them as text, so this tests number formatting. */
@@ -144,7 +146,7 @@ function* oddValues(): Generator<unknown> {
 export function tables(): Record<string, string> {
   const latencies = Object.entries(SHAPES).map(([name, shapes]): [string, string] => [
     `latency ${name}`,
-    digestOf(shapes.flatMap(shape => GRID.map(bits => latencyMs(shape, bits)))),
+    digestOf(shapes.flatMap(shape => GRID.map(bits => sampleLatencyMs(shape, bits)))),
   ])
   return {
     threefry: digestOf(threefryOutputs()),

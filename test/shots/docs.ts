@@ -86,7 +86,7 @@ async function gatherClass(): Promise<Classroom> {
 /** The nodes that lead the first cluster now. */
 function leadersOf(instructorPage: TestPage): readonly NodeId[] {
   const leaders = watchLeaders(election)
-  for (const fact of factsOf(instructorPage, 0)) leaders.take(fact)
+  for (const fact of factsOf(instructorPage, 0)) leaders.onFact(fact)
   return leaders.now()
 }
 

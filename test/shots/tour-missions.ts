@@ -1,5 +1,5 @@
 import { scenarios } from '#shared/missions/index.ts'
-import { clusterOf } from '#shared/sim/create.ts'
+import { clusterInfoOf } from '#shared/sim/create.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Level, SimMs } from '#shared/sim/model/types.ts'
 import type { Recording } from '#shared/recording/format.ts'
@@ -32,7 +32,7 @@ type Moment = { recording: Recording; atMs: SimMs }
 function moments(mission: Mission, level: Level & keyof typeof FROM_MS): Map<string | undefined, Moment> {
   const found = new Map<string | undefined, Moment>()
   for (let seed = 1; seed <= (mission.cast === undefined ? 1 : SEEDS); seed++) {
-    const role = clusterOf(mission, { seed, settings: { nodes: 5, level } }).roles?.['A']
+    const role = clusterInfoOf(mission, { seed, settings: { nodes: 5, level } }).roles?.['A']
     if (found.has(role)) continue
     const { recording, things } = sit(mission, {
       seed,

@@ -1,6 +1,6 @@
 import type { Recording } from '#shared/recording/format.ts'
 import { endingSteps, verdictsOf } from '#shared/reveal/ending.ts'
-import type { Closing, Ending, Position } from '#shared/sim/model/shown/position.ts'
+import type { ClosingQuestion, PositionOutcome, StartPosition } from '#shared/sim/model/shown/position.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { texts } from '../../texts/reveal.ts'
@@ -13,9 +13,9 @@ import './closing.css'
 /** Replays the recordings and returns how each ended. Returns null until the replays finish. */
 export const useEndings = (
   mission: Mission,
-  closing: Closing,
+  closing: ClosingQuestion,
   recordings: readonly Recording[] | null,
-): Ending[] | null =>
+): PositionOutcome[] | null =>
   useSteps(() => (recordings === null ? null : endingSteps(mission, closing, recordings)), [closing, recordings])
 
 /**
@@ -26,8 +26,8 @@ export function PositionPicture({
   lostFrom = {},
   own,
 }: {
-  picture: Closing['picture']
-  lostFrom?: Ending['lostFrom'] | undefined
+  picture: ClosingQuestion['picture']
+  lostFrom?: PositionOutcome['lostFrom'] | undefined
   own?: NodeId | undefined
 }) {
   const columns = Math.max(...Object.values(rows).map(cells => cells.length))
@@ -78,7 +78,7 @@ export function OwnClosing({
   own,
 }: {
   mission: Mission
-  position: Position
+  position: StartPosition
   recordings: readonly Recording[]
   own: NodeId | undefined
 }) {
@@ -98,7 +98,7 @@ export function OwnClosing({
 }
 
 /** Lists how many clusters ended with each verdict. For a single cluster, shows the full explanation. */
-export function Verdicts({ endings }: { endings: readonly Ending[] }) {
+export function Verdicts({ endings }: { endings: readonly PositionOutcome[] }) {
   return (
     <ul class="closing-round">
       {verdictsOf(endings).map(({ verdict, rounds }) => (
@@ -125,7 +125,7 @@ export function ClassClosing({
   ids,
 }: {
   mission: Mission
-  position: Position
+  position: StartPosition
   ids: readonly string[]
 }) {
   const endings = useEndings(mission, closing, useRecordings(ids))

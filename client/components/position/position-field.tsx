@@ -1,13 +1,13 @@
-import type { Position, Positioned } from '#shared/sim/model/shown/position.ts'
-import { positionOf } from '#shared/sim/model/shown/position.ts'
+import type { StartPosition, HasPositions } from '#shared/sim/model/shown/position.ts'
+import { findPosition } from '#shared/sim/model/shown/position.ts'
 
 interface Props {
-  mission: Positioned
+  mission: HasPositions
   /** The id of the selected position, or undefined for the mission's normal start. */
   value: string | undefined
   labels: { label: string; beginning: string }
   class?: string
-  onChange: (id: string | undefined, position: Position | undefined) => void
+  onChange: (id: string | undefined, position: StartPosition | undefined) => void
 }
 
 /** Selects the start position of the next round. Renders nothing if the mission has none. */
@@ -19,7 +19,7 @@ export function PositionField({ mission, value, labels, class: name, onChange }:
       <select
         class="field"
         value={value ?? ''}
-        onChange={({ currentTarget: { value: id } }) => onChange(id || undefined, positionOf(mission, id))}
+        onChange={({ currentTarget: { value: id } }) => onChange(id || undefined, findPosition(mission, id))}
       >
         <option value="">{labels.beginning}</option>
         {Object.entries(mission.positions).map(([id, { title }]) => (

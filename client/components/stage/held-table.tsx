@@ -16,9 +16,9 @@ interface Props {
 
 /** Shows the data that each node really stores, one row per node. Renders nothing if the badges do not include it. */
 export function HeldTable({ missionId: mission, nodes, badges }: Props) {
-  if (badges.every(({ held }) => held === undefined)) return null
+  if (badges.every(({ recentItems: held }) => held === undefined)) return null
   const places = heldPlaces(badges)
-  const isWordy = badges.some(({ held = [] }) => held.some(([, shown]) => typeof shown === 'string'))
+  const isWordy = badges.some(({ recentItems: held = [] }) => held.some(([, shown]) => typeof shown === 'string'))
   return (
     <figure
       class={isWordy ? 'held is-wordy' : places.length > NARROW_PLACES_MAX ? 'held is-wide' : 'held'}
@@ -40,7 +40,7 @@ export function HeldTable({ missionId: mission, nodes, badges }: Props) {
             <tr key={node}>
               <th scope="row">{node}</th>
               {places.map(place => {
-                const [, shown, isFinal] = badges[seat]?.held?.find(([at]) => at === place) ?? []
+                const [, shown, isFinal] = badges[seat]?.recentItems?.find(([at]) => at === place) ?? []
                 return (
                   <td key={place} class={shown === undefined ? '' : isFinal ? 'is-held is-final' : 'is-held'}>
                     {shown}

@@ -9,7 +9,7 @@ export function Marked({ mark }: { mark: Exclude<Mark, { kind: 'tie' | 'packet' 
   if (mark.kind === 'line')
     return (
       <polyline
-        class={classes('mark-line', mark.dash, mark.ink)}
+        class={classes('mark-line', mark.dash, mark.color)}
         points={mark.points.join(' ')}
         marker-end={mark.arrow && 'url(#mark-arrow)'}
       />
@@ -21,7 +21,7 @@ export function Marked({ mark }: { mark: Exclude<Mark, { kind: 'tie' | 'packet' 
     case 'text':
       return (
         <text
-          class={classes('mark-text', mark.ink, mark.mono && 'mono')}
+          class={classes('mark-text', mark.color, mark.mono && 'mono')}
           x={x}
           y={y}
           font-size={mark.sizePx ?? 13}

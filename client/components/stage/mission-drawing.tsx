@@ -2,7 +2,7 @@ import { useRef } from 'preact/hooks'
 import { CANVASES } from '#shared/sim/model/shown/drawing.ts'
 import type { Mark, Point } from '#shared/sim/model/shown/drawing.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import type { Json, InboxMessage, OpenRequest, Self } from '#shared/sim/model/types.ts'
+import type { Json, InboxMessage, PendingRequest, Self } from '#shared/sim/model/types.ts'
 import { useSize } from '../hooks/use-size.ts'
 import { PacketGlyph } from './glyphs.tsx'
 import { classes, Marked } from './marked.tsx'
@@ -20,7 +20,7 @@ interface Props {
   mission: Mission
   self: Self
   /** The selected client request. */
-  request: OpenRequest | null
+  request: PendingRequest | null
   /** The selected inbox message. */
   letter: InboxMessage | undefined
   /** Data for the mission's chart, if the viewer may see it. The chart replaces the node's own drawing. */

@@ -94,7 +94,7 @@ export function TrueMapPicture({
         <path d={tears} stroke="var(--fault)" stroke-width="16" />
         <path d={tears} stroke={`url(#${hatch})`} stroke-width="11" />
       </g>
-      {map.nodes.map(({ id, fill, pennant, tab, state, isBot }) => {
+      {map.nodes.map(({ id, fill, isLeader: pennant, tab, state, isBot }) => {
         const spot = spots[id]
         return (
           spot && (

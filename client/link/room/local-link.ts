@@ -15,7 +15,7 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
-import { start } from '#shared/sim/simulation.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { ToClient } from '#shared/wire/messages.ts'
@@ -78,12 +78,12 @@ export function localLink(
   const ids = nodeIds(settings.nodes)
   const inputs: Input[] = []
   const leaders = watchLeaders(mission)
-  const sim: Simulation = start(
+  const sim: Simulation = startSimulation(
     {
       mission,
       faults,
       sink: fact => {
-        leaders.take(fact)
+        leaders.onFact(fact)
         view.take(fact)
         metrics.take(fact)
         onFact(fact)

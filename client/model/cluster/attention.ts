@@ -1,5 +1,5 @@
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import type { Position } from '#shared/sim/model/shown/position.ts'
+import type { StartPosition } from '#shared/sim/model/shown/position.ts'
 import type { Level, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import type { IdleSeat } from '#shared/wire/messages.ts'
 import type { ClusterSeen } from './cockpit.ts'
@@ -44,9 +44,9 @@ export function needsOf(
   idle: readonly IdleSeat[],
   nowMs: (cluster: ClusterSeen) => SimMs,
   away: readonly number[] = [],
-  position?: Position,
+  position?: StartPosition,
 ): Need[] {
-  const soonMs = mission.leading?.soonMs(mission.timings(level)) ?? Infinity
+  const soonMs = mission.leading?.expectedRecoveryMs(mission.timings(level)) ?? Infinity
   return clusters
     .flatMap((cluster): Need[] => {
       const atMs = nowMs(cluster)

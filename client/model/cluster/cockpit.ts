@@ -15,12 +15,12 @@ import type { Score, ScoreState } from '#shared/analysis/score.ts'
 import { worstFirst } from '#shared/analysis/worst-first.ts'
 import { watchTrials } from '#shared/analysis/trials.ts'
 import type { Standing } from '#shared/analysis/trials.ts'
-import type { Position } from '#shared/sim/model/shown/position.ts'
+import type { StartPosition } from '#shared/sim/model/shown/position.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Badge } from '#shared/sim/model/shown/screen.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Metric } from '#shared/sim/model/figure.ts'
-import type { Level, NodeId, Shape, SimMs } from '#shared/sim/model/types.ts'
+import type { Level, NodeId, MissionTypes, SimMs } from '#shared/sim/model/types.ts'
 import type { InstructorCluster, PlanBegun, ToClient } from '#shared/wire/messages.ts'
 import { above } from './observer.ts'
 import type { Above, ObservedViolation } from './observer.ts'
@@ -81,7 +81,7 @@ export interface ClusterSeen {
   /** The fault plans that were started and not cancelled. */
   readonly plans: readonly PlanBegun[]
   /** Returns the start position's milestone that the plans are waiting for, or null. */
-  awaited(position: Position, nowMs: SimMs): string | null
+  awaited(position: StartPosition, nowMs: SimMs): string | null
   /** Times that instructors bookmarked. */
   readonly marks: readonly SimMs[]
   score(): Score
@@ -214,7 +214,7 @@ function foldCluster(start: InstructorCluster, mission: Mission, level: Level, w
   const leaderless = watchLeaderless(mission)
   const acted = new Map<NodeId, SimMs>()
   /** Indexed by seat. In a round with a start position, each disk is reported at time 0. */
-  const disks: Shape['disk'][] = []
+  const disks: MissionTypes['disk'][] = []
   let leading = 0
   /** Ring buffer, indexed by fact number. */
   const recent: Fact[] = []
@@ -249,7 +249,7 @@ function foldCluster(start: InstructorCluster, mission: Mission, level: Level, w
       next += fresh.length
       folded.above.add(fresh)
       for (const fact of fresh) {
-        leaders.take(fact)
+        leaders.onFact(fact)
         leaderless.take(fact)
         const leadNow = Math.min(2, leaders.now().length)
         if (leadNow !== leading) folded.leadersSinceMs = fact.atMs
@@ -257,7 +257,7 @@ function foldCluster(start: InstructorCluster, mission: Mission, level: Level, w
         if (fact.kind === 'acted' && fact.rule === null) acted.set(fact.node, fact.atMs)
         if (fact.kind === 'stored') disks[nodes.indexOf(fact.node)] = fact.disk
         foldScore(score, fact, mission)
-        earned.take(fact)
+        earned.onFact(fact)
         trials.take(fact)
         foldMetrics(metrics, fact, mission)
         recent[fact.n % RECENT_FACTS_MAX] = fact

@@ -2,7 +2,7 @@ import { faults } from '#shared/faults/index.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { start } from '#shared/sim/simulation.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
 import type { StageScene } from '../../stage/scene.ts'
 import { above } from './observer.ts'
 
@@ -20,7 +20,7 @@ export function demoScenes(mission: Mission): (forMs: number) => StageScene {
   )
   const begin = (lap: number) => {
     const seen = above(nodeIds(settings.nodes), mission, Infinity, settings.clockOffsetsMs)
-    const sim = start({ mission, faults, sink: fact => seen.add([fact]) }, SEED, settings)
+    const sim = startSimulation({ mission, faults, sink: fact => seen.add([fact]) }, SEED, settings)
     return { lap, seen, sim, coming: [...inputs] }
   }
   let round = begin(0)

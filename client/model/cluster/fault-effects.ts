@@ -7,7 +7,7 @@ import { offsetText } from './figure-words.ts'
 import { secondsText } from '#shared/i18n/format.ts'
 
 /** A fault with the nodes and links that it affects, and its end time once it has ended. */
-export interface FaultSeen extends Omit<ActiveFault, 'phase' | 'bends'> {
+export interface FaultSeen extends Omit<ActiveFault, 'phase' | 'clockShiftsMs'> {
   endedMs: SimMs | null
   nodes: readonly NodeId[]
   links: readonly (readonly [NodeId, NodeId])[]
@@ -139,15 +139,15 @@ function describeLinkEffect(fault: FaultSeen, measured: Measured): string | null
   if (first === undefined) return null
   const effect = linkEffectOf(fault, first[0], first[1], { ids: [...new Set(fault.links.flat())].toSorted(), phase: 0 })
   const { sent, lost, heldTotal, keeps } = measured
-  if (effect?.cut === true) return lost === 0 ? null : texts.done.lost(lost)
+  if (effect?.partitioned === true) return lost === 0 ? null : texts.done.lost(lost)
   if (effect?.hold === true) return texts.done.held(keeps)
   if (sent === 0) return null
   if (effect?.lossPpm !== undefined || effect?.burst !== undefined) return texts.done.lostOf(lost, sent)
   if (effect?.duplicatePpm !== undefined) return texts.done.doubledOf(measured.doubled, sent)
   // Undetected corruption produces no fact.
-  if (effect?.corrupt !== undefined) return effect.corrupt.caught ? texts.done.damagedOf(lost, sent) : null
+  if (effect?.corrupt !== undefined) return effect.corrupt.detected ? texts.done.damagedOf(lost, sent) : null
   if (effect?.rate !== undefined) return texts.done.narrow(keeps, lost)
-  if (effect?.overtaken !== undefined) return texts.done.overtakenOf(heldTotal, sent)
+  if (effect?.reorder !== undefined) return texts.done.overtakenOf(heldTotal, sent)
   return effect?.latency === undefined || measured.arriving === 0
     ? null
     : texts.done.got(secondsText(measured.travelMs / measured.arriving, 'tenths'))

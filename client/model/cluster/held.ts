@@ -6,7 +6,7 @@ import type { Badge } from '#shared/sim/model/shown/screen.ts'
  * `held`.
  */
 export function heldPlaces(badges: readonly Badge[]): number[] {
-  const rows = badges.map(({ held = [] }) => held)
+  const rows = badges.map(({ recentItems: held = [] }) => held)
   const places = [...new Set(rows.flat().map(([place]) => place))].toSorted((a, b) => a - b)
   return places.slice(places.length - Math.max(0, ...rows.map(({ length }) => length)))
 }

@@ -1,7 +1,7 @@
 import { COPIES_MAX } from '#shared/sim/model/limits.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import type { FactNo, LatencyShape, SimMs } from '#shared/sim/model/types.ts'
+import type { FactNo, LatencyDistribution, SimMs } from '#shared/sim/model/types.ts'
 import type { StagePacket } from '../../stage/scene.ts'
 
 /** Packets are indexed in buckets of this length, so that a lookup by time need not scan them all. */
@@ -39,7 +39,7 @@ const none: StagePacket[] = []
 const WHOLE = [0, 1] as const
 
 /** Returns a typical latency, used to animate packets that were dropped on sending. */
-function typicalLatencyMs(latency: LatencyShape): number {
+function typicalLatencyMs(latency: LatencyDistribution): number {
   switch (latency.shape) {
     case 'constant':
       return latency.ms
@@ -123,7 +123,7 @@ export function flights(mission: Mission): Flights {
         to: fact.to,
         family: spec.family,
         letter: spec.letter,
-        hollow: spec.hollow?.(fact.body as never) ?? false,
+        hollow: spec.isHollow?.(fact.body as never) ?? false,
         departMs: fact.atMs,
       }
       const copies: StagePacket[] =

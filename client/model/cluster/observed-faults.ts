@@ -157,7 +157,7 @@ export function faultsSeen(nodes: readonly NodeId[]): FaultsSeen {
 function cutsOf(fault: FaultSeen, nodes: readonly NodeId[], phase: number): Pick<Cut, 'sides' | 'oneWay'>[] {
   const open = new Set(
     fault.links
-      .filter(([from, to]) => linkEffectOf(fault, from, to, { ids: nodes, phase })?.cut === true)
+      .filter(([from, to]) => linkEffectOf(fault, from, to, { ids: nodes, phase })?.partitioned === true)
       .map(([from, to]) => `${from} ${to}`),
   )
   const found: Pick<Cut, 'sides' | 'oneWay'>[] = []

@@ -87,7 +87,7 @@ const powers: { readonly [kind: string]: Power } = {
   paused: 'paused',
   resumed: 'ok',
 }
-const unknownBadge: Badge = { fill: 'empty', pennant: false, tab: '', summary: '' }
+const unknownBadge: Badge = { fill: 'empty', isLeader: false, tab: '', summary: '' }
 
 /**
  * Creates an observer. Packets older than `retentionMs` are discarded; replays retain all of them. `clockOffsetsMs` has
@@ -175,7 +175,7 @@ export function above(
         own: false,
         selected: look.selected === id,
         fill: badge.fill,
-        pennant: badge.pennant,
+        pennant: badge.isLeader,
         tab: badge.tab === '' ? null : badge.tab,
         state: idle === null ? change.power : 'idle',
         ring: actedMs === null ? null : { fraction: Math.max(0, 1 - (nowMs - actedMs) / ACTED_MS) },

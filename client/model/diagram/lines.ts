@@ -1,5 +1,5 @@
 import type { Fact } from '#shared/sim/model/facts.ts'
-import type { FactNo, LatencyShape, MessageId, SimMs } from '#shared/sim/model/types.ts'
+import type { FactNo, LatencyDistribution, MessageId, SimMs } from '#shared/sim/model/types.ts'
 import type { StagePacket } from '../../stage/scene.ts'
 import type { Round } from '../replay/replay.ts'
 
@@ -26,7 +26,7 @@ export interface Line {
 }
 
 /** Returns the highest latency of a healthy network. For the unbounded `tail` shape, returns a high percentile. */
-export function healthyLatencyMsMax(latency: LatencyShape): SimMs {
+export function healthyLatencyMsMax(latency: LatencyDistribution): SimMs {
   switch (latency.shape) {
     case 'constant':
       return latency.ms

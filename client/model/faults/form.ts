@@ -2,7 +2,7 @@ import { isTargetWord, resolve, selectorsForRoles } from '#shared/chaos/targets.
 import type { Cast, TargetWord } from '#shared/chaos/targets.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 import type { Seed, Json, NodeId } from '#shared/sim/model/types.ts'
-import type { Fault, FaultField, FaultParams, Preset } from '#shared/sim/model/fault.ts'
+import type { Fault, FaultField, FaultParams, FaultPreset } from '#shared/sim/model/fault.ts'
 import { texts } from '../../texts/cockpit.ts'
 import { language } from '../../texts/language.ts'
 import { lengthText, secondsText } from '#shared/i18n/format.ts'
@@ -25,12 +25,12 @@ const isNodes = (field: FaultField): field is Extract<FaultField, { type: 'nodes
 export function durationsOf(fault: Fault): (number | null)[] {
   const minMs = fault.durationMsMax > LONG_FAULT_MS_MIN ? LONG_FAULT_MS_MIN : 0
   const allowed: (number | null)[] = durationsMs.filter(ms => ms >= minMs && ms <= fault.durationMsMax)
-  return fault.untilHealed ? [...allowed, null] : allowed
+  return fault.canLastUntilHealed ? [...allowed, null] : allowed
 }
 
 /** Returns the allowed duration nearest to `wantedMs`. */
 export function durationFor(fault: Fault, wantedMs: number | null): number | null {
-  if (wantedMs === null) return fault.untilHealed ? null : fault.durationMsMax
+  if (wantedMs === null) return fault.canLastUntilHealed ? null : fault.durationMsMax
   return Math.min(wantedMs, fault.durationMsMax)
 }
 
@@ -97,9 +97,13 @@ export function asksWhoLeads(
 }
 
 /** Returns the fault's presets. In a leaderless mission, those that mention the leader are retitled or omitted. */
-export const presetsFor = ({ presets }: Fault, unled: boolean): Preset[] =>
+export const presetsFor = ({ presets }: Fault, unled: boolean): FaultPreset[] =>
   presets.flatMap(preset =>
-    !unled || preset.unled === undefined ? [preset] : preset.unled === null ? [] : [{ ...preset, title: preset.unled }],
+    !unled || preset.leaderlessTitle === undefined
+      ? [preset]
+      : preset.leaderlessTitle === null
+        ? []
+        : [{ ...preset, title: preset.leaderlessTitle }],
   )
 
 export interface NodeChoice {

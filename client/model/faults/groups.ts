@@ -25,7 +25,9 @@ export function groupOf(fault: Fault): FaultGroup {
   if (fault.node !== undefined) return 'nodes'
   const params = paramsFor(fault, defaultFormValues(fault), castOf(trialNodes, 'A', 0))
   const cuts = trialNodes.some(from =>
-    trialNodes.some(to => to !== from && fault.link?.(params, from, to, { ids: trialNodes, phase: 0 })?.cut === true),
+    trialNodes.some(
+      to => to !== from && fault.link?.(params, from, to, { ids: trialNodes, phase: 0 })?.partitioned === true,
+    ),
   )
   return cuts ? 'network' : 'messages'
 }

@@ -2,8 +2,8 @@ import { faults } from '../../localized/faults.ts'
 import { describeFaultRefusal } from '../../localized/refusals.ts'
 import { partition } from '#shared/faults/network/partition.ts'
 import type { Fault, FaultParams } from '#shared/sim/model/fault.ts'
-import { notAllowed, reach, wrongParams } from '#shared/sim/fault-check.ts'
-import type { Allowing } from '#shared/sim/fault-check.ts'
+import { checkFaultAllowed, computeFaultScope, validateFaultParams } from '#shared/sim/fault-check.ts'
+import type { FaultPermissions } from '#shared/sim/fault-check.ts'
 import type { Json, NodeId } from '#shared/sim/model/types.ts'
 import type { StageAim } from '../../stage/scene.ts'
 import { texts } from '../../texts/cockpit.ts'
@@ -14,17 +14,22 @@ export type Preview =
   | { refusal: null; aim: StageAim; touches: string; sentence: string; composes: string }
 
 /** Previews a fault with resolved parameters on a cluster, subject to what the mission allows. */
-export function previewOf(fault: Fault, params: FaultParams, nodes: readonly NodeId[], mission: Allowing): Preview {
+export function previewOf(
+  fault: Fault,
+  params: FaultParams,
+  nodes: readonly NodeId[],
+  mission: FaultPermissions,
+): Preview {
   const refusal = refusalOf(fault, params, nodes, mission)
   if (refusal !== null) return { refusal }
-  const aim = reach(fault, params, nodes)
+  const aim = computeFaultScope(fault, params, nodes)
   if (aim.nodes.length + aim.links.length === 0) return { refusal: texts.faults.nobody }
   return {
     refusal: null,
     aim,
     touches: describeReach(aim, nodes.length),
     sentence: fault.sentence(params),
-    composes: fault.composes,
+    composes: fault.compositionHelp,
   }
 }
 
@@ -36,13 +41,13 @@ export function refusalOf(
   fault: Fault,
   params: FaultParams,
   nodes: readonly NodeId[],
-  mission: Allowing,
+  mission: FaultPermissions,
 ): string | null {
-  const forbidden = notAllowed(fault, params, mission)
+  const forbidden = checkFaultAllowed(fault, params, mission)
   if (forbidden !== null) return describeFaultRefusal(forbidden, faults)
   const empty = Object.entries(fault.fields).find(([name, field]) => field.type === 'nodes' && isEmpty(params[name]))
   if (empty !== undefined && 'label' in empty[1]) return texts.faults.chooseOne(empty[1].label)
-  const wrong = wrongParams(fault, params, nodes)
+  const wrong = validateFaultParams(fault, params, nodes)
   return wrong === null ? null : describeFaultRefusal(wrong, faults)
 }
 
@@ -50,7 +55,7 @@ const isEmpty = (value: Json | undefined): boolean => Array.isArray(value) && va
 
 /** Returns the two sides of a partition and all links between them. */
 export const aimOfCut = (side: readonly NodeId[], nodes: readonly NodeId[]): StageAim => ({
-  ...reach(partition, { side: [...side] }, nodes),
+  ...computeFaultScope(partition, { side: [...side] }, nodes),
   sides: [side, nodes.filter(node => !side.includes(node))],
 })
 
@@ -58,7 +63,7 @@ const nodesOf = ({ nodes, links }: StageAim): Set<NodeId> => new Set([...nodes, 
 
 /** Returns the nodes that a fault affects, directly or at either end of a link. */
 export const touchedBy = (fault: Fault, params: FaultParams, nodes: readonly NodeId[]): ReadonlySet<NodeId> =>
-  nodesOf(reach(fault, params, nodes))
+  nodesOf(computeFaultScope(fault, params, nodes))
 
 /** Returns e.g. `Touches 4 of 20 directions, 5 of 5 nodes.` Both ends of an affected link count. */
 function describeReach(aim: StageAim, count: number): string {
@@ -73,8 +78,8 @@ function describeReach(aim: StageAim, count: number): string {
 }
 
 /** Returns why the mission allows none of the fault's presets, or null if it allows one. */
-export function neverAllowed(fault: Fault, mission: Allowing): string | null {
-  const reasons = fault.presets.map(preset => notAllowed(fault, preset.params, mission))
+export function neverAllowed(fault: Fault, mission: FaultPermissions): string | null {
+  const reasons = fault.presets.map(preset => checkFaultAllowed(fault, preset.params, mission))
   const first = reasons[0] ?? null
   return first === null || reasons.includes(null) ? null : describeFaultRefusal(first, faults)
 }

@@ -36,15 +36,16 @@ export function already(
   coming: readonly { step: PlanStep; atMs: SimMs }[],
   nowMs: SimMs,
 ): Already | null {
-  if (entry.does === undefined) return null
+  if (entry.faultType === undefined) return null
   const untilMs = runbook.find(({ atMs }) => atMs > entry.atMs)?.atMs ?? Infinity
   const isThen = (atMs: SimMs): boolean => atMs >= entry.atMs - EARLY_MS_MAX && atMs < untilMs
-  const same = faults.filter(fault => fault.type === entry.does && fault.startedMs <= nowMs)
-  const near = coming.filter(({ step, atMs }) => step.do === 'fault' && step.type === entry.does && isThen(atMs))
+  const same = faults.filter(fault => fault.type === entry.faultType && fault.startedMs <= nowMs)
+  const near = coming.filter(({ step, atMs }) => step.do === 'fault' && step.type === entry.faultType && isThen(atMs))
   const planned = near.find(({ atMs }) => atMs >= entry.atMs) ?? near.at(-1)
   // A plan may have several faults of one type. The entry matches the first from its time on, however late, up to the
   // next entry for that type.
-  const againMs = runbook.find(({ atMs, does }) => atMs > entry.atMs && does === entry.does)?.atMs ?? Infinity
+  const againMs =
+    runbook.find(({ atMs, faultType: does }) => atMs > entry.atMs && does === entry.faultType)?.atMs ?? Infinity
   const ran =
     same.find(fault => !byHand(fault) && fault.startedMs >= entry.atMs && fault.startedMs < againMs) ??
     same.find(fault => byHand(fault) && isThen(fault.startedMs)) ??
@@ -83,13 +84,13 @@ export function dueIn(
   let lastMs = 0
   return runbook.flatMap((entry): Due[] => {
     const by = already(runbook, entry, faults, coming, nowMs)
-    if (entry.does !== undefined)
+    if (entry.faultType !== undefined)
       lateMs =
         by?.how === 'waits' || (lateMs === null && (by === null || by.how === 'comes'))
           ? null
           : Math.max(0, (by?.atMs ?? 0) - entry.atMs)
     const atMs: SimMs | null = lateMs === null ? null : Math.max(lastMs, entry.atMs + lateMs)
-    if (entry.does !== undefined && !fitsRound(entry.atMs, endMs)) return []
+    if (entry.faultType !== undefined && !fitsRound(entry.atMs, endMs)) return []
     if (entry.atMs >= endMs || (atMs !== null && atMs >= endMs)) return []
     lastMs = atMs ?? lastMs
     return [{ entry, atMs }]
@@ -102,7 +103,7 @@ export const firstSentence = (text: string): string => /^.*?[.?!](?= |$)/.exec(t
 export function onlyCaused(due: readonly Due[], isCaused: (entry: RunbookEntry) => boolean): Due[] {
   let isIncluded = true
   return due.filter(({ entry }) => {
-    if (entry.does !== undefined) isIncluded = isCaused(entry)
+    if (entry.faultType !== undefined) isIncluded = isCaused(entry)
     return isIncluded
   })
 }

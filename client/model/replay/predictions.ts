@@ -35,7 +35,9 @@ export function foreseenIn({ replayed, mission, cursor }: Pick<Round, 'replayed'
       const crash = replayed.facts.findLast(fact => fact.kind === 'crashed' && fact.node === node && fact.atMs <= atMs)
       const self = crash === undefined ? undefined : cursor.at(crash.atMs - 1).selves[seat]
       const [recordedQuestion, own] =
-        self === undefined ? [] : [missionOf(header), mission].map(mission => predictionOf(mission.view(self).plate))
+        self === undefined
+          ? []
+          : [missionOf(header), mission].map(mission => predictionOf(mission.view(self).statePanel))
       const at = recordedQuestion?.options.indexOf(answer) ?? -1
       return {
         atMs,

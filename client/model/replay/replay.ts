@@ -78,7 +78,7 @@ export function leaderAt({ replayed, mission }: Round, atMs: SimMs): NodeId {
   const leaders = watchLeaders(mission)
   for (const fact of replayed.facts) {
     if (fact.atMs > atMs) break
-    leaders.take(fact)
+    leaders.onFact(fact)
   }
   return leaders.now()[0] ?? replayed.recording.header.nodes[0] ?? ''
 }

@@ -2,7 +2,7 @@ import { z } from 'zod'
 import type { SheetId } from '#shared/lesson/sheets/ids.ts'
 import { readWork } from '#shared/lesson/sheets/sheet-work.ts'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
-import { hexOfText } from '#shared/sim/engine/hash.ts'
+import { checksumHex } from '#shared/sim/engine/hash.ts'
 
 /** Most unacknowledged writes that a draft tracks. */
 export const UNANSWERED_MAX = 32
@@ -26,7 +26,7 @@ export function workIn(value: unknown, sheet: SheetId): SheetWork | null {
 }
 
 /** Returns a hash of the work that does not depend on field order. */
-export const fingerprint = (work: SheetWork): string => hexOfText(JSON.stringify(workIn(work, work.sheet) ?? work))
+export const fingerprint = (work: SheetWork): string => checksumHex(JSON.stringify(workIn(work, work.sheet) ?? work))
 
 /** Parses a value from browser storage as a draft of this sheet. Returns null if it is anything else. */
 export function draftIn(value: unknown, sheet: SheetId): Draft | null {

@@ -2,7 +2,7 @@ import type { Action, OpenField, Choice, Picked, Desk, MessageCard, Ticket } fro
 import type { Field } from '#shared/sim/model/fields.ts'
 import type { ActionSpec, Mission } from '#shared/sim/model/scenario.ts'
 import type { StudentView, MessageCardText } from '#shared/sim/model/shown/screen.ts'
-import type { InboxMessage, Level, NodeId, OpenRequest, Self, Shape } from '#shared/sim/model/types.ts'
+import type { InboxMessage, Level, NodeId, PendingRequest, Self, MissionTypes } from '#shared/sim/model/types.ts'
 import { describeRefusal } from '../../localized/refusals.ts'
 import { texts } from '../../texts/play.ts'
 import { dialsOf } from './sliders.ts'
@@ -18,8 +18,8 @@ const freshMs = 6_000
 /** Age at which an unanswered message stops counting as pending. It can still be selected. */
 const waitsMs = 20_000
 
-type Spec = ActionSpec<Shape, Shape['action']>
-type On = InboxMessage | OpenRequest | null
+type Spec = ActionSpec<MissionTypes, MissionTypes['action']>
+type On = InboxMessage | PendingRequest | null
 
 const names = (fields: Spec['fields'], type: Field['type']): string | null =>
   Object.keys(fields).find(name => fields[name]?.type === type) ?? null
@@ -30,9 +30,9 @@ const names = (fields: Spec['fields'], type: Field['type']): string | null =>
  */
 export function defaultTargetPeer(view: StudentView, picked: NodeId | null): NodeId | null {
   if (picked !== null && Object.hasOwn(view.peers, picked)) return picked
-  if (view.aim !== undefined && view.aim !== null) return view.aim
-  const leaders = Object.entries(view.peers).filter(([, peer]) => peer.pennant && peer.belief === 'alive')
-  return leaders.sort(([, a], [, b]) => (b.heardAtMs ?? 0) - (a.heardAtMs ?? 0))[0]?.[0] ?? null
+  if (view.defaultTarget !== undefined && view.defaultTarget !== null) return view.defaultTarget
+  const leaders = Object.entries(view.peers).filter(([, peer]) => peer.isLeader && peer.belief === 'alive')
+  return leaders.sort(([, a], [, b]) => (b.lastHeardAtMs ?? 0) - (a.lastHeardAtMs ?? 0))[0]?.[0] ?? null
 }
 
 function choicesOf(
@@ -43,7 +43,7 @@ function choicesOf(
   on: On,
   target: NodeId | null,
 ): Choice[] {
-  const filled = level === 'L0' ? {} : (spec.fill?.(self, on) ?? {})
+  const filled = level === 'L0' ? {} : (spec.autofill?.(self, on) ?? {})
   const action: Action = { kind, ...filled }
   const asks: OpenField[] = []
   let aimed = false
@@ -54,7 +54,7 @@ function choicesOf(
         if (on !== null) action[name] = on.n
         break
       case 'peer':
-        if (target === null || spec.row !== undefined) asks.push({ name, field })
+        if (target === null || spec.shortcutOptions !== undefined) asks.push({ name, field })
         else {
           action[name] = target
           aimed = true
@@ -77,7 +77,7 @@ function choicesOf(
     return {
       ...own,
       fills: Object.keys(filled),
-      now: spec.now?.(self, target) ?? {},
+      now: spec.currentValues?.(self, target) ?? {},
       refusal: refusal === null ? null : describeRefusal(refusal, mission),
       warning: ready && level !== 'L0' ? (spec.warning?.(self, own.action) ?? null) : null,
     }
@@ -89,13 +89,15 @@ function choicesOf(
     : (spec.consequence?.(self, on, aimed ? target : null) ?? (aimed && target !== null ? texts.toPeer(target) : null))
   const [{ name, field } = { name: '', field: null }] = asks
   const few = field?.type === 'choice' && field.options.length <= OPTIONS_MAX ? field : null
-  const options = spec.row?.(self) ?? few?.options
+  const options = spec.shortcutOptions?.(self) ?? few?.options
   if (asks.length !== 1 || options === undefined)
-    return [choice({ id, number: spec.key ?? null, label: spec.label(self), consequence, action, asks, inRow: false })]
+    return [
+      choice({ id, number: spec.shortcut ?? null, label: spec.label(self), consequence, action, asks, inRow: false }),
+    ]
   const row = options.flatMap((word, at) =>
     word === null
       ? []
-      : { word, at, ...(spec.option?.(self, word) ?? { label: few?.names?.[word] ?? word, consequence }) },
+      : { word, at, ...(spec.optionLabel?.(self, word) ?? { label: few?.names?.[word] ?? word, consequence }) },
   )
   // The labels are part of each id, so that a changed question yields different buttons. Shortcuts depend on an
   // option's original index, and so do not shift when other options are missing.
@@ -103,12 +105,12 @@ function choicesOf(
   return row.map(({ word, at, label, consequence: does }) =>
     choice({
       id: `${id} ${word} of ${field?.type === 'integer' ? label : about}`,
-      number: spec.key === undefined ? null : spec.key + at,
+      number: spec.shortcut === undefined ? null : spec.shortcut + at,
       label,
       consequence: does,
       action: { ...action, [name]: field?.type === 'integer' ? Number(word) : word },
       asks: [],
-      inRow: spec.row === undefined,
+      inRow: spec.shortcutOptions === undefined,
     }),
   )
 }
@@ -133,7 +135,7 @@ export function deskOf(mission: Mission, self: Self, level: Level, before: Picke
             ? names(fields, 'letter') === null && names(fields, 'request') === null
             : names(fields, type) !== null) && !byItself(kind),
       )
-      .filter(([, spec]) => spec.offered(self, on))
+      .filter(([, spec]) => spec.isOffered(self, on))
       .flatMap(one => choicesOf(mission, one, self, level, on, aim))
 
   const messages = latest(mission, self).map(({ letter: message, times }) => {
@@ -158,7 +160,7 @@ export function deskOf(mission: Mission, self: Self, level: Level, before: Picke
       each.letter.n === before.letter && each.choices.length > 0 && (each.waits || each.letter.n === before.taken),
   )
   const activeMessage = stillSelected ?? messages.find(each => each.waits) ?? null
-  const due = requests.filter(({ early, request }) => early !== true || request.n === before.takenRequest)
+  const due = requests.filter(({ isEarly: early, request }) => early !== true || request.n === before.takenRequest)
   const first = due.length === 0 ? requests : due
   const hotRequest = isPolicy ? null : (first.find(each => each.request.n === before.request) ?? first[0] ?? null)
   const room = KEYS_MAX - Math.min(dock.length, KEYS_MAX)
@@ -243,7 +245,7 @@ export function emptyDesk(view: StudentView): Desk {
 function latest(mission: Mission, self: Self): { letter: InboxMessage; times: number }[] {
   const found = new Map<string, { letter: InboxMessage; times: number }>()
   for (const message of [...self.inbox].reverse()) {
-    const about = mission.messages[message.body.kind]?.about(message.body) ?? String(message.n)
+    const about = mission.messages[message.body.kind]?.subject(message.body) ?? String(message.n)
     const key = `${message.from} ${message.body.kind} ${about}`
     const same = found.get(key)
     if (same === undefined) found.set(key, { letter: message, times: 1 })

@@ -3,7 +3,7 @@
 import type { ReadonlySignal } from '@preact/signals'
 import type { Field } from '#shared/sim/model/fields.ts'
 import type { StudentView, MessageCardText } from '#shared/sim/model/shown/screen.ts'
-import type { Json, InboxMessage, NodeId, OpenRequest, Shape } from '#shared/sim/model/types.ts'
+import type { Json, InboxMessage, NodeId, PendingRequest, MissionTypes } from '#shared/sim/model/types.ts'
 import type { Did } from './known.ts'
 
 /** A numeric parameter of the node, shown as a slider. */
@@ -70,7 +70,7 @@ export interface Hands {
 /** A field of an action that the student must fill in. */
 export type OpenField = { name: string; field: Extract<Field, { type: 'integer' | 'choice' | 'peer' | 'stamp' }> }
 
-export type Action = Shape['action'] & { [field: string]: Json }
+export type Action = MissionTypes['action'] & { [field: string]: Json }
 
 /** A button and the action that it performs. */
 export interface Choice {
@@ -105,11 +105,11 @@ export interface MessageCard {
 }
 
 export interface Ticket {
-  request: OpenRequest
+  request: PendingRequest
   command: string
-  hold: string
+  waitReason: string
   /** It is too early to act on the request. */
-  early?: boolean
+  isEarly?: boolean
   /** Text to show instead of the time until the deadline. */
   countdown?: string
   hot: boolean

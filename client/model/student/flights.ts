@@ -26,7 +26,7 @@ export function makeFlights(): Flights {
         to: sent ? one.to : self.id,
         family: spec.family,
         letter: spec.letter,
-        hollow: spec.hollow?.(one.body) ?? false,
+        hollow: spec.isHollow?.(one.body) ?? false,
         departMs: atMs,
         arriveMs: sent ? atMs + departShownMs : atMs,
         fate: sent ? 'fades' : 'arrives',

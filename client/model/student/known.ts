@@ -2,7 +2,7 @@ import type { ReadonlySignal, Signal } from '@preact/signals'
 import type { QualitySummary, Score } from '#shared/analysis/public-figures.ts'
 import type { Moment } from '#shared/recording/seat-replay.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import type { ClockMs, Level, Self, Shape } from '#shared/sim/model/types.ts'
+import type { ClockMs, Level, Self, MissionTypes } from '#shared/sim/model/types.ts'
 import type { MetricsUpdate, ToClient } from '#shared/wire/messages.ts'
 import type { QuestionView } from '#shared/wire/question.ts'
 import type { StagePacket } from '../../stage/scene.ts'
@@ -37,7 +37,7 @@ export interface Crash {
  * The result of the student's queued actions: the node performed this one, refused the oldest, has none left, or is
  * paused with these waiting.
  */
-export type Did = Shape['action'] | 'refused' | 'nothing left' | { waiting: readonly Shape['action'][] }
+export type Did = MissionTypes['action'] | 'refused' | 'nothing left' | { waiting: readonly MissionTypes['action'][] }
 
 /** Everything that a student's page has received. */
 export interface Student {

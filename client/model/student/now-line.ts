@@ -13,7 +13,7 @@ const ended = (text: string): string => (/[.?!]$/.test(text) ? text : `${text}.`
 export function nowLine(desk: Desk, clockMs: ClockMs): { seen: string[]; spoken: string; verbs: string[] } {
   const ticket = desk.tickets.find(each => each.hot && each.choices.length > 0)
   const card = desk.cards.find(each => each.state === 'hot')
-  const { ring, now, nowAbout, aim = null } = desk.view
+  const { countdown: ring, prompt: now, suggestedAction: nowAbout, defaultTarget: aim = null } = desk.view
   const parts: { seen: string; spoken: string; verbs: string[] }[] = []
   const add = (seen: string, spoken = seen, verbs: string[] = []): void => {
     parts.push({ seen: ended(seen), spoken: ended(spoken), verbs })

@@ -32,7 +32,7 @@ function peerNode(id: NodeId, view: StudentView, now: SceneNow): StageNode {
   // A crashed node knows nothing about its peers.
   if (now.crashed)
     return { ...base, fill: 'empty', pennant: false, state: 'silent', ring: null, freshness: 0, lines: [] }
-  if (peer === undefined || peer.heardAtMs === null) {
+  if (peer === undefined || peer.lastHeardAtMs === null) {
     return {
       ...base,
       fill: 'empty',
@@ -46,8 +46,8 @@ function peerNode(id: NodeId, view: StudentView, now: SceneNow): StageNode {
           : [texts.notHeard, texts.nothingSince],
     }
   }
-  const silentMs = now.clockMs - peer.heardAtMs
-  const freshness = share(peer.patienceMs - silentMs, peer.patienceMs)
+  const silentMs = now.clockMs - peer.lastHeardAtMs
+  const freshness = share(peer.suspectAfterMs - silentMs, peer.suspectAfterMs)
   if (peer.belief === 'suspected') {
     return {
       ...base,
@@ -61,7 +61,7 @@ function peerNode(id: NodeId, view: StudentView, now: SceneNow): StageNode {
   }
   // Even without suspecting a silent peer, a node does not know that it is alive.
   const statusLines =
-    silentMs > peer.patienceMs
+    silentMs > peer.suspectAfterMs
       ? [texts.silentFor(secondsText(silentMs, 'running')), texts.threeCauses]
       : [
           ...(silentMs > (peer.aliveMs ?? Infinity) ? [] : [texts.alive]),
@@ -69,11 +69,11 @@ function peerNode(id: NodeId, view: StudentView, now: SceneNow): StageNode {
         ]
   // A low frame fits only the first line. For a responsive peer, its note is more useful than "alive".
   const inFrame = (note: string): string[] =>
-    silentMs > peer.patienceMs ? [...statusLines.slice(0, 1), note] : [note, ...statusLines.slice(0, 1)]
+    silentMs > peer.suspectAfterMs ? [...statusLines.slice(0, 1), note] : [note, ...statusLines.slice(0, 1)]
   return {
     ...base,
     fill: peer.fill,
-    pennant: peer.pennant,
+    pennant: peer.isLeader,
     state: 'ok',
     ring: { fraction: freshness },
     freshness,
@@ -83,7 +83,7 @@ function peerNode(id: NodeId, view: StudentView, now: SceneNow): StageNode {
 
 /** Builds the student's scene: their node in the centre, and its peers as the node believes them to be. */
 export function sceneOf(own: NodeId, peers: readonly NodeId[], view: StudentView, now: SceneNow): StageScene {
-  const { ring } = view
+  const { countdown: ring } = view
   const leftMs = ring === null ? 0 : Math.max(0, ring.dueMs - now.clockMs)
   const self: StageNode = {
     id: own,
@@ -91,7 +91,7 @@ export function sceneOf(own: NodeId, peers: readonly NodeId[], view: StudentView
     own: true,
     selected: false,
     fill: view.fill,
-    pennant: view.pennant,
+    pennant: view.isLeader,
     tab: null,
     freshness: 1,
     state: now.crashed ? 'crashed' : 'ok',

@@ -2,7 +2,7 @@ import { signal } from '@preact/signals'
 import type { ReadonlySignal } from '@preact/signals'
 import type { Field } from '#shared/sim/model/fields.ts'
 import type { ActionSpec, Mission } from '#shared/sim/model/scenario.ts'
-import type { NodeId, Self, Shape } from '#shared/sim/model/types.ts'
+import type { NodeId, Self, MissionTypes } from '#shared/sim/model/types.ts'
 import type { MetricsUpdate } from '#shared/wire/messages.ts'
 import { texts } from '../../texts/play.ts'
 import type { Action, Hands, Dial } from './desk.ts'
@@ -13,13 +13,13 @@ export const REST_MS = 300
 /** The same limit as for buttons. */
 const DIALS_MAX = 6
 
-type Spec = ActionSpec<Shape, Shape['action']>
+type Spec = ActionSpec<MissionTypes, MissionTypes['action']>
 type Integer = Extract<Field, { type: 'integer' }>
 const isNumber = (entry: [string, Field]): entry is [string, Integer] => entry[1].type === 'integer'
 
 /** Returns whether an action only sets numeric parameters and can report their current values. */
 const setsNumbers = (spec: Spec): boolean =>
-  spec.now !== undefined &&
+  spec.currentValues !== undefined &&
   Object.values(spec.fields).some(({ type }) => type === 'integer') &&
   Object.values(spec.fields).every(({ type }) => type === 'integer' || type === 'peer')
 const asksPeer = ({ fields }: Spec): string | null =>
@@ -56,11 +56,11 @@ export function dialsOf(mission: Mission, self: Self, target: NodeId | null): Di
       const picked = target !== null && self.peers.includes(target) ? target : null
       if (peer !== null && picked === null) return []
       const numbers = Object.entries(spec.fields).filter(isNumber)
-      const now = spec.now?.(self, picked) ?? {}
+      const now = spec.currentValues?.(self, picked) ?? {}
       const values = Object.fromEntries(numbers.map(([name, field]) => [name, now[name] ?? field.defaultValue]))
       const action: Action = { kind, ...values, ...(peer === null || picked === null ? {} : { [peer]: picked }) }
       const group = peer === null ? kind : `${kind} ${picked}`
-      const handBack = (spec.handBack?.(self, picked) ?? null) as readonly Action[] | null
+      const handBack = (spec.resetToAuto?.(self, picked) ?? null) as readonly Action[] | null
       return numbers.map(([name, field]) => ({
         id: `${group} ${name}`,
         group,

@@ -2,9 +2,9 @@ import { wrongFork } from '#shared/fork/change.ts'
 import type { Change, ForkPlan, InputNo } from '#shared/fork/change.ts'
 import { inputsOf } from '#shared/recording/format.ts'
 import type { RecordedAction } from '#shared/sim/model/inputs.ts'
-import { idOf } from '#shared/sim/engine/inbox.ts'
+import { inboxMessageId } from '#shared/sim/engine/inbox.ts'
 import type { ActionSpec } from '#shared/sim/model/scenario.ts'
-import type { InboxMessage, NodeId, OpenRequest, Self, Shape, SimMs } from '#shared/sim/model/types.ts'
+import type { InboxMessage, NodeId, PendingRequest, Self, MissionTypes, SimMs } from '#shared/sim/model/types.ts'
 import { texts as all } from '../../texts/replay.ts'
 import { openAction, sameAction, describeAction } from './open-action.ts'
 import type { OpenAction, Values } from './open-action.ts'
@@ -164,10 +164,10 @@ export function decidedAs(
 }
 
 function withFills(round: Round, self: Self, action: RecordedAction): RecordedAction {
-  const spec = (round.mission.actions as { readonly [kind: string]: ActionSpec<Shape, Shape['action']> | undefined })[
-    action.kind
-  ]
-  return { ...spec?.fill?.(self, onOf(round, self, action)), ...action }
+  const spec = (
+    round.mission.actions as { readonly [kind: string]: ActionSpec<MissionTypes, MissionTypes['action']> | undefined }
+  )[action.kind]
+  return { ...spec?.autofill?.(self, onOf(round, self, action)), ...action }
 }
 
 /** Returns the other actions that were offered for the same message or request. */
@@ -175,22 +175,22 @@ function othersOf(round: Round, self: Self, action: RecordedAction): OpenAction[
   const about = action.letter !== undefined ? 'letter' : action.request !== undefined ? 'request' : null
   const on = about === null ? null : onOf(round, self, action)
   if (about === null || on === null) return []
-  const specs: { readonly [kind: string]: ActionSpec<Shape, Shape['action']> } = round.mission.actions
+  const specs: { readonly [kind: string]: ActionSpec<MissionTypes, MissionTypes['action']> } = round.mission.actions
   return Object.entries(specs).flatMap(([kind, spec]): OpenAction[] => {
     const name = Object.keys(spec.fields).find(field => spec.fields[field]?.type === about)
-    return kind === action.kind || name === undefined || !spec.offered(self, on)
+    return kind === action.kind || name === undefined || !spec.isOffered(self, on)
       ? []
-      : [openAction(spec, self, { kind, ...spec.fill?.(self, on), [name]: action[about] })]
+      : [openAction(spec, self, { kind, ...spec.autofill?.(self, on), [name]: action[about] })]
   })
 }
 
 /** Finds the message or request that an action refers to in the node's state. */
-function onOf(round: Round, self: Self, action: RecordedAction): InboxMessage | OpenRequest | null {
+function onOf(round: Round, self: Self, action: RecordedAction): InboxMessage | PendingRequest | null {
   const { facts } = round.replayed
   const came = facts.find(
     fact =>
       fact.node === self.id &&
-      ((fact.kind === 'delivered' && idOf(fact) === action.letter) ||
+      ((fact.kind === 'delivered' && inboxMessageId(fact) === action.letter) ||
         (fact.kind === 'requested' && fact.request === action.request)),
   )
   if (came?.kind === 'delivered') return self.inbox.find(({ n }) => n === came.letter) ?? null

@@ -38,7 +38,7 @@ export function addedFault(
  */
 export function otherPlayer(round: Round, node: NodeId, belief: string | null): Alternative {
   const seat = round.replayed.recording.header.nodes.indexOf(node)
-  const idea = belief === null ? '' : (round.mission.misconceptions[belief]?.idea ?? belief)
+  const idea = belief === null ? '' : (round.mission.misconceptions[belief]?.statement ?? belief)
   return {
     key: `play ${seat} ${belief ?? ''}`,
     label: belief === null ? texts.good(node) : texts.believes(node, idea),

@@ -1,17 +1,17 @@
 import { foundBy, originOf } from '#shared/fork/run.ts'
 import type { InputNo } from '#shared/fork/change.ts'
 import { inputsOf } from '#shared/recording/format.ts'
-import { stampText } from '#shared/sim/model/fields.ts'
+import { formatLogicalTimestamp } from '#shared/sim/model/fields.ts'
 import type { RecordedAction } from '#shared/sim/model/inputs.ts'
 import type { ActionSpec, Mission } from '#shared/sim/model/scenario.ts'
-import type { Json, Self, Shape } from '#shared/sim/model/types.ts'
+import type { Json, Self, MissionTypes } from '#shared/sim/model/types.ts'
 import { describeRefusal } from '../../localized/refusals.ts'
 import { texts } from '../../texts/replay.ts'
 import type { OpenField } from '../student/desk.ts'
 import { valueText } from '../student/sliders.ts'
 import type { Round } from '../replay/replay.ts'
 
-type Spec = ActionSpec<Shape, Shape['action']>
+type Spec = ActionSpec<MissionTypes, MissionTypes['action']>
 export type Values = { readonly [name: string]: Json }
 
 /** An action with fields that the user must still fill in, such as a timeout or the peer to suspect. */
@@ -28,7 +28,7 @@ export interface OpenAction {
 /** Wraps a partial action. Its missing fields are left for the user to fill in. */
 export function openAction(spec: Spec, self: Self, action: RecordedAction): OpenAction {
   const asks = editableFields(spec).filter(({ name }) => action[name] === undefined)
-  const now = spec.now?.(self, null) ?? {}
+  const now = spec.currentValues?.(self, null) ?? {}
   return {
     action,
     label: spec.label(self),
@@ -91,7 +91,7 @@ function valueOf(field: OpenField['field'], value: Json): string {
     case 'peer':
       return String(value)
     case 'stamp':
-      return stampText(value as number[])
+      return formatLogicalTimestamp(value as number[])
   }
 }
 

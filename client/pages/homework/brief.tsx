@@ -40,7 +40,7 @@ export function Brief({ homework, onPlay }: { homework: Homework; onPlay: () => 
           </dd>
           <dt>{texts.round}</dt>
           <dd>
-            {texts.roundIs(exercise.minutes, exercise.nodes - 1)} {role?.youAre}
+            {texts.roundIs(exercise.minutes, exercise.nodes - 1)} {role?.description}
           </dd>
           <dt>{common.levels[exercise.level]}</dt>
           <dd>{playTexts.levels[exercise.level]}</dd>

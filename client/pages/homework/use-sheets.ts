@@ -2,7 +2,7 @@ import { playSteps } from '#shared/lesson/homework/play.ts'
 import { answersOf, blankSheetSteps, withAnswers } from '#shared/lesson/homework/sheets.ts'
 import { sheetOf } from '#shared/lesson/sheets/registry.ts'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
-import { hexOfText } from '#shared/sim/engine/hash.ts'
+import { checksumHex } from '#shared/sim/engine/hash.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import { useSteps } from '../../components/hooks/use-steps.ts'
 import type { Homework, Attempt } from './homework.ts'
@@ -12,7 +12,7 @@ import type { Homework, Attempt } from './homework.ts'
  * answers; others have their own, so a new attempt never loses answers.
  */
 const formOf = ({ sheet, given }: SheetWork): string =>
-  `${sheet} ${hexOfText(JSON.stringify(sheetOf(sheet).blank(given)))}`
+  `${sheet} ${checksumHex(JSON.stringify(sheetOf(sheet).blank(given)))}`
 
 function* blankSteps({ task }: Homework, { solution }: Attempt): Generator<unknown, SheetWork[], void> {
   const played = yield* playSteps(task.mission, task.exercise, solution.moves)

@@ -11,16 +11,16 @@ import { LostBanner, Top } from './round/top.tsx'
 import { missionHasClients, nodeHasClients } from '../../model/cluster/has-clients.ts'
 import { inRole } from '#shared/missions/said-at.ts'
 import { ownChoices } from '../../model/cluster/own-choices.ts'
-import { timingsOf } from '#shared/sim/create.ts'
+import { initialTimings } from '#shared/sim/create.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { texts as common } from '../../texts/common.ts'
 import { wrongCostsIn } from '#shared/analysis/earned.ts'
-import { positionOf } from '#shared/sim/model/shown/position.ts'
+import { findPosition } from '#shared/sim/model/shown/position.ts'
 
 /** Shows the class's settings, for a mission that prices its responses. */
 function Prices({ mission, lobby: { level, clusterSize, chosen } }: { mission: Mission; lobby: LobbyView }) {
   if (mission.pay.priceOf === undefined) return null
-  const round = timingsOf(mission, level, clusterSize, chosen)
+  const round = initialTimings(mission, level, clusterSize, chosen)
   return (
     <p class="quiet">
       {ownChoices(mission).map(([name, { label }]) => `${label} ${round[name]}. `)}
@@ -37,7 +37,7 @@ export function Briefing({ game, lobby }: { game: Game; lobby: LobbyView }) {
   const own = place?.node ?? ''
   const whole = missionNow(lobby.missionId)
   const mission = whole && inRole(whole, roles[own])
-  const position = positionOf(whole, lobby.position)
+  const position = findPosition(whole, lobby.position)
   const role = mission?.lesson.roles?.[roles[own] ?? '']
   return (
     <div class="play">
@@ -67,7 +67,7 @@ export function Briefing({ game, lobby }: { game: Game; lobby: LobbyView }) {
               <NodeGlyph letter={place.node} own sizePx={96} />
               <p>
                 <b>{texts.youAre(place.node)}</b>
-                {role && <strong translate>{role.youAre}</strong>}
+                {role && <strong translate>{role.description}</strong>}
                 <span>
                   <b>{texts.levelName(lobby.level)}</b> {texts.levels[lobby.level]}
                 </span>

@@ -24,7 +24,7 @@ import { useSteps } from '../../components/hooks/use-steps.ts'
 import { SheetLinks } from '../../components/sheets/sheet-links.tsx'
 import { sheetPath } from '../../link/page/sheet-address.ts'
 import { pathTo } from '../../link/page/paths.ts'
-import { positionOf } from '#shared/sim/model/shown/position.ts'
+import { findPosition } from '#shared/sim/model/shown/position.ts'
 
 export interface AfterProps {
   solo: Solo
@@ -65,7 +65,7 @@ export function After({ solo, onAgain, ways, offersSheets = true }: AfterProps) 
         </a>
         <div class="topbar-left">
           <h1>{texts.over}</h1>
-          <b>{(positionOf(mission, solo.choice.position) ?? mission).title}</b>
+          <b>{(findPosition(mission, solo.choice.position) ?? mission).title}</b>
         </div>
         <div class="topbar-right">{ways}</div>
       </header>

@@ -20,7 +20,7 @@ import { pathTo } from '../../link/page/paths.ts'
 import { RoleChoice, roleIn } from './role-choice.tsx'
 import { progressHere } from './opening.ts'
 import './choose.css'
-import { positionOf } from '#shared/sim/model/shown/position.ts'
+import { findPosition } from '#shared/sim/model/shown/position.ts'
 import { PositionField } from '../../components/position/position-field.tsx'
 
 /** The setup form for a solo round: mission, help level, faults and whether a peer has a hidden misconception. */
@@ -54,7 +54,7 @@ export function Choose({
   const change = (next: Partial<SoloChoice>): void => setChoice({ ...choice, ...next })
   const { mission } = choice
   const stop = stopOf(mission.id)
-  const position = positionOf(mission, choice.position)
+  const position = findPosition(mission, choice.position)
   const sizes = Array.from({ length: mission.nodes.max - mission.nodes.min + 1 }, (_, at) => mission.nodes.min + at)
   const wanted = useRef(mission.id)
   const pick = async (id: string): Promise<void> => {

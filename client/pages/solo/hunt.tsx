@@ -58,7 +58,7 @@ function Guess({ solo, hidden, onDone }: HuntProps) {
   const [node, setNode] = useState('')
   const [belief, setBelief] = useState('')
   const [done, setDone] = useState(false)
-  const idea = (id: string): string => mission.misconceptions[id]?.idea ?? id
+  const idea = (id: string): string => mission.misconceptions[id]?.statement ?? id
   if (done) {
     const clues = solo.botLogs.filter(({ isClue }) => isClue).slice(0, CLUES_MIN)
     const verdict = node !== hidden.node ? texts.wrong : belief === hidden.belief ? texts.right : texts.rightPeer

@@ -24,7 +24,7 @@ export function RoleChoice({ choice, onChange }: { choice: Chosen; onChange: (ro
         onChange={onChange}
         options={Object.entries(roles).map(([value, { name }]) => ({ value, label: name }))}
       />
-      <small>{roles[role]?.youAre}</small>
+      <small>{roles[role]?.description}</small>
     </div>
   )
 }

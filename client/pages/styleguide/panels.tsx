@@ -9,7 +9,7 @@ const PANELS: readonly Panel[] = [
     head: ['Key', 'Value', 'Version'],
     rows: [
       { key: 'x', cells: ['x', '103', '4'] },
-      { key: 'y', cells: ['y', '201', '2'], mark: true },
+      { key: 'y', cells: ['y', '201', '2'], highlighted: true },
     ],
     empty: 'None yet.',
   },

@@ -16,7 +16,7 @@ import { highlightSteps } from '#shared/reveal/highlight.ts'
 import { usePars } from '../../components/hooks/use-pars.ts'
 import { useRecordings } from '../../components/hooks/use-recordings.ts'
 import { useSteps } from '../../components/hooks/use-steps.ts'
-import { positionOf } from '#shared/sim/model/shown/position.ts'
+import { findPosition } from '#shared/sim/model/shown/position.ts'
 import { PositionEnd } from './position-end.tsx'
 
 /** Label of the "next" button at each step: the question, its answer, then the results of each cluster. */
@@ -40,7 +40,7 @@ export function AfterRound({
 }) {
   const ids = view.clusters.flatMap(({ recording }) => recording ?? [])
   const mission = allMissions[view.mission]
-  const position = positionOf(mission, view.position)
+  const position = findPosition(mission, view.position)
   const recordings = useRecordings(ids)
   const highlight = useSteps(
     () =>

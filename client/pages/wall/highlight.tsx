@@ -96,7 +96,7 @@ export function HighlightPicture({ highlight, mission }: { highlight: Highlight;
                   <PacketGlyph
                     family={spec.family}
                     letter={spec.letter}
-                    hollow={spec.hollow?.(body) ?? false}
+                    hollow={spec.isHollow?.(body) ?? false}
                     sizePx={40}
                   />
                 </g>

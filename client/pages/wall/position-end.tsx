@@ -1,5 +1,5 @@
 import type { Recording } from '#shared/recording/format.ts'
-import type { Closing } from '#shared/sim/model/shown/position.ts'
+import type { ClosingQuestion } from '#shared/sim/model/shown/position.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { PositionPicture, useEndings, Verdicts } from '../../components/position/closing.tsx'
 
@@ -11,7 +11,7 @@ export function PositionEnd({
   isAnswered,
 }: {
   mission: Mission
-  closing: Closing
+  closing: ClosingQuestion
   recordings: readonly Recording[] | null
   isAnswered: boolean
 }) {

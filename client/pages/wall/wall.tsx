@@ -19,7 +19,7 @@ import { lengthText } from '#shared/i18n/format.ts'
 import { ProjectorPoll } from './asking.tsx'
 import { AfterRound } from './after-round.tsx'
 import type { Par } from '#shared/report/par.ts'
-import { positionOf } from '#shared/sim/model/shown/position.ts'
+import { findPosition } from '#shared/sim/model/shown/position.ts'
 
 const BLANK = { kind: 'blank' } as const
 
@@ -124,7 +124,7 @@ function Head({ view, isOfMission = true, children }: HeadProps) {
 /** Shows the mission and its rules during the briefing. */
 function Briefing({ view }: { view: ProjectorView }) {
   const mission = allMissions[view.mission]
-  const position = positionOf(mission, view.position)
+  const position = findPosition(mission, view.position)
   return (
     <main class={position === undefined ? 'wall wall-briefing' : 'wall wall-briefing has-position'}>
       <Head view={view} />

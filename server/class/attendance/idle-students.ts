@@ -94,7 +94,7 @@ export class IdleStudents {
     }
     // A student cannot act while their node is paused.
     if (node.pausedAtMs !== null) return
-    const waits = node.up ? waitsFor(cluster.mission, node.level, cluster.sim.self(seat)) : NOTHING
+    const waits = node.isUp ? waitsFor(cluster.mission, node.level, cluster.sim.self(seat)) : NOTHING
     const forMs = (before?.forMs ?? 0) + (waits.rule === null ? 0 : passedMs)
     const isAwaited = awaitedMilestone(cluster.plans, cluster.nowMs, name => cluster.sim.hasReached(name)) !== null
     const isStoodIn = afterS > 0 && forMs >= Math.min(afterS * 1_000, isAwaited ? AWAITED_MS_MAX : Infinity)

@@ -1,7 +1,7 @@
 import type { Commanded } from '#shared/classroom/class-record.ts'
 import { registry } from '#shared/faults/index.ts'
-import { wrongStart } from '#shared/sim/fault-check.ts'
-import { canDouble, inTheAir } from '#shared/sim/network/caught-messages.ts'
+import { validateFaultStart } from '#shared/sim/fault-check.ts'
+import { canDuplicate, findInFlight } from '#shared/sim/network/caught-messages.ts'
 import { FAULTS_MAX } from '#shared/sim/model/limits.ts'
 import { MARKS_MAX, speedsAt } from '#shared/wire/messages.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
@@ -122,9 +122,9 @@ async function inThisRound(
       return null
     case 'catch': {
       const { message, copy, how } = command
-      const found = targets.map(({ sim }) => inTheAir(sim.world, message, copy))[0]
+      const found = targets.map(({ sim }) => findInFlight(sim.world, message, copy))[0]
       if (found === undefined) return 'That message has arrived, or was lost.'
-      if (how === 'double' && !canDouble(found.event)) return 'There are two of that message already.'
+      if (how === 'double' && !canDuplicate(found.event)) return 'There are two of that message already.'
       await round.enter(targets, atMs => ({ kind: 'catch', atMs, message, copy, how }), commandId)
       return null
     }
@@ -157,5 +157,5 @@ function wrongFault(
   if (fault === undefined) return 'There is no such fault.'
   if (cluster.ended) return `Cluster ${cluster.header.cluster} has ended.`
   if (cluster.sim.world.faults.length >= FAULTS_MAX) return `At most ${FAULTS_MAX} faults act on a cluster at a time.`
-  return wrongStart(fault, params, durationMs, cluster.sim.ids, cluster.mission)
+  return validateFaultStart(fault, params, durationMs, cluster.sim.ids, cluster.mission)
 }

@@ -34,7 +34,7 @@ interface ShareOf {
 /** Evaluates the objectives of the form "at most X in at least P percent of the seeds". */
 function sharesOf({ mission, metrics, seeds }: Totals): ShareOf[] {
   return [...metrics].flatMap(([id, { values }]) =>
-    (mission.metrics[id]?.shares ?? []).map(({ percent: wanted, atMost }) => {
+    (mission.metrics[id]?.percentileBounds ?? []).map(({ percent: wanted, atMost }) => {
       // A run without a value, e.g. because no leader was ever elected again, counts as outside every bound.
       const within = values.filter(value => value <= atMost).length
       return { id, wanted, atMost, within, met: within * 100 >= wanted * seeds }

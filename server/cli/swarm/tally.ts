@@ -54,7 +54,7 @@ function played(mission: Mission, plan: RoundPlan): Tally {
       { seed: plan.seed, settings, inputs },
       folds.map(({ id }, at) => ({ id, value: values[at] ?? null })),
     ) !== null
-  return { facts: sim.world.facts, broken, values, exposed, error: null }
+  return { facts: sim.world.factCount, broken, values, exposed, error: null }
 }
 
 /**
@@ -67,7 +67,7 @@ export function exposedBy(
   round: Round,
   values: readonly { id: string; value: number | null }[],
 ): Metric | null {
-  const { misses } = mission.misconceptions[rules] ?? {}
+  const { missesObjective: misses } = mission.misconceptions[rules] ?? {}
   const metric = misses === undefined ? undefined : mission.metrics[misses]
   if (
     misses === undefined ||
@@ -162,7 +162,7 @@ export class Totals {
     if (exposed) {
       this.exposedSeeds++
       this.#exposed ??= {
-        failure: { kind: 'figure', id: this.mission.misconceptions[this.rules]?.misses ?? '' },
+        failure: { kind: 'figure', id: this.mission.misconceptions[this.rules]?.missesObjective ?? '' },
         seed,
         atMs: null,
       }
@@ -173,7 +173,7 @@ export class Totals {
    * The first occurrence of the misconception's known failure. Null if it never occurred, and for the correct rules.
    */
   get found(): FirstFailure | null {
-    const breaks = this.mission.misconceptions[this.rules]?.breaks ?? []
+    const breaks = this.mission.misconceptions[this.rules]?.violates ?? []
     return this.#firstOf(breaks) ?? this.#exposed
   }
 

@@ -11,7 +11,7 @@ import { assert } from '#shared/sim/model/assert.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { start } from '#shared/sim/simulation.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import type { PlanBegun } from '#shared/wire/messages.ts'
@@ -119,7 +119,7 @@ export class Cluster {
     this.#digests = new Digests(entries)
     this.#leaders = watchLeaders(mission)
     this.quality = watchQuality(mission, () => this.sim)
-    this.sim = start({ mission, faults, sink: fact => this.#take(fact) }, header.seed, header.settings)
+    this.sim = startSimulation({ mission, faults, sink: fact => this.#take(fact) }, header.seed, header.settings)
     const inputs = inputsOf({ entries })
     this.pace = new Pace(0, inputs.findLast(input => input.kind === 'speed')?.speed ?? speed)
     for (const entry of entries) if (entry.t === 'watermark') this.durableMs = Math.max(this.durableMs, entry.toMs)
@@ -214,8 +214,8 @@ export class Cluster {
   #take(fact: Fact): void {
     this.facts.push(fact)
     this.footprint.take(fact)
-    this.#leaders.take(fact)
-    this.quality.take(fact)
+    this.#leaders.onFact(fact)
+    this.quality.onFact(fact)
     if (fact.kind === 'sent' && fact.arrivals.length > 0) this.#unshown.push(fact)
     this.#digests.check(fact.n, () => this.sim.digest())
     if (this.#digests.isDue(fact.n)) this.#events.entry({ t: 'digest', fact: fact.n, digest: this.sim.digest() })

@@ -5,7 +5,7 @@ import { runThrough } from '../../recording/run-steps.ts'
 import { AssertionFailed } from '../../sim/model/assert.ts'
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { Mission } from '../../sim/model/scenario.ts'
-import { start } from '../../sim/simulation.ts'
+import { startSimulation } from '../../sim/simulation.ts'
 import type { Simulation } from '../../sim/simulation.ts'
 import type { ClockMs, NodeId, SimMs } from '../../sim/model/types.ts'
 import type { NodeWorld } from '../../sim/model/world.ts'
@@ -37,7 +37,7 @@ export interface SeatQuality {
 
 export interface QualityWatch {
   /** Call from the simulation's sink with each fact, in order. */
-  take(fact: Fact): void
+  onFact(fact: Fact): void
   /** Returns the results so far for each seat that a student has played. Open offers are not counted. */
   result(): SeatQuality[]
 }
@@ -72,7 +72,7 @@ const newSeat = (): Seat => ({
   isHeld: false,
 })
 
-const isPlayed = (node: NodeWorld): boolean => node.playedBy === 'student' && node.up
+const isPlayed = (node: NodeWorld): boolean => node.playedBy === 'student' && node.isUp
 
 /** Turns new events into offers. A repeated offer replaces the earlier one but retains its start time. */
 function openOffers(mission: Mission, seat: Seat, node: NodeWorld): void {
@@ -105,8 +105,8 @@ function passTime(mission: Mission, seat: Seat, node: NodeWorld, nowMs: SimMs, c
 }
 
 function noteMachine(seat: Seat, node: NodeWorld, nowMs: SimMs): void {
-  seat.runs = node.up && node.pausedAtMs === null
-  if (!seat.runs || node.workMs > 0) seat.freeSinceMs = null
+  seat.runs = node.isUp && node.pausedAtMs === null
+  if (!seat.runs || node.processingMs > 0) seat.freeSinceMs = null
   else seat.freeSinceMs ??= nowMs
 }
 
@@ -140,7 +140,7 @@ function decide(mission: Mission, seat: Seat, node: NodeWorld, fact: FactOf<'act
 export function watchQuality(mission: Mission, simOf: () => Simulation): QualityWatch {
   const seats: Seat[] = []
   return {
-    take(fact) {
+    onFact(fact) {
       const sim = simOf()
       // A latecomer is not accountable for the seat's previous student.
       if (fact.kind === 'seat-changed' && fact.reason === 'latecomer') seats[sim.ids.indexOf(fact.node)] = newSeat()
@@ -181,7 +181,11 @@ export function* qualitySteps(
 ): Generator<void, SeatQuality[], void> {
   const { header, entries } = recording
   const watch = watchQuality(mission, () => sim)
-  const sim: Simulation = start({ mission, faults, sink: fact => watch.take(fact) }, header.seed, header.settings)
+  const sim: Simulation = startSimulation(
+    { mission, faults, sink: fact => watch.onFact(fact) },
+    header.seed,
+    header.settings,
+  )
   function* runTo(atMs: SimMs): Generator<void, void, void> {
     while (sim.world.nowMs < atMs && !sim.world.ended) {
       sim.runUntil(Math.min(atMs, sim.world.nowMs + SLICE_MS))

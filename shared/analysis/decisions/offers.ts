@@ -2,7 +2,15 @@ import { MIN_RNG } from '../../sim/engine/dice.ts'
 import type { Fact } from '../../sim/model/facts.ts'
 import type { ActionSpec, Mission } from '../../sim/model/scenario.ts'
 import { triggerOf } from '../../sim/model/types.ts'
-import type { FactNo, InboxMessage, NodeEvent, OpenRequest, Self, Shape, Trigger } from '../../sim/model/types.ts'
+import type {
+  FactNo,
+  InboxMessage,
+  NodeEvent,
+  PendingRequest,
+  Self,
+  MissionTypes,
+  Trigger,
+} from '../../sim/model/types.ts'
 import type { NodeWorld } from '../../sim/model/world.ts'
 import { waitingRules } from './pending-rules.ts'
 
@@ -11,7 +19,7 @@ import { waitingRules } from './pending-rules.ts'
 /** Node running time after which an unanswered offer counts as a decision to do nothing. */
 export const DECIDE_MS = 10_000
 
-type Action = Shape['action']
+type Action = MissionTypes['action']
 
 /** An event at a node, and the fact that records it. */
 export interface ObservedEvent {
@@ -53,7 +61,7 @@ export function eventOf(self: Self, fact: Fact): NodeEvent | null {
 
 /** Returns the offer key of a message. Duplicates have the same key. */
 export const questionOf = (mission: Mission, { from, body }: InboxMessage): string =>
-  `message ${body.kind} ${from} ${mission.messages[body.kind]?.about(body) ?? ''}`
+  `message ${body.kind} ${from} ${mission.messages[body.kind]?.subject(body) ?? ''}`
 
 /** Returns the offer key of an event. Events that lead to the same response to one request share a key. */
 function keyOf(mission: Mission, event: NodeEvent, acts: readonly Action[]): string {
@@ -65,21 +73,21 @@ function keyOf(mission: Mission, event: NodeEvent, acts: readonly Action[]): str
 
 /** Returns the actions that the buttons on a message or request would perform. */
 function keysOn(mission: Mission, self: Self, event: NodeEvent): Action[] {
-  const on: InboxMessage | OpenRequest | null =
+  const on: InboxMessage | PendingRequest | null =
     event.on === 'message' ? event.letter : event.on === 'request' ? event.request : null
   if (on === null) return []
   const type = event.on === 'message' ? 'letter' : 'request'
-  const specs: { readonly [kind: string]: ActionSpec<Shape, Action> } = mission.actions
+  const specs: { readonly [kind: string]: ActionSpec<MissionTypes, Action> } = mission.actions
   return Object.entries(specs).flatMap(([kind, spec]) => {
     const [name, field] = Object.entries(spec.fields).find(([, one]) => one.type === type) ?? []
     if (name === undefined || field === undefined) return []
     const isForOthers =
       field.type === 'letter' &&
       event.on === 'message' &&
-      field.of.length > 0 &&
-      !field.of.includes(event.letter.body.kind)
-    if (isForOthers || !spec.offered(self, on)) return []
-    return [{ kind, [name]: on.n, ...spec.fill?.(self, on) } as Action]
+      field.kinds.length > 0 &&
+      !field.kinds.includes(event.letter.body.kind)
+    if (isForOthers || !spec.isOffered(self, on)) return []
+    return [{ kind, [name]: on.n, ...spec.autofill?.(self, on) } as Action]
   })
 }
 

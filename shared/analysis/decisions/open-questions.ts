@@ -1,5 +1,5 @@
 import { MIN_RNG } from '../../sim/engine/dice.ts'
-import type { Level, NodeEvent, OpenRequest, Self, Shape } from '../../sim/model/types.ts'
+import type { Level, NodeEvent, PendingRequest, Self, MissionTypes } from '../../sim/model/types.ts'
 import type { Mission } from '../../sim/model/scenario.ts'
 import { dueTimers } from './waiting.ts'
 import { questionOf } from './offers.ts'
@@ -10,15 +10,15 @@ export interface OpenQuestion {
   /** Stable while the task is pending, and the same for a duplicate of its message. */
   key: string
   /** What a correct rule would do. Null for a client request that it would leave waiting. */
-  action: Shape['action'] | null
+  action: MissionTypes['action'] | null
   /** True if there is only one correct action, as for a routine or message handling. */
   isHandWork: boolean
 }
 
 /** Returns true if a request offers an action that the help level does not automate. */
-const hasKeyFor = ({ actions, levels }: Mission, level: Level, self: Self, request: OpenRequest): boolean =>
+const hasKeyFor = ({ actions, levels }: Mission, level: Level, self: Self, request: PendingRequest): boolean =>
   Object.entries(actions).some(
-    ([kind, spec]) => 'request' in spec.fields && !levels[level].includes(kind) && spec.offered(self, request),
+    ([kind, spec]) => 'request' in spec.fields && !levels[level].includes(kind) && spec.isOffered(self, request),
   )
 
 /**
@@ -39,7 +39,7 @@ export function openQuestions(mission: Mission, level: Level, self: Self): OpenQ
       for (const action of rule.act(self, event, MIN_RNG)) {
         const message = self.inbox.find(({ n }) => n === action.letter)
         const request = self.requests.find(({ n }) => n === action.request)
-        if (mission.actions[action.kind]?.offered(self, message ?? request ?? null) !== true) continue
+        if (mission.actions[action.kind]?.isOffered(self, message ?? request ?? null) !== true) continue
         const key =
           message !== undefined
             ? `${action.kind} ${questionOf(mission, message)}`

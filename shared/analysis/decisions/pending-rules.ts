@@ -1,6 +1,6 @@
 import type { Rule, Mission } from '../../sim/model/scenario.ts'
 import { triggerOf } from '../../sim/model/types.ts'
-import type { Level, NodeEvent, Self, Shape } from '../../sim/model/types.ts'
+import type { Level, NodeEvent, Self, MissionTypes } from '../../sim/model/types.ts'
 import { MIN_RNG } from '../../sim/engine/dice.ts'
 
 /** Returns the rules that would act on an event but are not automated at this help level, in the mission's order. */
@@ -9,7 +9,7 @@ export function waitingRules(
   level: Level,
   self: Self,
   event: NodeEvent,
-): [id: string, rule: Rule<Shape>][] {
+): [id: string, rule: Rule<MissionTypes>][] {
   const trigger = triggerOf(event)
   const own = mission.levels[level]
   return Object.entries(mission.rules).filter(
@@ -18,5 +18,5 @@ export function waitingRules(
 }
 
 /** Returns the actions of the pending rules. Rules use randomness only for delays, so a fixed draw is enough. */
-export const waitingActs = (mission: Mission, level: Level, self: Self, event: NodeEvent): Shape['action'][] =>
+export const waitingActs = (mission: Mission, level: Level, self: Self, event: NodeEvent): MissionTypes['action'][] =>
   waitingRules(mission, level, self, event).flatMap(([, rule]) => rule.act(self, event, MIN_RNG))

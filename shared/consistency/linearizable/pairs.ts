@@ -1,4 +1,4 @@
-import { finish, mix } from '../../sim/engine/hash.ts'
+import { finalizeHash, mix } from '../../sim/engine/hash.ts'
 
 /** The value returned for a pair that is not in the table. */
 export const UNSET = -2
@@ -37,7 +37,7 @@ export class Pairs {
   /** Returns the offset of the pair's slot, or of the empty slot where it belongs. */
   private place(a: number, b: number): number {
     const { cells, mask } = this
-    let slot = finish(mix(a, b)) & mask
+    let slot = finalizeHash(mix(a, b)) & mask
     for (;;) {
       const at = 3 * slot
       if (cells[at + 2] === UNSET || (cells[at] === a && cells[at + 1] === b)) return at

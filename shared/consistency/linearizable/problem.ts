@@ -1,4 +1,4 @@
-import { finish, mix } from '../../sim/engine/hash.ts'
+import { finalizeHash, mix } from '../../sim/engine/hash.ts'
 import type { Json } from '../../sim/model/json.ts'
 import type { Operation } from '../history.ts'
 import type { Model } from '../model.ts'
@@ -138,7 +138,7 @@ export function problemOf(model: Model, operations: readonly Operation[], from: 
     ret[i] = operation.ret ?? Infinity
     kind[i] = kinds.numberOf(operation)
     still[i] = (model.still?.(operation) ?? model.pure(operation)) ? 1 : 0
-    word[i] = finish(mix(0x3c6ef372, i))
+    word[i] = finalizeHash(mix(0x3c6ef372, i))
   }
   const groups = new Map<number, number[]>()
   for (const operation of open) {

@@ -1,4 +1,4 @@
-import { finish, mix } from '../../sim/engine/hash.ts'
+import { finalizeHash, mix } from '../../sim/engine/hash.ts'
 
 /** Memory limit in 32-bit words (256 MB). Beyond it, the search returns `unknown`. */
 const INT32S_MAX = 1 << 26
@@ -44,7 +44,7 @@ export class Visited {
     used: Int32Array,
     spend: () => boolean,
   ): Met {
-    const mixed = finish(mix(hash, state)) | 0
+    const mixed = finalizeHash(mix(hash, state)) | 0
     const mask = this.slots.length - 1
     let slot = mixed & mask
     for (;;) {

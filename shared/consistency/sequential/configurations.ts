@@ -1,4 +1,4 @@
-import { finish, mix } from '../../sim/engine/hash.ts'
+import { finalizeHash, mix } from '../../sim/engine/hash.ts'
 
 /** Memory limit for the stored configurations, in 32-bit words (256 MB). Above it the verdict is `unknown`. */
 const INT32S_MAX = 1 << 26
@@ -49,7 +49,7 @@ export class Configurations {
   private slotOf(cells: Int32Array, start: number): number {
     let hash = 0
     for (let at = start; at < start + this.width; at++) hash = mix(hash, cells[at]!)
-    return finish(hash) & (this.slots.length - 1)
+    return finalizeHash(hash) & (this.slots.length - 1)
   }
 
   private grow(): void {

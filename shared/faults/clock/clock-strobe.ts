@@ -1,4 +1,4 @@
-import { integer } from '../../sim/model/fields.ts'
+import { integerField } from '../../sim/model/fields.ts'
 import type { Fault } from '../../sim/model/fault.ts'
 import { includes, formatNodes, lasting, someNodes, whole } from '../common.ts'
 import { inSeconds } from '../../i18n/format.ts'
@@ -10,14 +10,16 @@ export const clockStrobe = {
     `At ${formatNodes(params['nodes'])}, the clock jumps by ${inSeconds(whole(params, 'byMs'))} s and back again every ${inSeconds(whole(params, 'everyMs'))} s.`,
   fields: {
     ...someNodes,
-    byMs: integer('By', 'ms', 100, 60_000, 4_000, 100),
-    everyMs: integer('Turns every', 'ms', 200, 30_000, 2_000, 100),
+    byMs: integerField('By', 'ms', 100, 60_000, 4_000, 100),
+    everyMs: integerField('Turns every', 'ms', 200, 30_000, 2_000, 100),
   },
   presets: [{ title: '4 s, every 2 s', params: { nodes: ['any'], byMs: 4_000, everyMs: 2_000 } }],
   ...lasting,
-  composes: 'Shifts add up. It begins ahead, and is taken back however it ends.',
+  compositionHelp: 'Shifts add up. It begins ahead, and is taken back however it ends.',
   needs: () => 'bent-clocks',
   phaseMs: params => whole(params, 'everyMs'),
   clock: (params, node, { phase }) =>
-    includes(params['nodes'], node) ? { shiftMs: phase % 2 === 0 ? whole(params, 'byMs') : 0, returns: true } : null,
+    includes(params['nodes'], node)
+      ? { shiftMs: phase % 2 === 0 ? whole(params, 'byMs') : 0, revertsOnEnd: true }
+      : null,
 } as const satisfies Fault

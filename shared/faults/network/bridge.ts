@@ -9,13 +9,13 @@ export const bridge = {
   presets: [
     {
       title: 'The leader is the bridge',
-      unled: 'One is the bridge',
+      leaderlessTitle: 'One is the bridge',
       params: { bridge: 'leader', side: ['half-of-others'] },
     },
   ],
   ...lasting,
-  composes: 'As a cut between the two sides.',
-  invalid: invalid(
+  compositionHelp: 'As a cut between the two sides.',
+  validator: invalid(
     {
       'bridge-on-a-side': 'The bridge stands on neither side.',
       'bridge-to-nobody': 'Somebody must be left on the other side of the bridge.',
@@ -32,5 +32,5 @@ export const bridge = {
     to === params['bridge'] ||
     includes(params['side'], from) === includes(params['side'], to)
       ? null
-      : { cut: true },
+      : { partitioned: true },
 } as const satisfies Fault

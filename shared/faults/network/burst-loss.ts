@@ -1,4 +1,4 @@
-import { integer } from '../../sim/model/fields.ts'
+import { integerField } from '../../sim/model/fields.ts'
 import type { Fault } from '../../sim/model/fault.ts'
 import { between, everyLink, lasting, names, ppm, formatLinks, whole } from '../common.ts'
 
@@ -13,17 +13,17 @@ export const burstLoss = {
     `Messages ${formatLinks(params)} meet bad spells of about ${Math.round(100 / whole(params, 'r'))} s, in which ${whole(params, 'lossBad')}% are lost; between them, ${whole(params, 'lossGood')}%.`,
   fields: {
     ...between,
-    p: integer('Begins (p), each second', '%', 1, 99, 5),
-    r: integer('Ends (r), each second', '%', 1, 99, 20),
-    lossBad: integer('Lost in spells (1-h)', '%', 0, 100, 100),
-    lossGood: integer('Lost between (1-k)', '%', 0, 100, 0),
+    p: integerField('Begins (p), each second', '%', 1, 99, 5),
+    r: integerField('Ends (r), each second', '%', 1, 99, 20),
+    lossBad: integerField('Lost in spells (1-h)', '%', 0, 100, 100),
+    lossGood: integerField('Lost between (1-k)', '%', 0, 100, 0),
   },
   presets: [
     { title: 'Short spells', params: { ...everyLink, p: 5, r: 20, lossBad: 100, lossGood: 0 } },
     { title: 'Long, leaky spells', params: { ...everyLink, p: 3, r: 6, lossBad: 70, lossGood: 2 } },
   ],
   ...lasting,
-  composes: 'After even loss. Every link has spells of its own; each such fault draws for itself.',
+  compositionHelp: 'After even loss. Every link has spells of its own; each such fault draws for itself.',
   link: (params, from, to) =>
     names(params, from, to)
       ? {

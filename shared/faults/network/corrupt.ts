@@ -1,4 +1,4 @@
-import { integer } from '../../sim/model/fields.ts'
+import { integerField } from '../../sim/model/fields.ts'
 import type { Fault } from '../../sim/model/fault.ts'
 import { between, everyLink, lasting, names, ppm, formatLinks, whole } from '../common.ts'
 
@@ -15,7 +15,7 @@ export const corrupt = {
     `Of the messages ${formatLinks(params)}, ${whole(params, 'share')}% are damaged. ${params['damage'] === THROUGH ? 'Nobody can tell which.' : 'A checksum shows it, and they are thrown away.'}`,
   fields: {
     ...between,
-    share: integer('Share damaged', '%', 1, 100, 10),
+    share: integerField('Share damaged', '%', 1, 100, 10),
     damage: { type: 'choice', options: [CAUGHT, THROUGH], label: 'Damage is' },
   },
   presets: [
@@ -23,9 +23,9 @@ export const corrupt = {
     { title: '10%, let through', params: { ...everyLink, share: 10, damage: THROUGH } },
   ],
   ...lasting,
-  composes:
+  compositionHelp:
     'After copies are made: each copy is damaged or not by itself, and once at most. It still takes its place in a rate limit, and its time.',
   needs: params => (params['damage'] === THROUGH ? 'lies' : null),
   link: (params, from, to) =>
-    names(params, from, to) ? { corrupt: { ppm: ppm(params, 'share'), caught: params['damage'] !== THROUGH } } : null,
+    names(params, from, to) ? { corrupt: { ppm: ppm(params, 'share'), detected: params['damage'] !== THROUGH } } : null,
 } as const satisfies Fault

@@ -1,4 +1,4 @@
-import { integer } from '../../sim/model/fields.ts'
+import { integerField } from '../../sim/model/fields.ts'
 import type { Fault } from '../../sim/model/fault.ts'
 import { formatNodes, includes, lasting, whole } from '../common.ts'
 import { inSeconds } from '../../i18n/format.ts'
@@ -10,15 +10,15 @@ export const flapping = {
     `The network between ${formatNodes(params['side'])} and the rest is cut for ${inSeconds(whole(params, 'everyMs'))} s and open for as long, over and over.`,
   fields: {
     side: { type: 'nodes', label: 'One side', proper: true },
-    everyMs: integer('Turns every', 'ms', 500, 60_000, 5_000, 500),
+    everyMs: integerField('Turns every', 'ms', 500, 60_000, 5_000, 500),
   },
   presets: [
-    { title: 'The leader flaps', unled: 'One flaps', params: { side: ['leader'], everyMs: 5_000 } },
+    { title: 'The leader flaps', leaderlessTitle: 'One flaps', params: { side: ['leader'], everyMs: 5_000 } },
     { title: 'Halves flap', params: { side: ['half'], everyMs: 8_000 } },
   ],
   ...lasting,
-  composes: 'As a cut while it is cut; it begins cut.',
+  compositionHelp: 'As a cut while it is cut; it begins cut.',
   phaseMs: params => whole(params, 'everyMs'),
   link: (params, from, to, { phase }) =>
-    phase % 2 === 1 || includes(params['side'], from) === includes(params['side'], to) ? null : { cut: true },
+    phase % 2 === 1 || includes(params['side'], from) === includes(params['side'], to) ? null : { partitioned: true },
 } as const satisfies Fault

@@ -8,10 +8,10 @@ export const hold = {
   fields: between,
   presets: [
     { title: 'Hold everything', params: everyLink },
-    { title: 'Hold what the leader says', unled: 'Hold what one says', params: LEADER_LINKS },
+    { title: 'Hold what the leader says', leaderlessTitle: 'Hold what one says', params: LEADER_LINKS },
   ],
   ...lasting,
-  composes:
+  compositionHelp:
     'On arrival, after a cut: what is cut is lost, not held. Released messages meet whatever acts on the link then. At most 512 wait on a link.',
   link: (params, from, to) => (names(params, from, to) ? { hold: true } : null),
 } as const satisfies Fault

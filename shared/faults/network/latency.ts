@@ -1,6 +1,6 @@
-import { integer } from '../../sim/model/fields.ts'
+import { integerField } from '../../sim/model/fields.ts'
 import type { Fault, FaultParams } from '../../sim/model/fault.ts'
-import type { LatencyShape } from '../../sim/model/types.ts'
+import type { LatencyDistribution } from '../../sim/model/types.ts'
 import { between, everyLink, lasting, LEADER_LINKS, names, ppm, formatLinks, whole } from '../common.ts'
 import { inSeconds } from '../../i18n/format.ts'
 
@@ -11,7 +11,7 @@ type Shape = (typeof SHAPES)[number]
  * Returns the distribution of the extra latency, with median `extraMs`. `spreadMs` is the half-width of a uniform
  * distribution; for the others it is the distance from the median to the 84th percentile.
  */
-function shapeOf(params: FaultParams): LatencyShape {
+function shapeOf(params: FaultParams): LatencyDistribution {
   const medianMs = whole(params, 'extraMs')
   const spreadMs = whole(params, 'spreadMs')
   const shape = SHAPES.find(one => one === params['shape']) ?? ('constant' satisfies Shape)
@@ -30,11 +30,11 @@ export const latency = {
     `${whole(params, 'share') === 100 ? `Messages ${formatLinks(params)}` : `Of the messages ${formatLinks(params)}, ${whole(params, 'share')}%`} take about ${inSeconds(whole(params, 'extraMs'))} s longer, one way.`,
   fields: {
     ...between,
-    extraMs: integer('Extra, one way', 'ms', 1, 40_000, slow.extraMs),
-    spreadMs: integer('Spread', 'ms', 0, 20_000, slow.spreadMs),
-    share: integer('Share of messages', '%', 1, 100, slow.share),
+    extraMs: integerField('Extra, one way', 'ms', 1, 40_000, slow.extraMs),
+    spreadMs: integerField('Spread', 'ms', 0, 20_000, slow.spreadMs),
+    share: integerField('Share of messages', '%', 1, 100, slow.share),
     shape: { type: 'choice', options: SHAPES, label: 'Shape' },
-    correlation: integer('How alike from second to second', '%', 0, 99, slow.correlation),
+    correlation: integerField('How alike from second to second', '%', 0, 99, slow.correlation),
   },
   presets: [
     { title: 'Slow, not dead', params: { ...LEADER_LINKS, ...slow, extraMs: 25_000, spreadMs: 5_000, share: 30 } },
@@ -43,7 +43,7 @@ export const latency = {
     { title: 'Spells of delay', params: { ...everyLink, ...slow, shape: 'exponential', correlation: 90 } },
   ],
   ...lasting,
-  composes:
+  compositionHelp:
     "Extra latencies add up, on top of the link's own; each is drawn for itself. It is one way: for a slow way back choose both directions.",
   link: (params, from, to) =>
     names(params, from, to)

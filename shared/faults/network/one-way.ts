@@ -8,11 +8,19 @@ export const oneWay = {
     `Nothing from ${formatNodes(params['from'])} reaches ${formatNodes(params['to'])}. The way back is open.`,
   fields: between,
   presets: [
-    { title: 'The leader is not heard', unled: 'One is not heard', params: { from: ['leader'], to: ['others'] } },
-    { title: 'The leader hears nobody', unled: 'One hears nobody', params: { from: ['others'], to: ['leader'] } },
+    {
+      title: 'The leader is not heard',
+      leaderlessTitle: 'One is not heard',
+      params: { from: ['leader'], to: ['others'] },
+    },
+    {
+      title: 'The leader hears nobody',
+      leaderlessTitle: 'One hears nobody',
+      params: { from: ['others'], to: ['leader'] },
+    },
     { title: 'One link', params: { from: ['any-other'], to: ['leader'] } },
   ],
   ...lasting,
-  composes: 'As a cut, for one direction.',
-  link: (params, from, to) => (names(params, from, to) ? { cut: true } : null),
+  compositionHelp: 'As a cut, for one direction.',
+  link: (params, from, to) => (names(params, from, to) ? { partitioned: true } : null),
 } as const satisfies Fault

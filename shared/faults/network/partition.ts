@@ -8,13 +8,14 @@ export const partition = {
   fields: { side: { type: 'nodes', label: 'One side', proper: true } },
   presets: [
     { title: 'In halves', params: { side: ['half'] } },
-    { title: 'Isolate the leader', unled: null, params: { side: ['leader'] } },
+    { title: 'Isolate the leader', leaderlessTitle: null, params: { side: ['leader'] } },
     { title: 'Isolate one', params: { side: ['any'] } },
-    { title: 'Leader in the minority', unled: null, params: { side: ['leaders-minority'] } },
-    { title: 'Leader in the majority', unled: null, params: { side: ['leaders-majority'] } },
+    { title: 'Leader in the minority', leaderlessTitle: null, params: { side: ['leaders-minority'] } },
+    { title: 'Leader in the majority', leaderlessTitle: null, params: { side: ['leaders-majority'] } },
   ],
   ...lasting,
-  composes:
+  compositionHelp:
     'A cut comes first: what is cut is neither lost again, nor copied, nor delayed. What is under way when the cut begins is lost if it is still cut when it would arrive.',
-  link: (params, from, to) => (includes(params['side'], from) === includes(params['side'], to) ? null : { cut: true }),
+  link: (params, from, to) =>
+    includes(params['side'], from) === includes(params['side'], to) ? null : { partitioned: true },
 } as const satisfies Fault

@@ -20,9 +20,10 @@ export const ring = {
   fields: {},
   presets: [{ title: 'Ring of majorities', params: {} }],
   ...lasting,
-  composes: 'As a cut between all nodes that are no near neighbours on the ring.',
-  invalid: invalid({ 'ring-too-small': 'A ring of majorities needs at least four nodes.' }, (_params, ids) =>
+  compositionHelp: 'As a cut between all nodes that are no near neighbours on the ring.',
+  validator: invalid({ 'ring-too-small': 'A ring of majorities needs at least four nodes.' }, (_params, ids) =>
     ids.length < 4 ? 'ring-too-small' : null,
   ),
-  link: (_params, from, to, { ids }) => (distance(ids, from, to) > neighbours(ids.length) ? { cut: true } : null),
+  link: (_params, from, to, { ids }) =>
+    distance(ids, from, to) > neighbours(ids.length) ? { partitioned: true } : null,
 } as const satisfies Fault

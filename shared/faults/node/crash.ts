@@ -7,15 +7,15 @@ export const crash = {
   sentence: params => `Crash of ${formatNodes(params['nodes'])}: memory is lost, the disk is kept.`,
   fields: someNodes,
   presets: [
-    { title: 'Crash the leader', unled: 'Crash one', params: { nodes: ['leader'] } },
+    { title: 'Crash the leader', leaderlessTitle: 'Crash one', params: { nodes: ['leader'] } },
     { title: 'Crash a minority', params: { nodes: ['minority'] } },
   ],
   // Long enough for the rules to detect the crash. A shorter one would not test them.
   defaultDurationMs: 30_000,
   // Limited because the student is idle while the node is down.
   durationMsMax: 30_000,
-  untilHealed: false,
-  composes:
+  canLastUntilHealed: false,
+  compositionHelp:
     'A crash comes before a pause. What arrives at a crashed node is lost. It restarts when its last crash ends.',
   node: (params, node) => (includes(params['nodes'], node) ? { power: 'crash' } : null),
 } as const satisfies Fault

@@ -17,7 +17,7 @@ export const pause = {
   ],
   defaultDurationMs: 30_000,
   durationMsMax: PAUSE_MS_MAX,
-  untilHealed: false,
-  composes: 'Links work as before. On waking, what queued comes first, in order, then the alarms.',
+  canLastUntilHealed: false,
+  compositionHelp: 'Links work as before. On waking, what queued comes first, in order, then the alarms.',
   node: (params, node) => (includes(params['nodes'], node) ? { power: 'pause' } : null),
 } as const satisfies Fault

@@ -8,14 +8,14 @@ export const powerCut = {
     `Power cut at ${formatNodes(params['nodes'])}: memory is lost, and what was not yet synced to the disk.`,
   fields: someNodes,
   presets: [
-    { title: 'The leader loses power', unled: 'One loses power', params: { nodes: ['leader'] } },
+    { title: 'The leader loses power', leaderlessTitle: 'One loses power', params: { nodes: ['leader'] } },
     { title: 'All lose power', params: { nodes: ['all'] } },
   ],
   defaultDurationMs: 20_000,
   durationMsMax: 30_000,
-  untilHealed: false,
+  canLastUntilHealed: false,
   needs: () => 'lost-writes',
-  composes:
+  compositionHelp:
     'As a crash. Of a crash and a power cut the first one counts: a node that is down already has nothing left to lose.',
   node: (params, node) => (includes(params['nodes'], node) ? { power: 'power-cut' } : null),
 } as const satisfies Fault

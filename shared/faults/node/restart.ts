@@ -7,12 +7,12 @@ export const restart = {
   sentence: params => `Restart of ${formatNodes(params['nodes'])}: memory is lost, the disk is kept.`,
   fields: someNodes,
   presets: [
-    { title: 'Restart the leader', unled: 'Restart one', params: { nodes: ['leader'] } },
+    { title: 'Restart the leader', leaderlessTitle: 'Restart one', params: { nodes: ['leader'] } },
     { title: 'Restart all', params: { nodes: ['all'] } },
   ],
   defaultDurationMs: 1_000,
   durationMsMax: 5_000,
-  untilHealed: false,
-  composes: 'As a crash.',
+  canLastUntilHealed: false,
+  compositionHelp: 'As a crash.',
   node: (params, node) => (includes(params['nodes'], node) ? { power: 'crash' } : null),
 } as const satisfies Fault

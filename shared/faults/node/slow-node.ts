@@ -1,4 +1,4 @@
-import { integer } from '../../sim/model/fields.ts'
+import { integerField } from '../../sim/model/fields.ts'
 import type { Fault } from '../../sim/model/fault.ts'
 import { includes, formatNodes, lasting, someNodes, whole } from '../common.ts'
 import { inSeconds } from '../../i18n/format.ts'
@@ -11,13 +11,13 @@ export const slowNode = {
   title: 'Slow node',
   sentence: params =>
     `At ${formatNodes(params['nodes'])}, each thing that comes takes ${inSeconds(whole(params, 'workMs'))} s.`,
-  fields: { ...someNodes, workMs: integer('Each thing takes', 'ms', 100, 20_000, 3_000, 100) },
+  fields: { ...someNodes, workMs: integerField('Each thing takes', 'ms', 100, 20_000, 3_000, 100) },
   presets: [
-    { title: 'A slow leader', unled: 'A slow node', params: { nodes: ['leader'], workMs: 3_000 } },
+    { title: 'A slow leader', leaderlessTitle: 'A slow node', params: { nodes: ['leader'], workMs: 3_000 } },
     { title: 'One sinks', params: { nodes: ['any'], workMs: 8_000 } },
   ],
   ...lasting,
-  composes:
+  compositionHelp:
     'Links work as before. Of several, the longest counts. While the node is paused nothing is done, and its timers are late from its waking; a crash empties the queue. When it ends, the node catches up at once.',
   node: (params, node) => (includes(params['nodes'], node) ? { workMs: whole(params, 'workMs') } : null),
 } as const satisfies Fault

@@ -1,4 +1,4 @@
-import type { Fault, FaultParams, Invalid } from '../../sim/model/fault.ts'
+import type { Fault, FaultParams, ParamValidator } from '../../sim/model/fault.ts'
 
 /** The translated text of a fault. */
 export interface FaultText {
@@ -22,7 +22,9 @@ type OptionsOf<F extends Fault> = {
   [N in keyof F['fields']]: F['fields'][N] extends { options: readonly (infer O extends string)[] } ? O : never
 }[keyof F['fields']]
 type EachNamed<List extends readonly unknown[]> = {
-  readonly [P in keyof List]: List[P] extends { unled: string } ? readonly [title: string, unled: string] : string
+  readonly [P in keyof List]: List[P] extends { leaderlessTitle: string }
+    ? readonly [title: string, unled: string]
+    : string
 }
 
 /**
@@ -36,4 +38,4 @@ export type FaultTextOf<F extends Fault> = string extends keyof F['fields']
       fields: TextFor<keyof F['fields'] & string>
       presets: EachNamed<F['presets']>
     } & ([OptionsOf<F>] extends [never] ? { options?: never } : { options: TextFor<OptionsOf<F>> }) &
-      (F extends { invalid: Invalid<infer Why> } ? { invalid: TextFor<Why> } : { invalid?: never })
+      (F extends { validator: ParamValidator<infer Why> } ? { invalid: TextFor<Why> } : { invalid?: never })

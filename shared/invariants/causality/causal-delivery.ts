@@ -1,4 +1,4 @@
-import type { Invariant, Folds, Trials } from '../../sim/model/claim.ts'
+import type { Invariant, FactHandlers, Coverage } from '../../sim/model/claim.ts'
 import type { FactNo, NodeId, SimMs } from '../../sim/model/types.ts'
 import { foldsOf, joined } from '../common/observed.ts'
 import type { TextOverrides, Shows } from '../common/observed.ts'
@@ -54,7 +54,7 @@ function firstLacking(state: State, node: NodeId, applied: Table<true>, made: Ma
   return at < made.knew ? (log[at] as Known) : null
 }
 
-const foldsFor = (deliveries: Shows<Delivery>): Folds<State> =>
+const foldsFor = (deliveries: Shows<Delivery>): FactHandlers<State> =>
   foldsOf<State, Delivery>(deliveries, (state, event, fact, judge) => {
     const { operation, node } = event
     const log = entryAt(state.logs, node, () => [])
@@ -95,14 +95,14 @@ const foldsFor = (deliveries: Shows<Delivery>): Folds<State> =>
 /** `early` lists, for each operation, the nodes where applying it immediately would violate the invariant. */
 interface Risks extends State {
   early: Table<NodeId[]>
-  tried: number
+  exercisedCount: number
 }
 
 /**
  * Counts the invariant as exercised when a node applies an operation whose causal past it had not fully applied when
  * the operation was created. These are the cases in which applying operations in arrival order can go wrong.
  */
-const overtakenTry = (deliveries: Shows<Delivery>): Trials => {
+const overtakenTry = (deliveries: Shows<Delivery>): Coverage => {
   const lacks = (state: Risks, node: NodeId, made: Made): boolean => {
     const applied = entryAt(state.applied, node, () => ({}))
     return (
@@ -110,7 +110,7 @@ const overtakenTry = (deliveries: Shows<Delivery>): Trials => {
       made.after.some(name => Object.hasOwn(state.made, name) && !Object.hasOwn(applied, name))
     )
   }
-  return trials<Omit<Risks, 'tried'>>({
+  return trials<Omit<Risks, 'exercisedCount'>>({
     init: () => ({ ...newState(), early: {} }),
     folds: joined<Risks>(
       foldsFor(deliveries),
@@ -126,12 +126,13 @@ const overtakenTry = (deliveries: Shows<Delivery>): Trials => {
             others.filter(one => lacks(state, one, made)),
           )
           // The origin applies the operation immediately. That counts if it has explicit or unmet dependencies.
-          if (others.length < cluster.nodes.length && (made.after.length > 0 || lacks(state, node, made))) state.tried++
+          if (others.length < cluster.nodes.length && (made.after.length > 0 || lacks(state, node, made)))
+            state.exercisedCount++
           return
         }
         const early = entryOf(state.early, operation) ?? []
         if (!early.includes(node) || (event.change === 'made' && event.held)) return
-        state.tried++
+        state.exercisedCount++
         setEntry(
           state.early,
           operation,
@@ -161,7 +162,7 @@ export const causalDelivery = (deliveries: Shows<Delivery>, own: TextOverrides =
   ...own,
   init: newState,
   folds: foldsFor(deliveries),
-  trials: overtakenTry(deliveries),
+  coverage: overtakenTry(deliveries),
   sentence: v =>
     `"${v['lacks']}" (${seconds(v['knownMs'])}) came before ${v['maker']} made "${v['operation']}" (${seconds(v['madeMs'])}), and ${v['node']} applied "${v['operation']}" at ${seconds(v['atMs'])} without having applied "${v['lacks']}".`,
 })

@@ -1,4 +1,4 @@
-import type { Invariant, Judge } from '../../sim/model/claim.ts'
+import type { Invariant, Checker } from '../../sim/model/claim.ts'
 import type { FactNo, NodeId, SimMs } from '../../sim/model/types.ts'
 import { foldsOf } from '../common/observed.ts'
 import type { TextOverrides, Shows } from '../common/observed.ts'
@@ -33,7 +33,7 @@ interface State {
   named: Table<Mark>
 }
 
-function edge(first: Mark, second: Mark, judge: Judge): void {
+function edge(first: Mark, second: Mark, judge: Checker): void {
   if (first.clock < second.clock) return
   judge.reportViolation(`${first.name} before ${second.name}`, [first.fact, second.fact], {
     first: first.name,
@@ -72,10 +72,10 @@ export const clockCondition = (events: Shows<Stamped>, own: TextOverrides = {}):
     if (!Object.hasOwn(state.named, name)) setEntry(state.named, name, mark)
   }),
   // Exercised when an event has a predecessor, at its own node or in `after`.
-  trials: trials<{ nodes: Table<true>; named: Table<true> }>({
+  coverage: trials<{ nodes: Table<true>; named: Table<true> }>({
     init: () => ({ nodes: {}, named: {} }),
     folds: foldsOf(events, (state, { name, node, after }) => {
-      if (Object.hasOwn(state.nodes, node) || after.some(one => Object.hasOwn(state.named, one))) state.tried++
+      if (Object.hasOwn(state.nodes, node) || after.some(one => Object.hasOwn(state.named, one))) state.exercisedCount++
       state.nodes[node] = true
       setEntry(state.named, name, true)
     }),

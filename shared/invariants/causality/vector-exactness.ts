@@ -128,10 +128,10 @@ export const vectorExactness = (events: Shows<VectorStamped>, own: TextOverrides
     log.push(mark)
   }),
   // Exercised by every event after the first, because there is then a pair to compare.
-  trials: trials<{ first: boolean }>({
+  coverage: trials<{ first: boolean }>({
     init: () => ({ first: true }),
     folds: foldsOf(events, state => {
-      if (!state.first) state.tried++
+      if (!state.first) state.exercisedCount++
       state.first = false
     }),
   }),

@@ -1,4 +1,4 @@
-import type { ClusterInfo, Folds, Judge } from '../../sim/model/claim.ts'
+import type { ClusterInfo, FactHandlers, Checker } from '../../sim/model/claim.ts'
 import type { Fact, FactKind, FactOf } from '../../sim/model/facts.ts'
 
 /**
@@ -14,25 +14,25 @@ export type Shows<E> = { readonly [K in FactKind]?: (fact: FactOf<K>) => E | nul
  */
 export function foldsOf<T, E>(
   shows: Shows<E>,
-  take: (state: T, event: E, fact: Fact, judge: Judge, cluster: ClusterInfo) => void,
-): Folds<T> {
+  take: (state: T, event: E, fact: Fact, judge: Checker, cluster: ClusterInfo) => void,
+): FactHandlers<T> {
   return Object.fromEntries(
     Object.entries(shows).map(([kind, show]) => {
       const shown = show as (fact: Fact) => E | null
       return [
         kind,
-        (state: T, fact: Fact, judge: Judge, cluster: ClusterInfo) => {
+        (state: T, fact: Fact, judge: Checker, cluster: ClusterInfo) => {
           const event = shown(fact)
           if (event !== null) take(state, event, fact, judge, cluster)
         },
       ]
     }),
-  ) as Folds<T>
+  ) as FactHandlers<T>
 }
 
 /** Combines sets of fact handlers that share one state. For each fact, the handlers run in argument order. */
-export function joined<T>(...all: readonly Folds<T>[]): Folds<T> {
-  type Fold = (state: T, fact: Fact, judge: Judge, cluster: ClusterInfo) => void
+export function joined<T>(...all: readonly FactHandlers<T>[]): FactHandlers<T> {
+  type Fold = (state: T, fact: Fact, judge: Checker, cluster: ClusterInfo) => void
   const merged: { [kind: string]: Fold } = {}
   for (const folds of all) {
     for (const [kind, fold] of Object.entries(folds) as [string, Fold][]) {
@@ -46,7 +46,7 @@ export function joined<T>(...all: readonly Folds<T>[]): Folds<T> {
             }
     }
   }
-  return merged as Folds<T>
+  return merged as FactHandlers<T>
 }
 
 /** A mission's overrides for the text of a shared invariant. */

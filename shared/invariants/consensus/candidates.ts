@@ -1,4 +1,4 @@
-import type { Trials } from '../../sim/model/claim.ts'
+import type { Coverage } from '../../sim/model/claim.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import { foldsOf, joined } from '../common/observed.ts'
 import type { Shows } from '../common/observed.ts'
@@ -10,13 +10,13 @@ import type { Leads, Votes } from './terms.ts'
  * having been one. The first `ignoredCount` such nodes of each term do not count. O(1) per fact for a fixed cluster
  * size.
  */
-export function candidatesTry(votes: Shows<Votes>, leads: Shows<Leads>, free: number): Trials {
-  type State = { terms: { [term: string]: NodeId[] }; tried: number }
+export function candidatesTry(votes: Shows<Votes>, leads: Shows<Leads>, free: number): Coverage {
+  type State = { terms: { [term: string]: NodeId[] }; exercisedCount: number }
   const meet = (state: State, { node, term }: Pick<Votes, 'node' | 'term'>): void => {
     const candidates = (state.terms[term] ??= [])
     if (candidates.includes(node)) return
     candidates.push(node)
-    if (candidates.length > free) state.tried++
+    if (candidates.length > free) state.exercisedCount++
   }
   return trials({
     init: () => ({ terms: {} }),

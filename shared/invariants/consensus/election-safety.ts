@@ -30,6 +30,6 @@ export const electionSafety = (
     if (first.node !== node)
       judge.reportViolation(`term ${term} ${node}`, [first.fact, fact.n], { term, first: first.node, second: node })
   }),
-  trials: candidatesTry(votes, leads, 1),
+  coverage: candidatesTry(votes, leads, 1),
   sentence: v => `${v['first']} and ${v['second']} both led term ${v['term']}.`,
 })

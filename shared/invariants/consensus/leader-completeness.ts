@@ -1,4 +1,4 @@
-import type { Invariant, Judge, Trials } from '../../sim/model/claim.ts'
+import type { Invariant, Checker, Coverage } from '../../sim/model/claim.ts'
 import type { FactNo, NodeId } from '../../sim/model/types.ts'
 import { termAt } from './log-tree.ts'
 import { noteDisk, watchDisks } from './logs.ts'
@@ -33,7 +33,7 @@ interface State {
   commits: Commit[]
 }
 
-function compare(state: State, commit: Commit, led: Led, judge: Judge): void {
+function compare(state: State, commit: Commit, led: Led, judge: Checker): void {
   const instead = termAt(state.disks.tree, led.log, commit.index)
   if (instead === commit.term) return
   judge.reportViolation(
@@ -74,21 +74,21 @@ interface Reigns {
  * Counts the invariant as exercised when a node becomes leader after a commit in an earlier term, or when a leader
  * commits although a later term already has a leader.
  */
-const laterLeadersTry = (leads: Shows<Leads>, commits: Shows<Committed>): Trials =>
+const laterLeadersTry = (leads: Shows<Leads>, commits: Shows<Committed>): Coverage =>
   trials<Reigns>({
     init: () => ({ leading: {}, committed: null, latest: -1 }),
     folds: joined(
-      foldsOf<Reigns & { tried: number }, Leads>(leads, (state, { node, term }) => {
+      foldsOf<Reigns & { exercisedCount: number }, Leads>(leads, (state, { node, term }) => {
         if (term <= (state.leading[node] ?? -1)) return
         state.leading[node] = term
         state.latest = Math.max(state.latest, term)
-        if (state.committed !== null && state.committed < term) state.tried++
+        if (state.committed !== null && state.committed < term) state.exercisedCount++
       }),
-      foldsOf<Reigns & { tried: number }, Committed>(commits, (state, { node }) => {
+      foldsOf<Reigns & { exercisedCount: number }, Committed>(commits, (state, { node }) => {
         const term = state.leading[node]
         if (term === undefined) return
         state.committed = Math.min(state.committed ?? term, term)
-        if (state.latest > term) state.tried++
+        if (state.latest > term) state.exercisedCount++
       }),
     ),
   })
@@ -137,7 +137,7 @@ export const leaderCompleteness = (
       insertCommit(state.commits, commit)
     }),
   ),
-  trials: laterLeadersTry(leads, commits),
+  coverage: laterLeadersTry(leads, commits),
   sentence: v =>
     `${v['node']} led term ${v['term']} without entry ${v['index']} of term ${v['of']}, which ${v['by']} committed as leader of term ${v['led']}: ` +
     (v['instead'] === null

@@ -56,12 +56,12 @@ export const logMatching = (disks: Shows<DiskLog>, own: TextOverrides = {}): Inv
     state.written[node] = entries.at(-1)?.written ?? 0
   }),
   // Exercised when a node persists an entry whose index and term have already appeared on some disk.
-  trials: trials<Pick<State, 'written'> & { seen: { [indexAndTerm: string]: true } }>({
+  coverage: trials<Pick<State, 'written'> & { seen: { [indexAndTerm: string]: true } }>({
     init: () => ({ written: {}, seen: {} }),
     folds: foldsOf(disks, (state, { node, entries }) => {
       for (let place = unchangedPrefixLength(entries, state.written[node] ?? 0); place < entries.length; place++) {
         const name = `${place + 1} ${(entries[place] as LogEntry).term}`
-        if (state.seen[name] === true) state.tried++
+        if (state.seen[name] === true) state.exercisedCount++
         state.seen[name] = true
       }
       state.written[node] = entries.at(-1)?.written ?? 0

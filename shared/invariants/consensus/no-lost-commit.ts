@@ -1,5 +1,5 @@
 import { and } from '../../i18n/format.ts'
-import type { Invariant, ClusterInfo, Judge } from '../../sim/model/claim.ts'
+import type { Invariant, ClusterInfo, Checker } from '../../sim/model/claim.ts'
 import type { FactNo } from '../../sim/model/types.ts'
 import { termAt } from './log-tree.ts'
 import { noteDisk, watchDisks } from './logs.ts'
@@ -23,7 +23,7 @@ interface State {
 function lookForMajority(
   { disks: { tree, disks } }: State,
   commit: Commit,
-  judge: Judge,
+  judge: Checker,
   { nodes, majority }: ClusterInfo,
 ): void {
   const without = nodes.filter(node => {
@@ -93,7 +93,7 @@ export const noLostCommit = (
       if (state.highest === null || index > state.highest.index) state.highest = first
     }),
   ),
-  trials: eachTries(commits),
+  coverage: eachTries(commits),
   sentence: v =>
     v['instead'] === null
       ? `${v['by']} committed entry ${v['index']} of term ${v['term']}, but the disks of ${v['without']} did not have it: at most ${v['most']} of ${v['nodes']} had. It takes ${v['majority']}.`

@@ -1,4 +1,4 @@
-import type { Invariant, Trials } from '../../sim/model/claim.ts'
+import type { Invariant, Coverage } from '../../sim/model/claim.ts'
 import type { FactNo, NodeId } from '../../sim/model/types.ts'
 import { foldsOf, joined } from '../common/observed.ts'
 import type { TextOverrides, Shows } from '../common/observed.ts'
@@ -20,13 +20,13 @@ interface Wanted {
  * Counts the invariant as exercised when a node votes for one candidate and another candidate of the same term requests
  * its vote, in either order.
  */
-function rivalsTry(votes: Shows<Votes>, requests: Shows<VoteRequestDelivered>): Trials {
-  type State = Wanted & { tried: number }
+function rivalsTry(votes: Shows<Votes>, requests: Shows<VoteRequestDelivered>): Coverage {
+  type State = Wanted & { exercisedCount: number }
   const want = (state: State, node: NodeId, term: number, from: NodeId): Wanted['votes'][string] => {
     const one = entryAt(state.votes, `${node} ${term}`, () => ({ to: null, by: [] }))
     if (one.by.includes(from)) return one
     one.by.push(from)
-    if (one.to !== null && one.to !== from) state.tried++
+    if (one.to !== null && one.to !== from) state.exercisedCount++
     return one
   }
   return trials<Wanted>({
@@ -36,7 +36,7 @@ function rivalsTry(votes: Shows<Votes>, requests: Shows<VoteRequestDelivered>): 
         const one = want(state, node, term, to)
         if (one.to !== null) return
         one.to = to
-        state.tried += one.by.length - 1
+        state.exercisedCount += one.by.length - 1
       }),
       foldsOf<State, VoteRequestDelivered>(requests, (state, { node, term, from }) => {
         want(state, node, term, from)
@@ -71,7 +71,7 @@ export const oneVote = (
         second: to,
       })
   }),
-  trials: rivalsTry(votes, requests),
+  coverage: rivalsTry(votes, requests),
   sentence: v =>
     `${v['node']} voted for ${v['first']} in term ${v['term']}, and then for ${v['second']} in the same term.`,
 })

@@ -56,7 +56,7 @@ export const quorumToLead = (
       })
     }),
   ),
-  trials: candidatesTry(votes, leads, 0),
+  coverage: candidatesTry(votes, leads, 0),
   sentence: v =>
     `${v['node']} led term ${v['term']} with ${v['count']} of ${v['nodes']} votes: ${v['voters']}. It takes ${v['majority']}.`,
 })

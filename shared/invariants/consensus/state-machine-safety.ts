@@ -1,5 +1,5 @@
 import { sameJson } from '../../consistency/json.ts'
-import type { Invariant, Folds, Judge } from '../../sim/model/claim.ts'
+import type { Invariant, FactHandlers, Checker } from '../../sim/model/claim.ts'
 import type { Fact } from '../../sim/model/facts.ts'
 import type { FactNo, Json, NodeId } from '../../sim/model/types.ts'
 import type { Applied } from './logs.ts'
@@ -15,7 +15,10 @@ interface State {
 /** One fact may report several applied commands, for example when a node replays its log after a crash. */
 type Applies = Shows<Applied | Applied[]>
 
-const eachOf = <T>(applies: Applies, take: (state: T, one: Applied, fact: Fact, judge: Judge) => void): Folds<T> =>
+const eachOf = <T>(
+  applies: Applies,
+  take: (state: T, one: Applied, fact: Fact, judge: Checker) => void,
+): FactHandlers<T> =>
   foldsOf(applies, (state, shown, fact, judge) => {
     for (const one of Array.isArray(shown) ? shown : [shown]) take(state, one, fact, judge)
   })
@@ -43,10 +46,10 @@ export const stateMachineSafety = (applies: Applies, own: TextOverrides = {}): I
     })
   }),
   // Exercised when an index is applied again: by another node, or by the same node after a crash.
-  trials: trials<{ applied: { [index: string]: true } }>({
+  coverage: trials<{ applied: { [index: string]: true } }>({
     init: () => ({ applied: {} }),
     folds: eachOf(applies, (state, { index }) => {
-      if (state.applied[index] === true) state.tried++
+      if (state.applied[index] === true) state.exercisedCount++
       state.applied[index] = true
     }),
   }),

@@ -51,11 +51,11 @@ export const fencingMonotonic = (writes: Shows<Fenced>, own: TextOverrides = {})
     }
   }),
   // Exercised when a write arrives with a token lower than the highest seen.
-  trials: trials<{ highest: Table<number> }>({
+  coverage: trials<{ highest: Table<number> }>({
     init: () => ({ highest: {} }),
     folds: foldsOf(writes, (state, { store, token }) => {
       const highest = entryOf(state.highest, store) ?? token
-      if (token < highest) state.tried++
+      if (token < highest) state.exercisedCount++
       else setEntry(state.highest, store, token)
     }),
   }),

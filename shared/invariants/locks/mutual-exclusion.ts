@@ -94,11 +94,11 @@ export const oneHolder = (holdings: Shows<Holding>, own: TextOverrides = {}): In
     ])
   }),
   // Exercised when a lock is acquired by a different holder than last time.
-  trials: trials<{ last: Table<string> }>({
+  coverage: trials<{ last: Table<string> }>({
     init: () => ({ last: {} }),
     folds: foldsOf(holdings, (state, { change, lock, holder }) => {
       if (change === 'left') return
-      if ((entryOf(state.last, lock) ?? holder) !== holder) state.tried++
+      if ((entryOf(state.last, lock) ?? holder) !== holder) state.exercisedCount++
       setEntry(state.last, lock, holder)
     }),
   }),
@@ -161,10 +161,10 @@ export const writesApart = (writes: Shows<Landed>, own: TextOverrides = {}): Inv
     place.latest = place.lastOf[grant] = { holder, grant, fact: fact.n, atMs: fact.atMs }
   }),
   // Exercised when consecutive writes to a resource were made under different grants.
-  trials: trials<{ last: Table<number> }>({
+  coverage: trials<{ last: Table<number> }>({
     init: () => ({ last: {} }),
     folds: foldsOf(writes, (state, { resource, grant }) => {
-      if ((entryOf(state.last, resource) ?? grant) !== grant) state.tried++
+      if ((entryOf(state.last, resource) ?? grant) !== grant) state.exercisedCount++
       setEntry(state.last, resource, grant)
     }),
   }),

@@ -1,4 +1,4 @@
-import type { Invariant, ClusterInfo, Folds, Judge, Trials } from '../../sim/model/claim.ts'
+import type { Invariant, ClusterInfo, FactHandlers, Checker, Coverage } from '../../sim/model/claim.ts'
 import type { FactNo, NodeId, SimMs } from '../../sim/model/types.ts'
 import type { Delivery } from '../causality/causal-delivery.ts'
 import { foldsOf, joined } from '../common/observed.ts'
@@ -31,7 +31,7 @@ interface State {
 const newState = (): State => ({ active: [], healed: null, healedMs: null, open: {}, done: {}, late: {} })
 
 /** Reports each node that lacks one of `updates`, naming the earliest that it lacks. */
-function look(state: State, updates: readonly Open[], withinMs: number, judge: Judge, cluster: ClusterInfo): void {
+function look(state: State, updates: readonly Open[], withinMs: number, judge: Checker, cluster: ClusterInfo): void {
   const { healed, healedMs } = state
   for (const node of cluster.nodes) {
     if (Object.hasOwn(state.late, node)) continue
@@ -54,7 +54,7 @@ function look(state: State, updates: readonly Open[], withinMs: number, judge: J
   }
 }
 
-const foldsFor = (updates: Shows<Delivery>, withinMs: number): Folds<State> =>
+const foldsFor = (updates: Shows<Delivery>, withinMs: number): FactHandlers<State> =>
   joined<State>(
     foldsOf(updates, (state, event, fact, judge, cluster) => {
       const { operation, node } = event
@@ -86,19 +86,19 @@ const foldsFor = (updates: Shows<Delivery>, withinMs: number): Folds<State> =>
   )
 
 /** Counts the invariant as exercised once per update, when all nodes have applied it. */
-const updatesTry = (updates: Shows<Delivery>, withinMs: number): Trials =>
+const updatesTry = (updates: Shows<Delivery>, withinMs: number): Coverage =>
   trials<State & { wasOpen: boolean }>({
     init: () => ({ ...newState(), wasOpen: false }),
-    folds: joined<State & { wasOpen: boolean; tried: number }>(
+    folds: joined<State & { wasOpen: boolean; exercisedCount: number }>(
       foldsOf(updates, (state, { operation }) => {
         state.wasOpen = Object.hasOwn(state.open, operation)
       }),
       foldsFor(updates, withinMs),
       foldsOf(updates, (state, { operation }) => {
-        if (state.wasOpen && !Object.hasOwn(state.open, operation)) state.tried++
+        if (state.wasOpen && !Object.hasOwn(state.open, operation)) state.exercisedCount++
       }),
     ),
-    open: ({ open, active, healedMs }) =>
+    pendingUntilMs: ({ open, active, healedMs }) =>
       Object.values(open).map(({ atMs }) =>
         active.length > 0 ? Infinity : Math.max(atMs, healedMs ?? atMs) + withinMs,
       ),
@@ -127,8 +127,8 @@ export const appliedEverywhere = (
   ...own,
   init: newState,
   folds: foldsFor(updates, withinMs),
-  trials: updatesTry(updates, withinMs),
-  due(state, key, judge, cluster) {
+  coverage: updatesTry(updates, withinMs),
+  onCheckDue(state, key, judge, cluster) {
     if (state.active.length > 0) return
     const { healed } = state
     if (key === `healed ${healed}`) {

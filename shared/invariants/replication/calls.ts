@@ -1,7 +1,7 @@
 import type { Status } from '../../consistency/history.ts'
 import type { FactOf } from '../../sim/model/facts.ts'
 import type { HistorySpec } from '../../sim/model/scenario.ts'
-import type { Json, RequestId, Shape } from '../../sim/model/types.ts'
+import type { Json, RequestId, MissionTypes } from '../../sim/model/types.ts'
 
 /** The fact that starts a client's operation: `requested` if the node accepts it immediately, otherwise `invocation`. */
 export type InvocationFact = FactOf<'asked'> | FactOf<'requested'>
@@ -56,11 +56,11 @@ export function seeCall(open: OpenCalls, fact: CallFact): CallEvent | null {
 }
 
 /** Returns an operation's status and result in the format of a history. */
-export function endOf<S extends Shape>(
+export function endOf<S extends MissionTypes>(
   spec: HistorySpec<S>,
   end: CallEnd,
 ): { status: Status; result: Json | undefined } {
   return end.kind === 'answered'
-    ? spec.answer(end.invocation.operation as S['operation'], end.fact.reply as S['reply'])
+    ? spec.response(end.invocation.operation as S['operation'], end.fact.reply as S['reply'])
     : { status: end.taken ? 'info' : 'fail', result: undefined }
 }

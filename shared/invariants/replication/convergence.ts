@@ -1,7 +1,7 @@
 import { hashOf } from '../../consistency/json.ts'
 import type { Invariant } from '../../sim/model/claim.ts'
 import { mixValue } from '../../sim/engine/digest.ts'
-import { finish, hashText } from '../../sim/engine/hash.ts'
+import { finalizeHash, hashText } from '../../sim/engine/hash.ts'
 import type { FactNo, Json, NodeId, SimMs } from '../../sim/model/types.ts'
 import { foldsOf } from '../common/observed.ts'
 import type { TextOverrides, Shows } from '../common/observed.ts'
@@ -62,7 +62,7 @@ function keyOf(updates: readonly string[]): string {
   return `${size} ${one} ${other}`
 }
 
-const digestOf = (state: Json): string => `${finish(mixValue(0, state))} ${hashOf(state)}`
+const digestOf = (state: Json): string => `${finalizeHash(mixValue(0, state))} ${hashOf(state)}`
 
 /**
  * Checks strong convergence: replicas that have applied the same updates, in any order, have the same state (Shapiro,
@@ -102,7 +102,7 @@ export const strongConvergence = (replicas: Shows<Replica>, own: TextOverrides =
     })
   }),
   // Exercised when a node has a set of updates that was seen before, at any node. Counts once per set and node.
-  trials: trials<{ seen: Table<NodeId[]> }>({
+  coverage: trials<{ seen: Table<NodeId[]> }>({
     init: () => ({ seen: {} }),
     folds: foldsOf(replicas, (state, { node, updates }) => {
       const key = keyOf(updates)
@@ -110,7 +110,7 @@ export const strongConvergence = (replicas: Shows<Replica>, own: TextOverrides =
       const again = entryAt(state.seen, key, () => [])
       if (isFirst || again.includes(node)) return
       again.push(node)
-      state.tried++
+      state.exercisedCount++
     }),
   }),
   sentence(v) {

@@ -5,10 +5,10 @@
 
 import { capital } from '../../i18n/format.ts'
 import { fail } from '../../sim/model/assert.ts'
-import type { Invariant, Judge } from '../../sim/model/claim.ts'
+import type { Invariant, Checker } from '../../sim/model/claim.ts'
 import { cloneJson } from '../../sim/model/json.ts'
 import type { HistorySpec } from '../../sim/model/scenario.ts'
-import type { Json, Shape } from '../../sim/model/types.ts'
+import type { Json, MissionTypes } from '../../sim/model/types.ts'
 import type { Operation } from '../../consistency/history.ts'
 import { sameJson } from '../../consistency/json.ts'
 import { inTime } from '../../consistency/linearizable/order.ts'
@@ -80,7 +80,7 @@ const naming: ClientNaming = { client: clientName }
  *
  * A fact typically costs a few microseconds, bounded by `limits`. Computing a witness costs tens of milliseconds.
  */
-export function linearizable<S extends Shape>(
+export function linearizable<S extends MissionTypes>(
   spec: HistorySpec<S>,
   own: TextOverrides = {},
   limits: OnlineLimits = ONLINE_LIMITS,
@@ -89,7 +89,7 @@ export function linearizable<S extends Shape>(
   if (kind === undefined) fail(`there is no model ${spec.model}`)
   const model = kind.make(spec.init)
 
-  const see = (state: LinearizableState, fact: CallFact, judge: Judge): void => {
+  const see = (state: LinearizableState, fact: CallFact, judge: Checker): void => {
     const event = seeCall(state.open, fact)
     if (event === null) return
     const { n: id, customer: client, atMs, operation } = event.invocation
@@ -118,7 +118,7 @@ export function linearizable<S extends Shape>(
     prevention: own.prevention ?? linearizabilityText.prevention,
     init: () => ({ online: startOnline(limits), open: {} }),
     folds: { asked: see, requested: see, replied: see, expired: see, unreached: see },
-    trials: readsTry(spec, model),
+    coverage: readsTry(spec, model),
     sentence(values) {
       const {
         object,
@@ -150,7 +150,7 @@ interface Small {
  * Reports a violation with a minimized witness. The violation's key is the object and the id of the offending
  * operation, which has the last response in the witness.
  */
-function report(judge: Judge, type: string, model: Model, evidence: Evidence, limits: OnlineLimits): void {
+function report(judge: Checker, type: string, model: Model, evidence: Evidence, limits: OnlineLimits): void {
   const breaks = breaksOf(model)
   const isShown = breaks(evidence.operations, evidence.from) === true
   const shown = (): Small => {

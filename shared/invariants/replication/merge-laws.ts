@@ -128,7 +128,7 @@ export const mergeLaws = (
     if (slot < SAMPLE_MAX) sample.states[slot] = { state: right, fact: fact.n }
     sample.count++
   }),
-  trials: eachTries(shows),
+  coverage: eachTries(shows),
   sentence(v) {
     const { by, a, b, c, one, other } = v
     switch (v['law'] as Law) {

@@ -1,5 +1,5 @@
 import { and } from '../../i18n/format.ts'
-import type { Invariant, Tried } from '../../sim/model/claim.ts'
+import type { Invariant, CoverageState } from '../../sim/model/claim.ts'
 import type { FactNo, NodeId } from '../../sim/model/types.ts'
 import { unchangedPrefixLength } from '../consensus/disks.ts'
 import type { Disk, Written } from '../consensus/disks.ts'
@@ -70,10 +70,10 @@ export const quorumBeforeAck = <E extends Written>(
       })
     }),
   ),
-  trials: trials({
+  coverage: trials({
     init: () => ({}),
-    folds: foldsOf<Tried, Answered>(answers, (state, { rests }) => {
-      if (rests !== null) state.tried++
+    folds: foldsOf<CoverageState, Answered>(answers, (state, { rests }) => {
+      if (rests !== null) state.exercisedCount++
     }),
   }),
   sentence: v =>

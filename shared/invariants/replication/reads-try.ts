@@ -1,8 +1,8 @@
 import type { Model } from '../../consistency/model.ts'
-import type { Trials } from '../../sim/model/claim.ts'
+import type { Coverage } from '../../sim/model/claim.ts'
 import type { FactNo } from '../../sim/model/types.ts'
 import type { HistorySpec } from '../../sim/model/scenario.ts'
-import type { Shape } from '../../sim/model/types.ts'
+import type { MissionTypes } from '../../sim/model/types.ts'
 import { entryAt } from '../common/table.ts'
 import type { Table } from '../common/table.ts'
 import { trials } from '../common/trials.ts'
@@ -22,8 +22,8 @@ interface State {
  * response constrains. Objects that were never modified do not count, and neither do reads that overlap the first
  * response, because they leave the order unconstrained. O(1) per fact.
  */
-export function readsTry<S extends Shape>(spec: HistorySpec<S>, model: Model): Trials {
-  const see = (state: State & { tried: number }, fact: CallFact): void => {
+export function readsTry<S extends MissionTypes>(spec: HistorySpec<S>, model: Model): Coverage {
+  const see = (state: State & { exercisedCount: number }, fact: CallFact): void => {
     const event = seeCall(state.open, fact)
     if (event === null) return
     const { invocation } = event
@@ -46,7 +46,7 @@ export function readsTry<S extends Shape>(spec: HistorySpec<S>, model: Model): T
     }
     if (end.status !== 'ok' || !object.changed) return
     if (end.result !== undefined && object.firstSuccess !== null && (object.firstSuccess < invocation.n || !isPure))
-      state.tried++
+      state.exercisedCount++
     object.firstSuccess ??= fact.n
   }
   return trials<State>({

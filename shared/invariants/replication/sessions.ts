@@ -2,7 +2,7 @@
 // to missions whose replies carry the version that was read or written, with a total order of versions per object.
 // Anomalies that the versions do not reveal, such as a lost write, are left to the checkers of complete histories.
 
-import type { Invariant, Judge } from '../../sim/model/claim.ts'
+import type { Invariant, Checker } from '../../sim/model/claim.ts'
 import type { FactNo, Json, SimMs } from '../../sim/model/types.ts'
 import { foldsOf } from '../common/observed.ts'
 import type { TextOverrides, Shows } from '../common/observed.ts'
@@ -27,7 +27,7 @@ interface State {
 }
 
 /** Reports the first chain whose reader saw the write but then missed its cause. */
-function judgeChains(chains: readonly Chain[], judge: Judge): void {
+function judgeChains(chains: readonly Chain[], judge: Checker): void {
   const broken = chains.find(({ cause, readOfCause }) => compareVersions(readOfCause.version, cause.version) < 0)
   if (broken === undefined) return
   const { cause, write, readOfWrite, readOfCause } = broken
@@ -98,7 +98,7 @@ const guarantee =
     }),
     // Exercised by an operation that an earlier one of its session constrains, if it is a write or its object has had
     // several versions. A completed cross-object chain also counts.
-    trials: trials<{ sessions: Table<true>; first: Table<Version>; changed: Table<true>; recent: SeenStep[] }>({
+    coverage: trials<{ sessions: Table<true>; first: Table<Version>; changed: Table<true>; recent: SeenStep[] }>({
       init: () => ({ sessions: {}, first: {}, changed: {}, recent: [] }),
       folds: foldsOf(steps, (state, { session, key, kind, version }, fact) => {
         const place = JSON.stringify([session, key])
@@ -106,9 +106,9 @@ const guarantee =
         if (seen === undefined) setEntry(state.first, key, version)
         else if (compareVersions(seen, version) !== 0) setEntry(state.changed, key, true)
         const isChanged = kind === 'wrote' || Object.hasOwn(state.changed, key)
-        if (kind === then && isChanged && Object.hasOwn(state.sessions, place)) state.tried++
+        if (kind === then && isChanged && Object.hasOwn(state.sessions, place)) state.exercisedCount++
         const step = { session, key, kind, version, fact: fact.n, atMs: fact.atMs }
-        if (then === 'wrote' && chainsEndingWith(state.recent, step, first).length > 0) state.tried++
+        if (then === 'wrote' && chainsEndingWith(state.recent, step, first).length > 0) state.exercisedCount++
         if (kind === first) state.sessions[place] = true
       }),
     }),

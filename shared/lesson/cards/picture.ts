@@ -102,9 +102,9 @@ export const tearRing = (at: Point, radius: number): CardMark => ({ kind: 'tear-
 
 /** Text in three levels of emphasis: `heading`, `label` and `note`. */
 export const heading = (at: Point, caption: string, style: TextStyle = {}): PlainMark =>
-  text(at, caption, { sizePx: 22, ink: 'strong', ...style })
+  text(at, caption, { sizePx: 22, color: 'strong', ...style })
 export const label = (at: Point, caption: string, style: TextStyle = {}): PlainMark =>
-  text(at, caption, { sizePx: 18, ink: 'strong', ...style })
+  text(at, caption, { sizePx: 18, color: 'strong', ...style })
 export const note = (at: Point, caption: string, style: TextStyle = {}): PlainMark =>
   text(at, caption, { sizePx: 18, ...style })
 
@@ -115,7 +115,7 @@ export const rowName = (y: number, name: string, remark: string): PlainMark[] =>
 ]
 
 /** Draws an arrow. `gap` shortens both ends to leave room for whatever is at the two points. */
-export function arrow(from: Point, to: Point, gap = 0, style: LineStyle = { ink: 'strong' }): PlainMark[] {
+export function arrow(from: Point, to: Point, gap = 0, style: LineStyle = { color: 'strong' }): PlainMark[] {
   const [dx, dy] = [to[0] - from[0], to[1] - from[1]]
   const length = Math.sqrt(dx * dx + dy * dy)
   const point = (along: number, aside = 0): Point => [
@@ -148,6 +148,6 @@ export function bracket(fromX: number, toX: number, y: number, holds: 'above' | 
       [toX, y],
       [toX, endY],
     ],
-    { ink: 'strong' },
+    { color: 'strong' },
   )
 }

@@ -17,8 +17,8 @@ import type { Input } from '../../sim/model/inputs.ts'
 import type { ActionRefusal } from '../../sim/model/refusals.ts'
 import type { Mission } from '../../sim/model/scenario.ts'
 import type { SimMs } from '../../sim/model/types.ts'
-import { localise } from '../../sim/node/student-action.ts'
-import { start } from '../../sim/simulation.ts'
+import { toLocalAction } from '../../sim/node/student-action.ts'
+import { startSimulation } from '../../sim/simulation.ts'
 import type { Simulation } from '../../sim/simulation.ts'
 
 /** Replays a homework round, which is fully determined by the exercise and the student's moves. */
@@ -78,9 +78,9 @@ export function* playSteps(
   const inputs: Input[] = []
   const sink = (fact: Fact): void => {
     assert(fact.n < FACTS_MAX, `a try has at most ${FACTS_MAX} facts`)
-    for (const watch of [leaders, earned, quality]) watch.take(fact)
+    for (const watch of [leaders, earned, quality]) watch.onFact(fact)
   }
-  const sim: Simulation = start({ mission: mission, faults, sink }, seed, settings)
+  const sim: Simulation = startSimulation({ mission: mission, faults, sink }, seed, settings)
   const put = (input: Input): void => {
     inputs.push(input)
     sim.submit(input)
@@ -115,13 +115,13 @@ export function* playSteps(
 /** Extracts the moves from the recording of a solo round. Bets are omitted because they have no effect. */
 export function movesIn(mission: Mission, recording: Recording): Move[] {
   const { seed, settings } = recording.header
-  const sim = start({ mission: mission, faults, sink: () => undefined }, seed, settings)
+  const sim = startSimulation({ mission: mission, faults, sink: () => undefined }, seed, settings)
   const moves: Move[] = []
   for (const input of inputsOf(recording)) {
     sim.runUntil(input.atMs)
     if (input.kind === 'act') {
       const node = sim.world.nodes[input.seat]
-      const found = node === undefined ? null : localise(node, input.action)
+      const found = node === undefined ? null : toLocalAction(node, input.action)
       assert(found?.ok === true, 'what a recorded move answers was there at its time')
       moves.push({ atMs: input.atMs, action: { ...found.local, kind: input.action.kind } })
     }

@@ -12,7 +12,7 @@ import { SENTENCE_COUNT } from '../../classroom/session/shown.ts'
 import type { Slide } from '../../classroom/session/shown.ts'
 import { ROUND_MINUTES_DEFAULT } from '../../classroom/round-length.ts'
 import { scenarios } from '../../missions/index.ts'
-import { positionOf } from '../../sim/model/shown/position.ts'
+import { findPosition } from '../../sim/model/shown/position.ts'
 import type { PlannedFault } from '../../sim/model/plan.ts'
 import {
   cueAt,
@@ -91,7 +91,7 @@ export function beginSession(record: ClassRecord, plan: SessionPlan | null, mome
 
 /** Returns the cluster size for a round: that of its start position, or else the class's current size. */
 const sizeFor = (record: ClassRecord, missionId: string, position: string | undefined): number =>
-  positionOf(scenarios[missionId], position)?.nodes ?? record.setUp.clusterSize
+  findPosition(scenarios[missionId], position)?.nodes ?? record.setUp.clusterSize
 
 /**
  * Returns why a round of the plan cannot be played, or null, so that the error appears before the lesson and not during

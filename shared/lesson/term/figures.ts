@@ -80,7 +80,7 @@ export function computeRoundMetrics(text: string, cachedFacts?: string): RoundMe
   const mission = missionOf(header)
   const earned = watchEarned(mission, header)
   const quality = round.fromCache ? [] : qualityOf(recording, mission)
-  for (const fact of facts) earned.take(fact)
+  for (const fact of facts) earned.onFact(fact)
   return {
     level: header.settings.level,
     earned: earned.result(endMs).total,

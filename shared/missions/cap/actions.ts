@@ -1,6 +1,6 @@
 import { fail } from '../../sim/model/assert.ts'
-import { integer, messageField, peer, request } from '../../sim/model/fields.ts'
-import type { ActionSpec, Out, Mission } from '../../sim/model/scenario.ts'
+import { integerField, messageField, peerField, requestField } from '../../sim/model/fields.ts'
+import type { ActionSpec, Effects, Mission } from '../../sim/model/scenario.ts'
 import type { InboxMessage } from '../../sim/model/types.ts'
 import { balanceOf, countsOf, lentBy, newEntry, ownPart, partOf } from './account.ts'
 import { heldCount, openThread } from './chat.ts'
@@ -28,9 +28,9 @@ const amountOf = ({ operation }: Request): number =>
 /** What all keys on the ticket of one sort of customer have in common. */
 const forClient = (
   wish: Operation['kind'],
-): Pick<ActionSpec<Cap, Extract<Action, { request: number }>>, 'fields' | 'offered' | 'refusal'> => ({
-  fields: { request: request() },
-  offered: (_self, on) => wants(on, wish),
+): Pick<ActionSpec<Cap, Extract<Action, { request: number }>>, 'fields' | 'isOffered' | 'refusal'> => ({
+  fields: { request: requestField() },
+  isOffered: (_self, on) => wants(on, wish),
   refusal: (self, action) =>
     requestOf(self, action.request).operation.kind === wish ? null : { code: 'wants-another-thing' },
 })
@@ -38,7 +38,7 @@ const forClient = (
 /** Who is told a balance may build on every entry of it. */
 const tellBalance =
   (isSure: boolean) =>
-  (self: Self, action: { request: number }, out: Out<Cap>): void => {
+  (self: Self, action: { request: number }, out: Effects<Cap>): void => {
     const { lists } = self.disk
     out.sync()
     out.reply(requestOf(self, action.request), {
@@ -53,7 +53,7 @@ function atTheBank(say: Say): Pick<Specs, 'pay' | 'borrow' | 'deposit' | 'say-su
   return {
     pay: {
       ...forClient('withdraw'),
-      key: 1,
+      shortcut: 1,
       label: () => say.pay,
       consequence: (self, on) =>
         isRequest(on) && lackOf(self, on) > 0 ? say.ifOverdrawn(pricesIn(self.timings).wrongCosts) : say.earns,
@@ -68,11 +68,11 @@ function atTheBank(say: Say): Pick<Specs, 'pay' | 'borrow' | 'deposit' | 'say-su
       },
     },
     borrow: {
-      key: 2,
-      fields: { request: request(), from: peer() },
+      shortcut: 2,
+      fields: { request: requestField(), from: peerField() },
       label: () => say.borrow,
       consequence: (self, _on, to = null) => (to === null ? say.fromPeer : say.from(to, partOf(self.disk.lists, to))),
-      offered: (self, on) => isRequest(on) && lackOf(self, on) > 0,
+      isOffered: (self, on) => isRequest(on) && lackOf(self, on) > 0,
       refusal: (self, action) => (lackOf(self, requestOf(self, action.request)) > 0 ? null : { code: 'has-enough' }),
       perform(self, action, out) {
         const waiting = requestOf(self, action.request)
@@ -84,7 +84,7 @@ function atTheBank(say: Say): Pick<Specs, 'pay' | 'borrow' | 'deposit' | 'say-su
     },
     deposit: {
       ...forClient('deposit'),
-      key: 1,
+      shortcut: 1,
       label: () => say.deposit,
       consequence: () => say.earns,
       perform(self, action, out) {
@@ -97,7 +97,7 @@ function atTheBank(say: Say): Pick<Specs, 'pay' | 'borrow' | 'deposit' | 'say-su
     },
     'say-sure': {
       ...forClient('balance'),
-      key: 1,
+      shortcut: 1,
       label: () => say.sure,
       consequence: (self, on) =>
         isRequest(on) && unanswered(self, on).length > 0 ? say.ifWrong(pricesIn(self.timings).wrongCosts) : say.earns,
@@ -109,7 +109,7 @@ function atTheBank(say: Say): Pick<Specs, 'pay' | 'borrow' | 'deposit' | 'say-su
     },
     'say-so-far': {
       ...forClient('balance'),
-      key: 2,
+      shortcut: 2,
       label: () => say.soFar,
       consequence: self => {
         const { markedCosts } = pricesIn(self.timings)
@@ -122,7 +122,7 @@ function atTheBank(say: Say): Pick<Specs, 'pay' | 'borrow' | 'deposit' | 'say-su
 
 const showThread =
   (isHeldShown: boolean) =>
-  (self: Self, action: { request: number }, out: Out<Cap>): void => {
+  (self: Self, action: { request: number }, out: Effects<Cap>): void => {
     const posts = openThread(self).flatMap(({ post, isHeld }) => (isHeld && !isHeldShown ? [] : (post ?? [])))
     out.reply(requestOf(self, action.request), { kind: 'thread', posts, held: isHeldShown ? 0 : heldCount(self) })
   }
@@ -133,7 +133,7 @@ function atTheChat(say: Say): Pick<Specs, 'post' | 'show' | 'hold-back' | 'show-
   return {
     post: {
       ...forClient('post'),
-      key: 1,
+      shortcut: 1,
       label: () => say.post,
       consequence: () => say.earns,
       perform(self, action, out) {
@@ -147,27 +147,27 @@ function atTheChat(say: Say): Pick<Specs, 'post' | 'show' | 'hold-back' | 'show-
     },
     show: {
       ...reading,
-      key: 1,
+      shortcut: 1,
       label: () => say.show,
-      offered: (self, on) => wants(on, 'read') && !hasGap(self, on),
+      isOffered: (self, on) => wants(on, 'read') && !hasGap(self, on),
       perform: showThread(false),
     },
     'show-all': {
       ...reading,
-      key: 1,
+      shortcut: 1,
       label: () => say.showAll,
       consequence: self => say.costs(pricesIn(self.timings).wrongCosts),
-      offered: hasGap,
+      isOffered: hasGap,
       warning: self => (heldCount(self) > 0 ? say.parentMissing : null),
       perform: showThread(true),
     },
-    'hold-back': { ...reading, key: 2, label: () => say.holdBack, offered: hasGap, perform: showThread(false) },
+    'hold-back': { ...reading, shortcut: 2, label: () => say.holdBack, isOffered: hasGap, perform: showThread(false) },
   }
 }
 
 const lend =
   (isKept: boolean) =>
-  (self: Self, action: { letter: number }, out: Out<Cap>): void => {
+  (self: Self, action: { letter: number }, out: Effects<Cap>): void => {
     const asking = messageOf(self, action.letter)
     const { from, body: message } = asking
     const amount = loanOn(self, asking)
@@ -181,19 +181,19 @@ const lend =
 function amongPeers(say: Say): Pick<Specs, 'lend' | 'lend-and-keep' | 'ask-all' | 'tell' | 'merge' | 'news'> {
   const lending = {
     fields: { letter: messageField('ask-loan') },
-    offered: (_self: Self, on: On<Cap>) => isOpen(on, 'ask-loan'),
+    isOffered: (_self: Self, on: On<Cap>) => isOpen(on, 'ask-loan'),
   }
   return {
     lend: {
       ...lending,
-      key: 5,
+      shortcut: 5,
       label: () => say.lend,
       consequence: (self, on) => (isOpen(on, 'ask-loan') ? say.ofYourPart(loanOn(self, on)) : ''),
       perform: lend(false),
     },
     'lend-and-keep': {
       ...lending,
-      key: 6,
+      shortcut: 6,
       label: () => say.lendAndKeep,
       consequence: self => say.ifOverdrawn(pricesIn(self.timings).wrongCosts),
       warning: () => say.paidTwice,
@@ -201,20 +201,20 @@ function amongPeers(say: Say): Pick<Specs, 'lend' | 'lend-and-keep' | 'ask-all' 
     },
     'ask-all': {
       ...forClient('balance'),
-      key: 4,
+      shortcut: 4,
       label: () => say.askAll,
       consequence: () => say.forLists,
-      offered: (self, on) => wants(on, 'balance') && inquiryOf(self, on) === undefined,
+      isOffered: (self, on) => wants(on, 'balance') && inquiryOf(self, on) === undefined,
       perform(self, action, out) {
         inquire(self, requestOf(self, action.request), self.peers)
         for (const to of self.peers) out.send(to, { kind: 'ask-lists', request: action.request })
       },
     },
     tell: {
-      key: 5,
+      shortcut: 5,
       fields: { letter: messageField('ask-lists') },
       label: () => say.tell,
-      offered: (_self, on) => isOpen(on, 'ask-lists'),
+      isOffered: (_self, on) => isOpen(on, 'ask-lists'),
       perform(self, action, out) {
         const { from, body: message } = messageOf(self, action.letter)
         if (message.kind !== 'ask-lists') return
@@ -223,11 +223,11 @@ function amongPeers(say: Say): Pick<Specs, 'lend' | 'lend-and-keep' | 'ask-all' 
       },
     },
     merge: {
-      key: 5,
+      shortcut: 5,
       fields: { letter: messageField('news', 'lists', 'loan') },
       label: () => say.merge,
       consequence: () => say.longerStays,
-      offered: (_self, on) => isOpen(on, 'news', 'lists', 'loan'),
+      isOffered: (_self, on) => isOpen(on, 'news', 'lists', 'loan'),
       perform(self, action) {
         const { from, body: message } = messageOf(self, action.letter)
         if (!hasCopies(message)) return
@@ -237,11 +237,11 @@ function amongPeers(say: Say): Pick<Specs, 'lend' | 'lend-and-keep' | 'ask-all' 
       },
     },
     news: {
-      key: 7,
+      shortcut: 7,
       fields: {},
       label: () => say.news,
       consequence: () => say.toAll,
-      offered: () => true,
+      isOffered: () => true,
       perform(self, _action, out) {
         self.memory.toldAtMs = self.clockMs
         out.sync()
@@ -259,23 +259,23 @@ export const actionsIn = (say: Say): Specs => ({
   ...atTheBank(say),
   ...atTheChat(say),
   refuse: {
-    key: 3,
-    fields: { request: request() },
+    shortcut: 3,
+    fields: { request: requestField() },
     label: () => say.refuse,
     consequence: self => say.costs(pricesIn(self.timings).refusedCosts),
-    offered: (_self, on) => isRequest(on),
+    isOffered: (_self, on) => isRequest(on),
     perform: (self, action, out) => out.reply(requestOf(self, action.request), { kind: 'refused' }),
   },
   ...amongPeers(say),
   'set-policy': {
     fields: {
-      patienceMs: integer(say.patience, 'ms', 0, 30_000, 15_000, 1_000),
-      credit: integer(say.credit, '', 0, CREDIT_MAX, 0, 5),
+      patienceMs: integerField(say.patience, 'ms', 0, 30_000, 15_000, 1_000),
+      credit: integerField(say.credit, '', 0, CREDIT_MAX, 0, 5),
     },
     label: () => say.setPolicy,
-    now: self => ({ ...self.disk.policy }),
+    currentValues: self => ({ ...self.disk.policy }),
     // Below L3 the student decides for each customer.
-    offered: () => false,
+    isOffered: () => false,
     perform(self, { patienceMs, credit }, out) {
       self.disk.policy = { patienceMs, credit }
       out.sync()

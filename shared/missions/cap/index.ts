@@ -1,5 +1,5 @@
 import { WRONG_COSTS, WRONG_COSTS_MAX } from '../../sim/model/limits.ts'
-import type { Choice, Mission } from '../../sim/model/scenario.ts'
+import type { ClusterParameter, Mission } from '../../sim/model/scenario.ts'
 import { factsIn } from '../tell-facts.ts'
 import { wordedIn } from '../worded.ts'
 import { usualPace } from '../usual/pace.ts'
@@ -50,11 +50,11 @@ const base: Omit<
   state,
   settled: ['posts'],
   messages: {
-    news: { letter: 'L', family: 'beat', name: 'NEWS', about: () => '' },
-    'ask-lists': { letter: 'Q', family: 'ask', name: 'ASK_LISTS', about: aboutRequest },
-    lists: { letter: 'V', family: 'answer', name: 'LISTS', about: aboutRequest },
-    'ask-loan': { letter: 'R', family: 'ask', name: 'ASK_LOAN', about: aboutRequest },
-    loan: { letter: 'Y', family: 'answer', name: 'LOAN', about: aboutRequest },
+    news: { letter: 'L', family: 'beat', name: 'NEWS', subject: () => '' },
+    'ask-lists': { letter: 'Q', family: 'ask', name: 'ASK_LISTS', subject: aboutRequest },
+    lists: { letter: 'V', family: 'answer', name: 'LISTS', subject: aboutRequest },
+    'ask-loan': { letter: 'R', family: 'ask', name: 'ASK_LOAN', subject: aboutRequest },
+    loan: { letter: 'Y', family: 'answer', name: 'LOAN', subject: aboutRequest },
   },
   arrive,
   timers(self) {
@@ -82,7 +82,7 @@ const base: Omit<
 
 /** The mission in the words of a language. What happens in it, its claims and its recordings do not depend on them. */
 export function capIn(words: CapWords): Mission<Cap> {
-  const price = (name: keyof Prices, max: number): Choice => ({
+  const price = (name: keyof Prices, max: number): ClusterParameter => ({
     label: words.prices[name],
     min: 0,
     max: () => max,

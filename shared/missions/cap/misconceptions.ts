@@ -18,39 +18,39 @@ const atOnce = (wish: Operation['kind'], kind: ForRequest, sentence: string): Ca
 
 export const misconceptions: { readonly [id: string]: Misconception<Cap> } = {
   'pays-everywhere': {
-    idea: english.ideas['pays-everywhere'],
+    statement: english.ideas['pays-everywhere'],
     replaces: { pay: atOnce('withdraw', 'pay', 'Pay every withdrawal at once.') },
-    breaks: ['no-overdraft'],
+    violates: ['no-overdraft'],
     heldBy: 'all',
   },
   'lends-and-keeps': {
-    idea: english.ideas['lends-and-keeps'],
+    statement: english.ideas['lends-and-keeps'],
     replaces: { lend: { ...rules.lend, act: withMessage('lend-and-keep') } },
-    breaks: ['no-overdraft'],
+    violates: ['no-overdraft'],
     heldBy: 'one',
   },
   'all-sure': {
-    idea: english.ideas['all-sure'],
+    statement: english.ideas['all-sure'],
     replaces: { 'ask-all': atOnce('balance', 'say-sure', 'Tell the balance at once, as sure.') },
-    breaks: ['fresh-or-marked'],
+    violates: ['fresh-or-marked'],
     heldBy: 'one',
   },
   'shows-all': {
-    idea: english.ideas['shows-all'],
+    statement: english.ideas['shows-all'],
     replaces: { 'hold-back': atOnce('read', 'show-all', 'Show every post that is here.') },
-    breaks: ['reply-after-parent'],
+    violates: ['reply-after-parent'],
     heldBy: 'one',
   },
   'keeps-to-itself': {
-    idea: english.ideas['keeps-to-itself'],
+    statement: english.ideas['keeps-to-itself'],
     replaces: { news: null, tell: null, lend: null },
-    breaks: ['same-lists'],
+    violates: ['same-lists'],
     heldBy: 'one',
   },
   'refuses-all': {
-    idea: english.ideas['refuses-all'],
+    statement: english.ideas['refuses-all'],
     replaces: { post: atOnce('post', 'refuse', 'Take no post that the others do not have.') },
-    breaks: ['chat-open'],
+    violates: ['chat-open'],
     heldBy: 'one',
   },
 }

@@ -1,5 +1,5 @@
 import type { LastHeard } from '../last-heard.ts'
-import type { ClockMs, NodeId, OpenRequest, Self as AnySelf } from '../../sim/model/types.ts'
+import type { ClockMs, NodeId, PendingRequest, Self as AnySelf } from '../../sim/model/types.ts'
 
 /** For each node, how many entries of its list are known. */
 export interface Counts {
@@ -128,7 +128,7 @@ export type Reply =
   | { kind: 'refused' }
 
 export type Self = AnySelf<Cap>
-export type Request = OpenRequest<Operation>
+export type Request = PendingRequest<Operation>
 
 /** Why an action cannot be done. */
 export type Refusal = { code: 'wants-another-thing' } | { code: 'has-enough' }

@@ -34,11 +34,11 @@ function atTheBank(client: number, n: number, rng: Rng, { cash = 0 }: Carried): 
 
 export const workload: Workload<Cap> = {
   clientCount: nodes => CHATTERS + nodes,
-  gapMs: level => (level === 'L0' ? [14_000, 22_000] : [10_000, 16_000]),
+  thinkTimeMs: level => (level === 'L0' ? [14_000, 22_000] : [10_000, 16_000]),
   deadlineMs: 30_000,
   operation: (client, n, rng, carried) =>
     (client < CHATTERS ? atTheChat : atTheBank)(client, n, rng, (carried ?? {}) as Carried),
-  carries(reply) {
+  sessionFrom(reply) {
     switch (reply.kind) {
       case 'paid':
         return { cash: reply.amount }

@@ -1,5 +1,5 @@
-import { durable, integer, messageField, peer, request } from '../../sim/model/fields.ts'
-import type { Out, Mission } from '../../sim/model/scenario.ts'
+import { durableField, integerField, messageField, peerField, requestField } from '../../sim/model/fields.ts'
+import type { Effects, Mission } from '../../sim/model/scenario.ts'
 import { majority } from '../voting/ballots.ts'
 import { becomeFollower, holdsLease, mustWait, takeTerm, timeoutOf } from './state.ts'
 import { BEATS_KEPT } from './types.ts'
@@ -15,7 +15,7 @@ const asks = (on: On<Election>, ...kinds: Message['kind'][]): boolean =>
   isMessage(on) && !on.handled && kinds.includes(on.body.kind)
 const standing = (self: Self): boolean => self.memory.role === 'candidate'
 
-function askVotes(self: Self, out: Out<Election>): void {
+function askVotes(self: Self, out: Effects<Election>): void {
   self.memory.askedAtMs = self.clockMs
   for (const to of self.peers)
     if (!self.memory.votes.includes(to)) out.send(to, { kind: 'ask-vote', term: self.disk.term })
@@ -24,11 +24,11 @@ function askVotes(self: Self, out: Out<Election>): void {
 /** The verbs of the mission; what they do is the same in every language. */
 export const actionsIn = (say: ElectionWords['keys']): Mission<Election>['actions'] => ({
   stand: {
-    key: 5,
-    fields: { durable: durable() },
+    shortcut: 5,
+    fields: { durable: durableField() },
     label: () => say.stand,
     consequence: self => say.startsTerm(self.disk.term + 1),
-    offered: self => self.memory.role !== 'leader',
+    isOffered: self => self.memory.role !== 'leader',
     warning(self) {
       if (standing(self) && self.memory.votes.length >= majority(self)) return say.standWithVotes
       return !mustWait(self) ? null : self.memory.leader === null ? say.standWoken : say.standHeard
@@ -44,20 +44,20 @@ export const actionsIn = (say: ElectionWords['keys']): Mission<Election>['action
     },
   },
   'ask-again': {
-    key: 9,
+    shortcut: 9,
     fields: {},
     label: () => say.askAgain,
     consequence: () => say.notAnswered,
-    offered: self => standing(self),
+    isOffered: self => standing(self),
     refusal: self => (standing(self) ? null : { code: 'not-standing' }),
     perform: (self, _action, out) => askVotes(self, out),
   },
   lead: {
-    key: 7,
+    shortcut: 7,
     fields: {},
     label: () => say.lead,
     consequence: self => say.leadWith(self.disk.term, self.memory.votes.length, majority(self)),
-    offered: self => standing(self),
+    isOffered: self => standing(self),
     warning: self =>
       self.memory.votes.length < majority(self) ? say.leadWithout(self.memory.votes.length, majority(self)) : null,
     perform(self) {
@@ -69,11 +69,11 @@ export const actionsIn = (say: ElectionWords['keys']): Mission<Election>['action
     },
   },
   beat: {
-    key: 9,
+    shortcut: 9,
     fields: {},
     label: () => say.beat,
     consequence: self => say.iLead(self.disk.term),
-    offered: self => self.memory.role === 'leader',
+    isOffered: self => self.memory.role === 'leader',
     perform(self, _action, out) {
       const { memory } = self
       memory.beat++
@@ -84,32 +84,33 @@ export const actionsIn = (say: ElectionWords['keys']): Mission<Election>['action
     },
   },
   'step-down': {
-    key: 8,
+    shortcut: 8,
     fields: {},
     label: () => say.stepDown,
     consequence: () => say.followAgain,
-    offered: self => self.memory.role !== 'follower',
+    isOffered: self => self.memory.role !== 'follower',
     perform: self => becomeFollower(self),
   },
   'set-timeout': {
-    key: 6,
-    fields: { timeoutMs: integer(say.waitForLeader, 'ms', TIMEOUT_MS_MIN, 80_000, 18_000, 1_000) },
+    shortcut: 6,
+    fields: { timeoutMs: integerField(say.waitForLeader, 'ms', TIMEOUT_MS_MIN, 80_000, 18_000, 1_000) },
     label: () => say.changeTimeout,
     consequence: self => say.now(Math.round(timeoutOf(self) / 1_000)),
-    now: self => ({ timeoutMs: Math.max(TIMEOUT_MS_MIN, timeoutOf(self)) }),
-    handBack: self => (self.disk.waitsMs === null ? [] : [{ kind: 'draw-timeout', timeoutMs: self.memory.timeoutMs }]),
-    offered: self => self.memory.role !== 'leader',
+    currentValues: self => ({ timeoutMs: Math.max(TIMEOUT_MS_MIN, timeoutOf(self)) }),
+    resetToAuto: self =>
+      self.disk.waitsMs === null ? [] : [{ kind: 'draw-timeout', timeoutMs: self.memory.timeoutMs }],
+    isOffered: self => self.memory.role !== 'leader',
     perform(self, action, out) {
       self.disk.waitsMs = action.timeoutMs
       out.sync()
     },
   },
   'draw-timeout': {
-    fields: { timeoutMs: integer(say.waitForLeader, 'ms', TIMEOUT_MS_MIN, 80_000, 18_000, 1_000) },
+    fields: { timeoutMs: integerField(say.waitForLeader, 'ms', TIMEOUT_MS_MIN, 80_000, 18_000, 1_000) },
     label: () => say.drawTimeout,
     consequence: self => say.now(Math.round(timeoutOf(self) / 1_000)),
     // The rule's own verb. By hand it only gives back what was taken, and a slider has a button for that.
-    offered: () => false,
+    isOffered: () => false,
     perform(self, action, out) {
       self.memory.timeoutMs = action.timeoutMs
       self.memory.firstTimeoutMs = null
@@ -119,11 +120,11 @@ export const actionsIn = (say: ElectionWords['keys']): Mission<Election>['action
     },
   },
   grant: {
-    key: 1,
-    fields: { letter: messageField('ask-vote'), durable: durable() },
+    shortcut: 1,
+    fields: { letter: messageField('ask-vote'), durable: durableField() },
     label: () => say.grant,
     consequence: (_self, on) => (isMessage(on) ? say.to(on.from) : ''),
-    offered: (_self, on) => asks(on, 'ask-vote'),
+    isOffered: (_self, on) => asks(on, 'ask-vote'),
     warning(self, action) {
       const { from, body: message } = messageOf(self, action.letter)
       const { term, votedFor } = self.disk
@@ -141,22 +142,22 @@ export const actionsIn = (say: ElectionWords['keys']): Mission<Election>['action
     },
   },
   deny: {
-    key: 2,
+    shortcut: 2,
     fields: { letter: messageField('ask-vote') },
     label: () => say.deny,
     consequence: self => say.sayTerm(self.disk.term),
-    offered: (_self, on) => asks(on, 'ask-vote'),
+    isOffered: (_self, on) => asks(on, 'ask-vote'),
     perform(self, action, out) {
       const { from } = messageOf(self, action.letter)
       out.send(from, { kind: 'vote', term: self.disk.term, granted: false })
     },
   },
   'count-vote': {
-    key: 1,
+    shortcut: 1,
     fields: { letter: messageField('vote') },
     label: () => say.count,
     consequence: (self, on) => (isMessage(on) ? say.soFar(on.from, self.memory.votes.length) : ''),
-    offered: (self, on) =>
+    isOffered: (self, on) =>
       asks(on, 'vote') &&
       isMessage(on) &&
       on.body.kind === 'vote' &&
@@ -169,11 +170,11 @@ export const actionsIn = (say: ElectionWords['keys']): Mission<Election>['action
     },
   },
   ack: {
-    key: 1,
+    shortcut: 1,
     fields: { letter: messageField('beat') },
     label: () => say.acknowledge,
     consequence: (_self, on) => (isMessage(on) ? say.to(on.from) : ''),
-    offered: (_self, on) => asks(on, 'beat'),
+    isOffered: (_self, on) => asks(on, 'beat'),
     perform(self, action, out) {
       const { from, body: message } = messageOf(self, action.letter)
       const { term } = self.disk
@@ -187,11 +188,11 @@ export const actionsIn = (say: ElectionWords['keys']): Mission<Election>['action
     },
   },
   'note-ack': {
-    key: 1,
+    shortcut: 1,
     fields: { letter: messageField('beat-ack') },
     label: () => say.note,
     consequence: (_self, on) => (isMessage(on) ? say.hearsYou(on.from) : ''),
-    offered: (_self, on) => asks(on, 'beat-ack'),
+    isOffered: (_self, on) => asks(on, 'beat-ack'),
     perform(self, action) {
       const { from, body: message } = messageOf(self, action.letter)
       const sent =
@@ -202,24 +203,24 @@ export const actionsIn = (say: ElectionWords['keys']): Mission<Election>['action
     },
   },
   'adopt-term': {
-    key: 2,
-    fields: { letter: messageField(), durable: durable() },
+    shortcut: 2,
+    fields: { letter: messageField(), durable: durableField() },
     label: () => say.adoptTerm,
     consequence: (_self, on) => (isMessage(on) ? say.andFollow(on.body.term) : ''),
     // An answered letter still tells of its term: where heartbeats are acknowledged by themselves, this is all that is
     // left to do.
-    offered: (self, on) => isMessage(on) && on.body.term > self.disk.term && on.body.kind !== 'ask-vote',
+    isOffered: (self, on) => isMessage(on) && on.body.term > self.disk.term && on.body.kind !== 'ask-vote',
     perform(self, action, out) {
       takeTerm(self, messageOf(self, action.letter).body.term)
       if (action.durable) out.sync()
     },
   },
   serve: {
-    key: 3,
-    fields: { request: request() },
+    shortcut: 3,
+    fields: { request: requestField() },
     label: () => say.stamp,
     consequence: self => say.asLeader(self.disk.term),
-    offered: (_self, on) => on !== null && !isMessage(on),
+    isOffered: (_self, on) => on !== null && !isMessage(on),
     warning: self => (self.memory.role !== 'leader' ? say.notLeading : holdsLease(self) ? null : say.stampWithoutLease),
     perform(self, action, out) {
       const waiting = requestOf(self, action.request)
@@ -227,11 +228,11 @@ export const actionsIn = (say: ElectionWords['keys']): Mission<Election>['action
     },
   },
   redirect: {
-    key: 4,
-    fields: { request: request(), to: peer() },
+    shortcut: 4,
+    fields: { request: requestField(), to: peerField() },
     label: () => say.redirect,
     consequence: (_self, _on, to) => (to === null || to === undefined ? say.toAPeer : say.to(to)),
-    offered: (_self, on) => on !== null && !isMessage(on),
+    isOffered: (_self, on) => on !== null && !isMessage(on),
     perform(self, action, out) {
       out.redirect(requestOf(self, action.request), action.to)
     },

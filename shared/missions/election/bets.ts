@@ -17,7 +17,10 @@ export const betsIn = ({ bets, was }: DebriefWords): { readonly [id: string]: Be
     offsetMs: () => 30_000,
     settle(truth, _self, [seat]) {
       const leader = leaderOf(truth)
-      return { right: !governs(truth, leader) ? 2 : leader?.id === nameAt(seat) ? 0 : 1, was: whoLed(was, truth) }
+      return {
+        answerIndex: !governs(truth, leader) ? 2 : leader?.id === nameAt(seat) ? 0 : 1,
+        actual: whoLed(was, truth),
+      }
     },
   },
   leaderless: {

@@ -1,6 +1,6 @@
 import type { ClusterInfo } from '../../sim/model/claim.ts'
 import type { Fact } from '../../sim/model/facts.ts'
-import type { Leading } from '../../sim/model/scenario.ts'
+import type { LeaderTracker } from '../../sim/model/scenario.ts'
 import type { Metric } from '../../sim/model/figure.ts'
 import type { NodeId, SimMs } from '../../sim/model/types.ts'
 import { summed } from '../summed.ts'
@@ -50,13 +50,13 @@ const leaderless: Metric = {
 }
 
 /** Who leads, from the first heartbeat on; of several the one of the highest term first. */
-export const leading: Leading = {
-  timeWithout: 'leaderless',
+export const leading: LeaderTracker = {
+  leaderlessMetric: 'leaderless',
   init: (): Roles => ({}),
   fold(state, fact) {
     foldRole(state as Roles, fact)
   },
-  soonMs: timings => timings['timeoutMostMs'] ?? 0,
+  expectedRecoveryMs: timings => timings['timeoutMostMs'] ?? 0,
   leaders: state =>
     Object.entries(state as Roles)
       .flatMap(([node, { leads }]) => (leads === null ? [] : [{ node, term: leads }]))

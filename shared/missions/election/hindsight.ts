@@ -1,6 +1,6 @@
 import type { DebriefWords } from './words/hindsight-en.ts'
 import type { Action, Election, Self } from './types.ts'
-import type { DebriefSpec, Review, Truth } from '../../sim/model/shown/screen.ts'
+import type { DebriefSpec, DecisionReview, GlobalState } from '../../sim/model/shown/screen.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import { majority, otherVote } from '../voting/ballots.ts'
 import { holdsLease, leaseEndsAtMs, mustWait, timeoutOf } from './state.ts'
@@ -10,20 +10,20 @@ import { messageOf } from '../usual/in-hand.ts'
 import { secondsText } from '../../i18n/format.ts'
 
 /** Of the nodes that believe that they lead, the one of the highest term. `but`: a node that is left out. */
-export const leaderOf = ({ nodes }: Truth<Election>, but?: NodeId): Self | undefined =>
+export const leaderOf = ({ nodes }: GlobalState<Election>, but?: NodeId): Self | undefined =>
   nodes
     .filter(({ self, state }) => state !== 'crashed' && self.id !== but && self.memory.role === 'leader')
     .map(({ self }) => self)
     .toSorted((a, b) => b.disk.term - a.disk.term)[0]
 
 /** Whether a leader runs, and reaches a majority. */
-export const governs = (truth: Truth<Election>, leader: Self | undefined): boolean =>
+export const governs = (truth: GlobalState<Election>, leader: Self | undefined): boolean =>
   truth.nodes.some(
     ({ self, state }) => self === leader && state === 'ok' && inReach(truth, self.id).length >= majority(self),
   )
 
 /** `leaderOf` in a sentence. */
-export function whoLed(was: DebriefWords['was'], truth: Truth<Election>, but?: NodeId): string {
+export function whoLed(was: DebriefWords['was'], truth: GlobalState<Election>, but?: NodeId): string {
   const leader = leaderOf(truth, but)
   if (leader === undefined) return but === undefined ? was.nobody : was.nobodyElse
   return governs(truth, leader) ? was.led(leader.id, leader.disk.term) : was.ledInVain(leader.id)
@@ -33,8 +33,8 @@ function reviewVote(
   { did, was }: Pick<DebriefWords, 'did' | 'was'>,
   self: Self,
   { kind, letter: n }: Extract<Action, { kind: 'grant' | 'deny' }>,
-  truth: Truth<Election>,
-): Review {
+  truth: GlobalState<Election>,
+): DecisionReview {
   const message = messageOf(self, n)
   const { term } = message.body
   const before = otherVote(self, message)
@@ -43,14 +43,14 @@ function reviewVote(
   const bar = before !== null ? was.voted(before) : term < self.disk.term ? was.over(self.disk.term) : null
   const isDeserved = bar === null && (ruling?.id === message.from || !governs(truth, ruling))
   if (kind === 'deny' && bar === null && mustWait(self))
-    return { did: did.deny(message.from, term), was: was.lease, fitted: true, weight: 5 }
+    return { knowledge: did.deny(message.from, term), actual: was.lease, suitedActual: true, weight: 5 }
   return {
-    did:
+    knowledge:
       kind === 'grant' && bar === null && leader !== null && mustWait(self)
         ? did.grantEarly(message.from, secondsText(self.clockMs - leader.atMs, 'whole'))
         : did[kind](message.from, term),
-    was: bar ?? whoLed(was, truth),
-    fitted: kind === 'grant' ? isDeserved : bar !== null || governs(truth, ruling),
+    actual: bar ?? whoLed(was, truth),
+    suitedActual: kind === 'grant' ? isDeserved : bar !== null || governs(truth, ruling),
     weight: before === null ? 3 : 6,
   }
 }
@@ -70,36 +70,36 @@ export const debriefIn = ({ did, was, believed }: DebriefWords): DebriefSpec<Ele
             ? did.stampUnleased
             : did.stampFollower
         return {
-          did: how,
-          was: rivalWas,
-          fitted: isUnrivalled && (holdsLease(self) || !governs(truth, rival)),
+          knowledge: how,
+          actual: rivalWas,
+          suitedActual: isUnrivalled && (holdsLease(self) || !governs(truth, rival)),
           weight: 4,
         }
       }
       case 'redirect': {
         const leader = leaderOf(truth)
         return {
-          did: did[memory.role === 'leader' || memory.leader === null ? 'redirectBlind' : 'redirect'](action.to),
-          was: rivalWas,
-          fitted: leader?.id === action.to && governs(truth, leader),
+          knowledge: did[memory.role === 'leader' || memory.leader === null ? 'redirectBlind' : 'redirect'](action.to),
+          actual: rivalWas,
+          suitedActual: leader?.id === action.to && governs(truth, leader),
           weight: 1,
         }
       }
       case 'stand':
         return {
-          did:
+          knowledge:
             memory.leader !== null && mustWait(self)
               ? did.standEarly(secondsText(clockMs - memory.leader.atMs, 'whole'))
               : did.stand(disk.term + 1, secondsText(clockMs - memory.waitsSinceMs, 'whole')),
-          was: rivalWas,
-          fitted: !governs(truth, rival),
+          actual: rivalWas,
+          suitedActual: !governs(truth, rival),
           weight: 7,
         }
       case 'lead':
         return {
-          did: did.lead(disk.term, memory.votes.length, truth.nodes.length),
-          was: rivalWas,
-          fitted: isUnrivalled,
+          knowledge: did.lead(disk.term, memory.votes.length, truth.nodes.length),
+          actual: rivalWas,
+          suitedActual: isUnrivalled,
           weight: 9,
         }
       case 'set-timeout': {
@@ -108,9 +108,9 @@ export const debriefIn = ({ did, was, believed }: DebriefWords): DebriefSpec<Ele
           peer => peer.state === 'ok' && peer.self.id !== id && timeoutOf(peer.self) < action.timeoutMs,
         )
         return {
-          did: did.timeout(secondsText(action.timeoutMs, 'whole')),
-          was: was.sooner(sooner.length),
-          fitted: true,
+          knowledge: did.timeout(secondsText(action.timeoutMs, 'whole')),
+          actual: was.sooner(sooner.length),
+          suitedActual: true,
           weight: 9,
         }
       }
@@ -133,7 +133,7 @@ export const debriefIn = ({ did, was, believed }: DebriefWords): DebriefSpec<Ele
     return { headline: [believed.followed(leader.id), was.replaced(rival.id)], weight: 75 }
   },
   peer: (self, { id, disk, memory }) => ({
-    was: was[memory.role](disk.term),
+    actual: was[memory.role](disk.term),
     differs:
       disk.term > self.disk.term || (memory.role === 'leader') !== (knowsLeader(self) && self.memory.leader?.id === id),
   }),

@@ -42,8 +42,8 @@ const base: Omit<
   state,
   messages: {
     ...ballotMessages,
-    beat: { letter: 'H', family: 'beat', name: 'HEARTBEAT', about: message => `${message.term}.${message.beat}` },
-    'beat-ack': { letter: 'K', family: 'answer', name: 'ACK', about: message => `${message.term}.${message.beat}` },
+    beat: { letter: 'H', family: 'beat', name: 'HEARTBEAT', subject: message => `${message.term}.${message.beat}` },
+    'beat-ack': { letter: 'K', family: 'answer', name: 'ACK', subject: message => `${message.term}.${message.beat}` },
   },
   arrive,
   timers(self) {
@@ -67,7 +67,7 @@ const base: Omit<
   misconceptions,
   workload: {
     clientCount: nodes => Math.max(1, nodes - 2),
-    gapMs: () => [8_000, 16_000],
+    thinkTimeMs: () => [8_000, 16_000],
     deadlineMs: 20_000,
     operation: (client, n) => ({ kind: 'stamp', parcel: (client + 1) * 1_000 + n }),
   },

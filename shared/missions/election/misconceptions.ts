@@ -10,15 +10,15 @@ const changed = (rule: ElectionRule, change: Partial<ElectionRule>): ElectionRul
 
 export const misconceptions: { readonly [id: string]: Misconception<Election> } = {
   eager: {
-    idea: english.ideas.eager,
+    statement: english.ideas.eager,
     replaces: {
       lead: changed(rules.lead, { when: self => self.memory.role === 'candidate' && self.memory.votes.length >= 2 }),
     },
-    breaks: ['quorum-to-lead'],
+    violates: ['quorum-to-lead'],
     heldBy: 'one',
   },
   'double-voter': {
-    idea: english.ideas['double-voter'],
+    statement: english.ideas['double-voter'],
     replaces: {
       grant: changed(rules.grant, {
         when: (self, event) => (messageOf(event)?.term ?? -1) >= self.disk.term && self.memory.role === 'follower',
@@ -27,11 +27,11 @@ export const misconceptions: { readonly [id: string]: Misconception<Election> } 
         when: (self, event) => (messageOf(event)?.term ?? -1) < self.disk.term || self.memory.role !== 'follower',
       }),
     },
-    breaks: ['one-vote'],
+    violates: ['one-vote'],
     heldBy: 'one',
   },
   'forgetful-voter': {
-    idea: english.ideas['forgetful-voter'],
+    statement: english.ideas['forgetful-voter'],
     replaces: {
       grant: changed(rules.grant, {
         act: (_self, event) => [
@@ -48,29 +48,29 @@ export const misconceptions: { readonly [id: string]: Misconception<Election> } 
         ],
       }),
     },
-    breaks: ['one-vote'],
+    violates: ['one-vote'],
     heldBy: 'one',
   },
   deaf: {
-    idea: english.ideas.deaf,
+    statement: english.ideas.deaf,
     replaces: {
       'adopt-term': changed(rules['adopt-term'], {
         when: (self, event) => self.memory.role !== 'leader' && rules['adopt-term'].when(self, event),
       }),
     },
-    breaks: ['steps-down'],
+    violates: ['steps-down'],
     heldBy: 'one',
   },
   overconfident: {
-    idea: english.ideas.overconfident,
+    statement: english.ideas.overconfident,
     replaces: {
       serve: changed(rules.serve, { when: self => self.memory.role === 'leader' && self.requests.length > 0 }),
     },
-    breaks: ['no-stale-serve'],
+    violates: ['no-stale-serve'],
     heldBy: 'one',
   },
   'in-step': {
-    idea: english.ideas['in-step'],
+    statement: english.ideas['in-step'],
     replaces: {
       'same-timeout': {
         on: ['start'],
@@ -86,8 +86,8 @@ export const misconceptions: { readonly [id: string]: Misconception<Election> } 
         ],
       }),
     },
-    breaks: [],
-    misses: 'leaderless',
+    violates: [],
+    missesObjective: 'leaderless',
     heldBy: 'all',
   },
 }

@@ -29,7 +29,7 @@ export const recovery: Metric = {
     return recoveredInMs(watch) ?? (waitedMs > LEADER_RETURNS_MS ? waitedMs : null)
   },
   objective: { atMost: LEADER_RETURNS_MS },
-  shares: [
+  percentileBounds: [
     { percent: 90, atMost: 60_000 },
     { percent: 99, atMost: 110_000 },
     { percent: 100, atMost: LEADER_RETURNS_MS },

@@ -1,8 +1,8 @@
 import { withLatest } from '../usual/latest.ts'
 import { secondsText, unbroken } from '../../i18n/format.ts'
 import { fail } from '../../sim/model/assert.ts'
-import { integer, messageField } from '../../sim/model/fields.ts'
-import type { Out, Mission } from '../../sim/model/scenario.ts'
+import { integerField, messageField } from '../../sim/model/fields.ts'
+import type { Effects, Mission } from '../../sim/model/scenario.ts'
 import { PLACES, deskMsOf, isAtDoor, isBank, readAtDesk, waiting } from './state.ts'
 import type { BankAction, Charge, ExactlyOnce, Handled, Refusal, Self } from './types.ts'
 import type { OnceWords } from './words/en.ts'
@@ -20,14 +20,14 @@ function chargeIn(self: Self, n: number): Charge {
   return charge
 }
 
-function tell(self: Self, { key, till }: Charge, how: Handled['how'], out: Out<ExactlyOnce>): void {
+function tell(self: Self, { key, till }: Charge, how: Handled['how'], out: Effects<ExactlyOnce>): void {
   const { handled } = self.memory
   self.memory.handled = withLatest(handled, { n: (handled.at(-1)?.n ?? 0) + 1, key, till, how })
   out.send(till, { kind: how === 'busy' ? 'busy' : 'booked', key })
 }
 
 /** The letter leaves the desk. The desk has begun on the next one while its player thought about this one. */
-function finish(self: Self, how: 'book' | 'repeat', out: Out<ExactlyOnce>): void {
+function finish(self: Self, how: 'book' | 'repeat', out: Effects<ExactlyOnce>): void {
   const charge = self.memory.line.shift() ?? fail('refused before')
   self.memory.readAtMs = Math.max(self.memory.readAtMs + deskMsOf(self), self.clockMs + TURN_MS)
   if (how === 'book') {
@@ -42,7 +42,7 @@ function finish(self: Self, how: 'book' | 'repeat', out: Out<ExactlyOnce>): void
 const atDoor = {
   role: 'bank',
   fields: { letter: messageField('charge') },
-  offered: (self: Self, on: On<ExactlyOnce>): boolean => on !== null && 'body' in on && isAtDoor(self, on),
+  isOffered: (self: Self, on: On<ExactlyOnce>): boolean => on !== null && 'body' in on && isAtDoor(self, on),
   refusal: (self: Self, action: { letter: number }): Refusal | null =>
     self.inbox.find(({ n }) => n === action.letter)?.handled === true ? { code: 'answered-already' } : null,
 }
@@ -50,7 +50,7 @@ const atDoor = {
 const atDesk = {
   role: 'bank',
   fields: {},
-  offered: (self: Self): boolean => readAtDesk(self) !== undefined,
+  isOffered: (self: Self): boolean => readAtDesk(self) !== undefined,
   refusal: (self: Self): Refusal | null =>
     readAtDesk(self) !== undefined ? null : { code: self.memory.line.length === 0 ? 'desk-empty' : 'still-reading' },
 }
@@ -60,7 +60,7 @@ export function bankActionsIn(say: OnceWords['keys']): Pick<Mission<ExactlyOnce>
   return {
     take: {
       ...atDoor,
-      key: 1,
+      shortcut: 1,
       label: () => say.take,
       consequence: self => say.doneIn(unbroken(secondsText((self.memory.line.length + 1) * deskMsOf(self)))),
       warning: self => (waiting(self) >= PLACES ? say.full(PLACES) : null),
@@ -71,32 +71,32 @@ export function bankActionsIn(say: OnceWords['keys']): Pick<Mission<ExactlyOnce>
     },
     busy: {
       ...atDoor,
-      key: 2,
+      shortcut: 2,
       label: () => say.busy,
       consequence: (_self, on) => (on !== null && 'from' in on ? say.triesLater(on.from) : ''),
       perform: (self, action, out) => tell(self, chargeIn(self, action.letter), 'busy', out),
     },
     book: {
       ...atDesk,
-      key: 3,
+      shortcut: 3,
       label: () => say.book,
       consequence: self => say.moves(self.memory.line[0]?.amount ?? 0),
       perform: (self, _action, out) => finish(self, 'book', out),
     },
     repeat: {
       ...atDesk,
-      key: 4,
+      shortcut: 4,
       label: () => say.repeat,
       consequence: () => say.movesNothing,
       perform: (self, _action, out) => finish(self, 'repeat', out),
     },
     'set-places': {
       role: 'bank',
-      fields: { places: integer(say.places, '', 1, PLACES_MAX, PLACES) },
+      fields: { places: integerField(say.places, '', 1, PLACES_MAX, PLACES) },
       label: () => say.places,
-      now: ({ disk: { places } }) => ({ places }),
+      currentValues: ({ disk: { places } }) => ({ places }),
       // A slider at L3. Below it each place is the student's own decision.
-      offered: () => false,
+      isOffered: () => false,
       refusal: self => (isBank(self) ? null : { code: 'other-role' }),
       perform(self, { places }, out) {
         self.disk.places = places

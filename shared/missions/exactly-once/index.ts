@@ -47,9 +47,9 @@ const base: Omit<
   state,
   settled: ['book'],
   messages: {
-    charge: { letter: 'S', family: 'order', name: 'CHARGE', about: ({ key }) => key },
-    booked: { letter: 'K', family: 'answer', name: 'BOOKED', about: ({ key }) => key },
-    busy: { letter: 'N', family: 'answer', name: 'BUSY', about: ({ key }) => key, hollow: () => true },
+    charge: { letter: 'S', family: 'order', name: 'CHARGE', subject: ({ key }) => key },
+    booked: { letter: 'K', family: 'answer', name: 'BOOKED', subject: ({ key }) => key },
+    busy: { letter: 'N', family: 'answer', name: 'BUSY', subject: ({ key }) => key, isHollow: () => true },
   },
   arrive(self, from, message) {
     self.memory.heardAtMs[from] = self.clockMs

@@ -1,8 +1,8 @@
 import { withLatest } from '../usual/latest.ts'
 import { unbroken } from '../../i18n/format.ts'
 import { fail } from '../../sim/model/assert.ts'
-import { integer, request } from '../../sim/model/fields.ts'
-import type { Out, Mission } from '../../sim/model/scenario.ts'
+import { integerField, requestField } from '../../sim/model/fields.ts'
+import type { Effects, Mission } from '../../sim/model/scenario.ts'
 import { GROWTH, isBank, payments, purchaseOf } from './state.ts'
 import { PRICES } from './types.ts'
 import type { ExactlyOnce, Reply, Self, TillAction, Tries } from './types.ts'
@@ -17,7 +17,7 @@ const isUnanswered = (self: Self, on: On<ExactlyOnce>): boolean => triesOn(self,
 /** A key that nobody has used: of the request, the till and the try, such as `k4C2`. */
 const freshKey = (self: Self, n: number): string => `k${n}${self.id}${(self.memory.tries[n]?.keys.length ?? 0) + 1}`
 
-function sendCharge(self: Self, n: number, key: string, out: Out<ExactlyOnce>): void {
+function sendCharge(self: Self, n: number, key: string, out: Effects<ExactlyOnce>): void {
   const { operation } = requestOf(self, n)
   const { keys = [], firstAtMs = self.clockMs, booked = null } = self.memory.tries[n] ?? {}
   // What was tried for customers who have left is forgotten.
@@ -33,7 +33,7 @@ function sendCharge(self: Self, n: number, key: string, out: Out<ExactlyOnce>): 
   })
 }
 
-function answer(self: Self, n: number, kind: Reply['kind'], out: Out<ExactlyOnce>): void {
+function answer(self: Self, n: number, kind: Reply['kind'], out: Effects<ExactlyOnce>): void {
   const waits = requestOf(self, n)
   const { customer: client, number } = waits.operation
   const { keys = [], booked = null } = self.memory.tries[n] ?? {}
@@ -45,62 +45,62 @@ function answer(self: Self, n: number, kind: Reply['kind'], out: Out<ExactlyOnce
 
 /** The verbs of a till. */
 export function tillActionsIn(say: OnceWords['keys']): Pick<Mission<ExactlyOnce>['actions'], TillAction['kind']> {
-  const onTicket = { role: 'till', fields: { request: request() } }
+  const onTicket = { role: 'till', fields: { request: requestField() } }
   return {
     charge: {
       ...onTicket,
-      key: 2,
+      shortcut: 2,
       label: () => say.charge,
       consequence: (_self, on) => (isRequest(on) ? say.withKey(unbroken(purchaseOf(on.operation))) : ''),
-      offered: (self, on) => isRequest(on) && triesOn(self, on) === undefined,
+      isOffered: (self, on) => isRequest(on) && triesOn(self, on) === undefined,
       refusal: (self, action) => (self.memory.tries[action.request] === undefined ? null : { code: 'charged-already' }),
       perform: (self, { request: n }, out) => sendCharge(self, n, purchaseOf(requestOf(self, n).operation), out),
     },
     paid: {
       ...onTicket,
-      key: 1,
+      shortcut: 1,
       label: () => say.paid,
       consequence: (self, on) => (isUnanswered(self, on) ? say.nobodyTold : say.bankTold),
-      offered: (self, on) => triesOn(self, on) !== undefined,
+      isOffered: (self, on) => triesOn(self, on) !== undefined,
       warning: (self, action) => ((self.memory.tries[action.request]?.booked ?? null) === null ? say.notBooked : null),
       perform: (self, action, out) => answer(self, action.request, 'paid', out),
     },
     again: {
       ...onTicket,
-      key: 2,
+      shortcut: 2,
       label: () => say.again,
       consequence: (self, on) => say.sameKey(unbroken(triesOn(self, on)?.keys.at(-1) ?? '')),
-      offered: isUnanswered,
+      isOffered: isUnanswered,
       refusal: (self, action) => (self.memory.tries[action.request] === undefined ? { code: 'charge-first' } : null),
       perform: (self, { request: n }, out) =>
         sendCharge(self, n, self.memory.tries[n]?.keys.at(-1) ?? fail('refused before'), out),
     },
     'new-key': {
       ...onTicket,
-      key: 3,
+      shortcut: 3,
       label: () => say.anew,
       consequence: (self, on) => (isRequest(on) ? say.newKey(freshKey(self, on.n)) : ''),
-      offered: isUnanswered,
+      isOffered: isUnanswered,
       perform: (self, { request: n }, out) => sendCharge(self, n, freshKey(self, n), out),
     },
     unpaid: {
       ...onTicket,
-      key: 4,
+      shortcut: 4,
       label: () => say.unpaid,
       consequence: () => say.nobodyTold,
-      offered: isUnanswered,
+      isOffered: isUnanswered,
       perform: (self, action, out) => answer(self, action.request, 'unpaid', out),
     },
     'set-backoff': {
       role: 'till',
       fields: {
-        firstWaitMs: integer(say.firstWait, 'ms', 2_000, 40_000, 12_000, 1_000),
-        growth: integer(say.growth, '×', 1, 3, GROWTH),
+        firstWaitMs: integerField(say.firstWait, 'ms', 2_000, 40_000, 12_000, 1_000),
+        growth: integerField(say.growth, '×', 1, 3, GROWTH),
       },
       label: () => say.setBackoff,
-      now: ({ disk: { firstWaitMs, growth } }) => ({ firstWaitMs, growth }),
+      currentValues: ({ disk: { firstWaitMs, growth } }) => ({ firstWaitMs, growth }),
       // A slider at L3. Below it each wait is the student's own decision.
-      offered: () => false,
+      isOffered: () => false,
       refusal: self => (isBank(self) ? { code: 'other-role' } : null),
       perform(self, { firstWaitMs, growth }, out) {
         Object.assign(self.disk, { firstWaitMs, growth })

@@ -17,12 +17,12 @@ function itemOf(client: number, number: number, rng: Rng): Item {
 export const workload: Workload<ExactlyOnce> = {
   // More than six would be too many for the one bank.
   clientCount: (nodes, level) => (isByHand(level) ? Math.min(nodes, 5) : Math.min(nodes + 1, 6)),
-  gapMs: level => (isByHand(level) ? [14_000, 26_000] : [16_000, 28_000]),
+  thinkTimeMs: level => (isByHand(level) ? [14_000, 26_000] : [16_000, 28_000]),
   deadlineMs: DEADLINE_MS,
   contactNodes: roles => nodesIn(roles, 'till'),
   operation(client, _n, rng, carried, _round, roles) {
     const number = Number(carried ?? 0) + 1
     return { kind: 'pay', customer: client + 1, number, item: itemOf(client, number, rng), bank: bankIn(roles) }
   },
-  carries: ({ number }) => number,
+  sessionFrom: ({ number }) => number,
 }

@@ -1,6 +1,6 @@
 import { fail } from '../../sim/model/assert.ts'
-import { integer, messageField, peer } from '../../sim/model/fields.ts'
-import { placeOf } from '../../sim/engine/inbox.ts'
+import { integerField, messageField, peerField } from '../../sim/model/fields.ts'
+import { findInboxIndex } from '../../sim/engine/inbox.ts'
 import type { Mission } from '../../sim/model/scenario.ts'
 import { clears, doubtAtMs, isSetByHand, knownOf, silentMs, timing, tunedMs, waitMs } from './state.ts'
 import { INTERVAL_MS, TIMEOUT_MS } from './types.ts'
@@ -29,11 +29,11 @@ const handBack = (self: Self, peers: readonly string[]): Action[] =>
 /** The verbs of the mission; what they do is the same in every language. */
 export const actionsIn = (say: HeartbeatWords['keys']): Mission<Heartbeat>['actions'] => ({
   beat: {
-    key: 6,
+    shortcut: 6,
     fields: {},
     label: () => say.beat,
     consequence: self => say.toAll(self.memory.beat + 1),
-    offered: () => true,
+    isOffered: () => true,
     perform(self, _action, out) {
       const { memory } = self
       memory.beat++
@@ -42,14 +42,14 @@ export const actionsIn = (say: HeartbeatWords['keys']): Mission<Heartbeat>['acti
     },
   },
   suspect: {
-    key: 2,
-    fields: { peer: peer() },
+    shortcut: 2,
+    fields: { peer: peerField() },
     label: () => say.suspect,
     consequence(self, _on, to) {
       const id = to ?? nextInDoubt(self)
       return id === null ? say.nobodyLeft : say.silent(id, seconds(silentMs(self, id)))
     },
-    offered: self => self.peers.some(id => knownOf(self, id)?.belief === 'alive'),
+    isOffered: self => self.peers.some(id => knownOf(self, id)?.belief === 'alive'),
     warning(self, { peer: id }) {
       const agoMs = self.clockMs - (knownOf(self, id)?.heardAtMs ?? -Infinity)
       return agoMs < timing(self, 'earnedMs') ? say.tooSoon(id, seconds(agoMs)) : null
@@ -61,62 +61,70 @@ export const actionsIn = (say: HeartbeatWords['keys']): Mission<Heartbeat>['acti
     },
   },
   trust: {
-    key: 1,
+    shortcut: 1,
     fields: { letter: messageField('beat') },
     label: () => say.trust,
     consequence: (_self, on) => (isMessage(on) ? say.again(on.from) : ''),
-    offered: (self, on) => isMessage(on) && clears(self, on),
+    isOffered: (self, on) => isMessage(on) && clears(self, on),
     perform(self, action) {
       known(
         self,
-        (self.inbox[placeOf(self.inbox, action.letter)] ?? fail(`letter ${action.letter} is not in the inbox`)).from,
+        (self.inbox[findInboxIndex(self.inbox, action.letter)] ?? fail(`letter ${action.letter} is not in the inbox`))
+          .from,
       ).belief = 'alive'
     },
   },
   'set-timeout': {
-    key: 3,
-    fields: { peer: peer(), timeoutMs: integer(say.timeout, 'ms', TIMEOUT_MS.min, TIMEOUT_MS.most, 15_000, 1_000) },
+    shortcut: 3,
+    fields: {
+      peer: peerField(),
+      timeoutMs: integerField(say.timeout, 'ms', TIMEOUT_MS.min, TIMEOUT_MS.most, 15_000, 1_000),
+    },
     label: () => say.waitOne,
     consequence: (_self, _on, to) => (to === null || to === undefined ? say.forOne : say.forPeer(to)),
-    now: (self, to) => (to === null || knownOf(self, to) === undefined ? {} : { timeoutMs: waitMs(self, to) }),
-    handBack: (self, to) => handBack(self, to === null ? [] : [to]),
-    offered: () => true,
+    currentValues: (self, to) =>
+      to === null || knownOf(self, to) === undefined ? {} : { timeoutMs: waitMs(self, to) },
+    resetToAuto: (self, to) => handBack(self, to === null ? [] : [to]),
+    isOffered: () => true,
     perform(self, action, out) {
       self.disk.waitsMs[action.peer] = action.timeoutMs
       out.sync()
     },
   },
   'set-all': {
-    key: 4,
-    fields: { timeoutMs: integer(say.timeout, 'ms', TIMEOUT_MS.min, TIMEOUT_MS.most, 15_000, 1_000) },
+    shortcut: 4,
+    fields: { timeoutMs: integerField(say.timeout, 'ms', TIMEOUT_MS.min, TIMEOUT_MS.most, 15_000, 1_000) },
     label: () => say.waitAll,
     consequence: () => say.forAll,
-    now: self => ({ timeoutMs: Math.max(...self.peers.map(id => waitMs(self, id))) }),
-    handBack: self => handBack(self, self.peers),
-    offered: () => true,
+    currentValues: self => ({ timeoutMs: Math.max(...self.peers.map(id => waitMs(self, id))) }),
+    resetToAuto: self => handBack(self, self.peers),
+    isOffered: () => true,
     perform(self, action, out) {
       for (const id of self.peers) self.disk.waitsMs[id] = action.timeoutMs
       out.sync()
     },
   },
   'set-interval': {
-    key: 5,
-    fields: { intervalMs: integer(say.interval, 'ms', INTERVAL_MS.min, INTERVAL_MS.most, 6_000, 1_000) },
+    shortcut: 5,
+    fields: { intervalMs: integerField(say.interval, 'ms', INTERVAL_MS.min, INTERVAL_MS.most, 6_000, 1_000) },
     label: () => say.beatEvery,
     consequence: self => say.every(seconds(self.disk.intervalMs)),
-    now: self => ({ intervalMs: self.disk.intervalMs }),
-    offered: () => true,
+    currentValues: self => ({ intervalMs: self.disk.intervalMs }),
+    isOffered: () => true,
     perform(self, action, out) {
       self.disk.intervalMs = action.intervalMs
       out.sync()
     },
   },
   tune: {
-    fields: { peer: peer(), timeoutMs: integer(say.timeout, 'ms', TIMEOUT_MS.min, 2 * TIMEOUT_MS.most, 15_000) },
+    fields: {
+      peer: peerField(),
+      timeoutMs: integerField(say.timeout, 'ms', TIMEOUT_MS.min, 2 * TIMEOUT_MS.most, 15_000),
+    },
     label: () => say.tune,
     consequence: (_self, _on, to) => (to === null || to === undefined ? say.forOne : say.forPeer(to)),
     // The rule's own verb. By hand it only gives back what was taken, and a slider has a button for that.
-    offered: () => false,
+    isOffered: () => false,
     perform(self, action, out) {
       known(self, action.peer).timeoutMs = action.timeoutMs
       if (!isSetByHand(self, action.peer)) return

@@ -21,7 +21,7 @@ export const betsIn = ({ bets, was }: DebriefWords): { readonly [id: string]: Be
     offsetMs: ([, seconds = 0]) => -500 * seconds,
     settle(truth, { id }, [seat]) {
       const cause = causeOf(truth, nameAt(seat), id)
-      return { right: cause === 'crashed' ? 0 : cause === 'cut' ? 2 : 1, was: was[cause](nameAt(seat)) }
+      return { answerIndex: cause === 'crashed' ? 0 : cause === 'cut' ? 2 : 1, actual: was[cause](nameAt(seat)) }
     },
   },
   suspected: {

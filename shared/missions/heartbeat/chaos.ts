@@ -1,4 +1,4 @@
-import type { ChaosLimits } from '../../sim/model/scenario.ts'
+import type { RandomFaultLimits } from '../../sim/model/scenario.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import { max, usualLimits } from '../usual/limits.ts'
 
@@ -8,7 +8,7 @@ const { 'slow-node': _slowNode, ...withQuickNodes } = usualLimits
  * What random plans may do here: everything but bending clocks, by which silence is measured, lies, and slow nodes: who
  * takes seconds for every beat is late for its own alarms, and is not judged for that time.
  */
-export const chaosLimits: ChaosLimits = {
+export const chaosLimits: RandomFaultLimits = {
   ...withQuickNodes,
   latency: { ...usualLimits.latency, ...max(90_000) },
   rate: { ...max(60_000), params: { perMinute: [6, 60], queue: [0, 12] } },
@@ -49,32 +49,39 @@ export const chaos: readonly MissionStep[] = [
     },
     durationMs: 285_000,
   },
-  { do: 'fault', atMs: 1_000, lateMs: 2_000, type: 'hold', params: { from: ['any'], to: ['all'] }, durationMs: 22_000 },
-  { do: 'fault', atMs: 32_000, lateMs: 5_000, type: 'crash', params: { nodes: ['any'] }, durationMs: 24_000 },
-  { do: 'fault', atMs: 66_000, lateMs: 8_000, type: 'crash', params: { nodes: ['any'] }, durationMs: 30_000 },
+  {
+    do: 'fault',
+    atMs: 1_000,
+    jitterMs: 2_000,
+    type: 'hold',
+    params: { from: ['any'], to: ['all'] },
+    durationMs: 22_000,
+  },
+  { do: 'fault', atMs: 32_000, jitterMs: 5_000, type: 'crash', params: { nodes: ['any'] }, durationMs: 24_000 },
+  { do: 'fault', atMs: 66_000, jitterMs: 8_000, type: 'crash', params: { nodes: ['any'] }, durationMs: 30_000 },
   {
     do: 'fault',
     atMs: 102_000,
-    lateMs: 6_000,
+    jitterMs: 6_000,
     type: 'one-way',
     params: { from: ['any'], to: ['all'] },
     durationMs: 24_000,
   },
-  { do: 'fault', atMs: 126_000, lateMs: 8_000, type: 'pause', params: { nodes: ['any'] }, durationMs: 30_000 },
-  { do: 'fault', atMs: 166_000, lateMs: 6_000, type: 'crash', params: { nodes: ['any'] }, durationMs: 24_000 },
+  { do: 'fault', atMs: 126_000, jitterMs: 8_000, type: 'pause', params: { nodes: ['any'] }, durationMs: 30_000 },
+  { do: 'fault', atMs: 166_000, jitterMs: 6_000, type: 'crash', params: { nodes: ['any'] }, durationMs: 24_000 },
   {
     do: 'fault',
     atMs: 201_000,
-    lateMs: 8_000,
+    jitterMs: 8_000,
     type: 'one-way',
     params: { from: ['any'], to: ['half'] },
     durationMs: 35_000,
   },
-  { do: 'fault', atMs: 222_000, lateMs: 6_000, type: 'crash', params: { nodes: ['any'] }, durationMs: 24_000 },
+  { do: 'fault', atMs: 222_000, jitterMs: 6_000, type: 'crash', params: { nodes: ['any'] }, durationMs: 24_000 },
   {
     do: 'fault',
     atMs: 252_000,
-    lateMs: 6_000,
+    jitterMs: 6_000,
     type: 'hold',
     params: { from: ['any'], to: ['all'] },
     durationMs: 24_000,

@@ -221,10 +221,10 @@ const detection: Metric = {
     return count === 0 ? null : Math.round(tookMs.reduce((sum, ms) => sum + ms, detectedMs) / count)
   },
   // Of a stretch only crashes count that ended in it: until then a suspicion can be taken back.
-  sums: summed(
+  totals: summed(
     ({ detected, detectedMs }: State) => ({ detected, detectedMs }),
     ({ detected, detectedMs }) => (detected === 0 ? null : Math.round(detectedMs / detected)),
-  ).sums,
+  ).totals,
   objective: { atMost: 24_000 },
 }
 
@@ -271,7 +271,7 @@ const agreement: Metric = {
     return nowMs - calmMs > 120_000 ? nowMs - calmMs : null
   },
   objective: { atMost: 60_000 },
-  shares: [
+  percentileBounds: [
     { percent: 90, atMost: 20_000 },
     { percent: 99, atMost: 60_000 },
     { percent: 100, atMost: 120_000 },

@@ -1,6 +1,6 @@
 import type { DebriefWords } from './words/hindsight-en.ts'
 import type { Heartbeat } from './types.ts'
-import type { DebriefSpec, Truth } from '../../sim/model/shown/screen.ts'
+import type { DebriefSpec, GlobalState } from '../../sim/model/shown/screen.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import { nodesWhere } from '../from-above.ts'
 import { secondsText } from '../../i18n/format.ts'
@@ -8,7 +8,7 @@ import { silentMs, suspects } from './state.ts'
 
 /** What keeps a peer's heartbeats from a node; `open` for nothing. */
 export function causeOf(
-  truth: Truth<Heartbeat>,
+  truth: GlobalState<Heartbeat>,
   peer: NodeId,
   to: NodeId,
 ): 'crashed' | 'paused' | 'cut' | 'held' | 'open' {
@@ -17,7 +17,7 @@ export function causeOf(
 }
 
 /** The nodes that suspect a node. */
-export const suspecting = (truth: Truth<Heartbeat>, node: NodeId): NodeId[] =>
+export const suspecting = (truth: GlobalState<Heartbeat>, node: NodeId): NodeId[] =>
   nodesWhere(truth, ({ self, state }) => state !== 'crashed' && suspects(self, node))
 
 /** What a node believed and did, beside what was the case. */
@@ -27,9 +27,9 @@ export const debriefIn = ({ did, was, believed }: DebriefWords): DebriefSpec<Hea
       const { peer } = action
       const cause = causeOf(truth, peer, self.id)
       return {
-        did: did.suspect(peer, secondsText(silentMs(self, peer), 'whole')),
-        was: was[cause === 'open' ? 'late' : cause](peer),
-        fitted: cause !== 'open',
+        knowledge: did.suspect(peer, secondsText(silentMs(self, peer), 'whole')),
+        actual: was[cause === 'open' ? 'late' : cause](peer),
+        suitedActual: cause !== 'open',
         weight: cause === 'crashed' ? 5 : 7,
       }
     }
@@ -37,9 +37,9 @@ export const debriefIn = ({ did, was, believed }: DebriefWords): DebriefSpec<Hea
     if (message === undefined) return null
     const cause = causeOf(truth, message.from, self.id)
     return {
-      did: did.trust(message.from, secondsText(self.clockMs - message.atMs, 'whole')),
-      was: was[cause](message.from),
-      fitted: cause === 'open',
+      knowledge: did.trust(message.from, secondsText(self.clockMs - message.atMs, 'whole')),
+      actual: was[cause](message.from),
+      suitedActual: cause === 'open',
       weight: 2,
     }
   },
@@ -56,7 +56,7 @@ export const debriefIn = ({ did, was, believed }: DebriefWords): DebriefSpec<Hea
     }
   },
   peer: ({ id }, peer) => ({
-    was: suspects(peer, id) ? was.suspectedYou : was.trustedYou,
+    actual: suspects(peer, id) ? was.suspectedYou : was.trustedYou,
     differs: suspects(peer, id),
   }),
 })

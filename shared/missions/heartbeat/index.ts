@@ -39,7 +39,7 @@ const base: Omit<
   timings,
   ...usualPace,
   state,
-  messages: { beat: { letter: 'H', family: 'beat', name: 'HEARTBEAT', about: message => `${message.beat}` } },
+  messages: { beat: { letter: 'H', family: 'beat', name: 'HEARTBEAT', subject: message => `${message.beat}` } },
   arrive,
   timers(self) {
     const { memory } = self
@@ -55,7 +55,7 @@ const base: Omit<
   // Nobody asks this cluster for anything: what it does is to watch itself.
   workload: {
     clientCount: () => 0,
-    gapMs: () => [8_000, 16_000],
+    thinkTimeMs: () => [8_000, 16_000],
     deadlineMs: 20_000,
     operation: () => ({ kind: 'none' }),
   },

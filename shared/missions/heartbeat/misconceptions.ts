@@ -17,28 +17,28 @@ const sameForAll = (timeoutMs: (self: Parameters<HeartbeatRule['when']>[0]) => n
 
 export const misconceptions: { readonly [id: string]: Misconception<Heartbeat> } = {
   impatient: {
-    idea: english.ideas.impatient,
+    statement: english.ideas.impatient,
     replaces: { 'short-timeout': sameForAll(() => TIMEOUT_MS.min), tune: null },
-    breaks: ['suspicion-earned'],
+    violates: ['suspicion-earned'],
     heldBy: 'one',
   },
   trusting: {
-    idea: english.ideas.trusting,
+    statement: english.ideas.trusting,
     replaces: { suspect: null },
-    breaks: ['strong-completeness'],
+    violates: ['strong-completeness'],
     heldBy: 'one',
   },
   'one-size': {
-    idea: english.ideas['one-size'],
+    statement: english.ideas['one-size'],
     replaces: { 'same-timeout': sameForAll(self => timing(self, 'tuneLeastMs')), tune: null },
-    breaks: [],
-    misses: 'mistakes',
+    violates: [],
+    missesObjective: 'mistakes',
     heldBy: 'all',
   },
   'no-forgiveness': {
-    idea: english.ideas['no-forgiveness'],
+    statement: english.ideas['no-forgiveness'],
     replaces: { trust: null },
-    breaks: ['accuracy-returns'],
+    violates: ['accuracy-returns'],
     heldBy: 'one',
   },
 }

@@ -113,6 +113,6 @@ export const rightBeliefs: Metric = {
   }),
   fold,
   ...summed(beliefTimes, rightPercent),
-  valueAt: (state: State, nowMs, node) => rightPercent(beliefTimes(state, nowMs, node)),
+  valueForNode: (state: State, nowMs, node) => rightPercent(beliefTimes(state, nowMs, node)),
   objective: { atLeast: 80 },
 }

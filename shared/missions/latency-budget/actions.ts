@@ -1,6 +1,6 @@
 import { fail } from '../../sim/model/assert.ts'
-import { integer, messageField, request } from '../../sim/model/fields.ts'
-import type { Out, Mission } from '../../sim/model/scenario.ts'
+import { integerField, messageField, requestField } from '../../sim/model/fields.ts'
+import type { Effects, Mission } from '../../sim/model/scenario.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import { isFull, isReady, placesOf, readyAtMs } from './desk.ts'
 import { canFailOver, hedgesOf, holdersOf, isWhole, missingOf, nextHedgesOf, pageOf, requestOf } from './pages.ts'
@@ -21,14 +21,14 @@ const isOpenGet = (_self: Self, on: On<LatencyBudget>): boolean =>
 const askedAlready = (self: Self, action: { request: number }): Refusal | null =>
   isNew(self, waitingOf(self, action.request)) ? null : { code: 'asked-already' }
 
-function askFor(self: Self, waiting: Request, part: Part, to: NodeId, out: Out<LatencyBudget>): void {
+function askFor(self: Self, waiting: Request, part: Part, to: NodeId, out: Effects<LatencyBudget>): void {
   const page = pageOf(self, waiting) ?? fail(`request ${waiting.n} has no page`)
   page[part].asks.push({ to, atMs: self.clockMs, isBusy: false })
   out.send(to, { kind: 'get', request: waiting.n, page: waiting.operation.page, part })
 }
 
 /** Begins a page, and asks one holder of each part or both. */
-function fanOut(self: Self, n: number, holders: 1 | 2, out: Out<LatencyBudget>): void {
+function fanOut(self: Self, n: number, holders: 1 | 2, out: Effects<LatencyBudget>): void {
   const waiting = waitingOf(self, n)
   const { pages } = self.memory
   // No event tells a node that a customer has left.
@@ -39,7 +39,7 @@ function fanOut(self: Self, n: number, holders: 1 | 2, out: Out<LatencyBudget>):
       askFor(self, waiting, part, to, out)
 }
 
-function answer(self: Self, n: number, said: Reply['kind'], out: Out<LatencyBudget>): void {
+function answer(self: Self, n: number, said: Reply['kind'], out: Effects<LatencyBudget>): void {
   const waiting = waitingOf(self, n)
   const { page } = waiting.operation
   const missing = missingOf(self, waiting)
@@ -51,11 +51,11 @@ function answer(self: Self, n: number, said: Reply['kind'], out: Out<LatencyBudg
 /** What a node does for its own customers. */
 const forClients = (say: Say): Pick<Specs, 'whole' | 'degrade' | 'ask' | 'ask-both' | 'hedge' | 'fail-over'> => ({
   whole: {
-    key: 1,
-    fields: { request: request() },
+    shortcut: 1,
+    fields: { request: requestField() },
     label: () => say.whole,
     consequence: (self, on) => (isRequest(on) ? say.youHave(PARTS.length - missingOf(self, on).length) : ''),
-    offered: (self, on) => isRequest(on) && !isNew(self, on),
+    isOffered: (self, on) => isRequest(on) && !isNew(self, on),
     warning(self, action) {
       const missing = missingOf(self, waitingOf(self, action.request))
       return missing.length === 0 ? null : say.notWhole(missing)
@@ -63,38 +63,38 @@ const forClients = (say: Say): Pick<Specs, 'whole' | 'degrade' | 'ask' | 'ask-bo
     perform: (self, action, out) => answer(self, action.request, 'whole', out),
   },
   degrade: {
-    key: 2,
-    fields: { request: request() },
+    shortcut: 2,
+    fields: { request: requestField() },
     label: () => say.degrade,
     consequence: () => say.earnsNothing,
-    offered: (self, on) => isRequest(on) && !isWhole(self, on),
+    isOffered: (self, on) => isRequest(on) && !isWhole(self, on),
     refusal: (self, action) => (isWhole(self, waitingOf(self, action.request)) ? { code: 'nothing-missing' } : null),
     perform: (self, action, out) => answer(self, action.request, 'degraded', out),
   },
   ask: {
-    key: 3,
-    fields: { request: request() },
+    shortcut: 3,
+    fields: { request: requestField() },
     label: () => say.ask,
     consequence: () => say.asks(PARTS.length),
-    offered: isNew,
+    isOffered: isNew,
     refusal: askedAlready,
     perform: (self, action, out) => fanOut(self, action.request, 1, out),
   },
   'ask-both': {
-    key: 4,
-    fields: { request: request() },
+    shortcut: 4,
+    fields: { request: requestField() },
     label: () => say.askBoth,
     consequence: () => say.asks(2 * PARTS.length),
-    offered: isNew,
+    isOffered: isNew,
     refusal: askedAlready,
     perform: (self, action, out) => fanOut(self, action.request, 2, out),
   },
   hedge: {
-    key: 3,
-    fields: { request: request() },
+    shortcut: 3,
+    fields: { request: requestField() },
     label: () => say.hedge,
     consequence: (self, on) => (isRequest(on) ? say.hedges(nextHedgesOf(self, on)) : ''),
-    offered: (self, on) => isRequest(on) && hedgesOf(self, on).length > 0,
+    isOffered: (self, on) => isRequest(on) && hedgesOf(self, on).length > 0,
     refusal: (self, action) =>
       hedgesOf(self, waitingOf(self, action.request)).length > 0 ? null : { code: 'nobody-left' },
     perform(self, action, out) {
@@ -103,12 +103,12 @@ const forClients = (say: Say): Pick<Specs, 'whole' | 'degrade' | 'ask' | 'ask-bo
     },
   },
   'fail-over': {
-    key: 5,
+    shortcut: 5,
     fields: { letter: messageField('busy') },
     label: () => say.hedge,
     consequence: (self, on) =>
       isMessage(on) ? say.hedges([{ part: on.body.part, to: holdersOf(self, on.body.page, on.body.part)[1] }]) : '',
-    offered: (self, on) => isMessage(on) && canFailOver(self, on.body),
+    isOffered: (self, on) => isMessage(on) && canFailOver(self, on.body),
     refusal: (self, action) =>
       canFailOver(self, messageOf(self, action.letter).body) ? null : { code: 'nobody-left' },
     perform(self, action, out) {
@@ -121,11 +121,11 @@ const forClients = (say: Say): Pick<Specs, 'whole' | 'degrade' | 'ask' | 'ask-bo
 /** What a node does at its desk, for its peers. */
 const atTheDesk = (say: Say): Pick<Specs, 'take' | 'busy' | 'serve'> => ({
   take: {
-    key: 5,
+    shortcut: 5,
     fields: { letter: messageField('get') },
     label: () => say.take,
     consequence: self => say.asNumber(self.memory.line.length + 1),
-    offered: isOpenGet,
+    isOffered: isOpenGet,
     warning: self => (isFull(self) ? say.lineIsFull(placesOf(self)) : null),
     perform(self, action) {
       const { from, body: message } = messageOf(self, action.letter)
@@ -135,22 +135,22 @@ const atTheDesk = (say: Say): Pick<Specs, 'take' | 'busy' | 'serve'> => ({
     },
   },
   busy: {
-    key: 6,
+    shortcut: 6,
     fields: { letter: messageField('get') },
     label: () => say.busy,
     consequence: (_self, on) => (isMessage(on) ? say.goesElsewhere(on.from) : ''),
-    offered: isOpenGet,
+    isOffered: isOpenGet,
     perform(self, action, out) {
       const { from, body: message } = messageOf(self, action.letter)
       out.send(from, { ...message, kind: 'busy' })
     },
   },
   serve: {
-    key: 7,
+    shortcut: 7,
     fields: {},
     label: () => say.serve,
     consequence: ({ memory: { line } }) => (line[0] === undefined ? '' : say.partTo(line[0].part, line[0].from)),
-    offered: isReady,
+    isOffered: isReady,
     refusal: self => (isReady(self) ? null : { code: 'nothing-ready' }),
     perform(self, _action, out) {
       const { from, ...wanted } = self.memory.line.shift() ?? fail('refused before')
@@ -163,27 +163,27 @@ const atTheDesk = (say: Say): Pick<Specs, 'take' | 'busy' | 'serve'> => ({
 /** The sliders of L3. Each sets its number for the whole cluster; at other levels no key does. */
 const settings = (say: Say): Pick<Specs, 'set-hedge' | 'set-give-up' | 'set-line'> => ({
   'set-hedge': {
-    fields: { hedgeMs: integer(say.setHedge, 'ms', 2_000, 40_000, UNTUNED.hedgeMs, 1_000) },
+    fields: { hedgeMs: integerField(say.setHedge, 'ms', 2_000, 40_000, UNTUNED.hedgeMs, 1_000) },
     label: () => say.setHedge,
     price: say.hedgePrice,
-    now: self => ({ hedgeMs: timingOf(self.timings, 'hedgeMs') }),
-    offered: () => false,
+    currentValues: self => ({ hedgeMs: timingOf(self.timings, 'hedgeMs') }),
+    isOffered: () => false,
     perform: (_self, { hedgeMs }, out) => out.choose({ hedgeMs }),
   },
   'set-give-up': {
-    fields: { giveUpMs: integer(say.setGiveUp, 'ms', 10_000, 55_000, UNTUNED.giveUpMs, 1_000) },
+    fields: { giveUpMs: integerField(say.setGiveUp, 'ms', 10_000, 55_000, UNTUNED.giveUpMs, 1_000) },
     label: () => say.setGiveUp,
     price: say.giveUpPrice,
-    now: self => ({ giveUpMs: timingOf(self.timings, 'giveUpMs') }),
-    offered: () => false,
+    currentValues: self => ({ giveUpMs: timingOf(self.timings, 'giveUpMs') }),
+    isOffered: () => false,
     perform: (_self, { giveUpMs }, out) => out.choose({ giveUpMs }),
   },
   'set-line': {
-    fields: { places: integer(say.setLine, '', 1, 12, UNTUNED.places) },
+    fields: { places: integerField(say.setLine, '', 1, 12, UNTUNED.places) },
     label: () => say.setLine,
     price: say.linePrice,
-    now: self => ({ places: placesOf(self) }),
-    offered: () => false,
+    currentValues: self => ({ places: placesOf(self) }),
+    isOffered: () => false,
     perform: (_self, { places }, out) => out.choose({ places }),
   },
 })

@@ -1,9 +1,9 @@
-import type { ChaosLimits } from '../../sim/model/scenario.ts'
+import type { RandomFaultLimits } from '../../sim/model/scenario.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import { usualLimits } from '../usual/limits.ts'
 
 /** What random plans may do here: everything but lies and bent clocks, with which no node could keep a deadline. */
-export const chaosLimits: ChaosLimits = usualLimits
+export const chaosLimits: RandomFaultLimits = usualLimits
 
 /**
  * Beside the desks, which close by themselves: one node is slow, then a few messages are very late, and at last a
@@ -13,7 +13,7 @@ export const chaos: readonly MissionStep[] = [
   {
     do: 'fault',
     atMs: 10_000,
-    lateMs: 8_000,
+    jitterMs: 8_000,
     type: 'slow-node',
     params: { nodes: ['any'], workMs: 1_000 },
     durationMs: 50_000,
@@ -21,7 +21,7 @@ export const chaos: readonly MissionStep[] = [
   {
     do: 'fault',
     atMs: 100_000,
-    lateMs: 10_000,
+    jitterMs: 10_000,
     type: 'latency',
     params: {
       from: ['all'],
@@ -37,7 +37,7 @@ export const chaos: readonly MissionStep[] = [
   {
     do: 'fault',
     atMs: 200_000,
-    lateMs: 10_000,
+    jitterMs: 10_000,
     type: 'loss',
     params: { from: ['all'], to: ['all'], share: 4 },
     durationMs: 60_000,

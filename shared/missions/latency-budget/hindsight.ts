@@ -1,5 +1,5 @@
 import { secondsText } from '../../i18n/format.ts'
-import type { DebriefSpec, Surprise, Truth } from '../../sim/model/shown/screen.ts'
+import type { DebriefSpec, Surprise, GlobalState } from '../../sim/model/shown/screen.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import { closedForMs, isFull, placesOf } from './desk.ts'
 import { beganAtMs, debtsOf, isWhole, missingOf, nextHedgesOf, pageOf, requestOf, waitedMs } from './pages.ts'
@@ -8,7 +8,7 @@ import { PARTS } from './types.ts'
 import type { LatencyBudget, Part, Request, Self } from './types.ts'
 import type { DebriefWords } from './words/hindsight-en.ts'
 
-type Cluster = Truth<LatencyBudget>
+type Cluster = GlobalState<LatencyBudget>
 
 /** What a node did stays its greatest error for so long; a round is looked at every few seconds at least. */
 const LATELY_MS = 10_000
@@ -97,9 +97,10 @@ export function debriefIn({ did, was, believed }: DebriefWords): DebriefSpec<Lat
     review(self, action, truth) {
       const { length } = self.memory.line
       const desk = closedForMs(self) > 0 ? was.stillClosed(wholeSeconds(closedForMs(self))) : was.ownOpen
-      if (action.kind === 'busy') return { did: did.busy(length), was: desk, fitted: isFull(self), weight: 5 }
+      if (action.kind === 'busy')
+        return { knowledge: did.busy(length), actual: desk, suitedActual: isFull(self), weight: 5 }
       if (action.kind === 'take')
-        return isFull(self) ? { did: did.took(length), was: desk, fitted: false, weight: 5 } : null
+        return isFull(self) ? { knowledge: did.took(length), actual: desk, suitedActual: false, weight: 5 } : null
       const request = 'request' in action ? requestOf(self, action.request) : undefined
       if (request === undefined) return null
       const { page } = request.operation
@@ -109,30 +110,30 @@ export function debriefIn({ did, was, believed }: DebriefWords): DebriefSpec<Lat
         case 'whole': {
           const wholeAtMs = Math.max(...PARTS.map(part => pageOf(self, request)?.[part].got?.atMs ?? 0))
           return {
-            did: did.whole(page, waited),
-            was: missing.length === 0 ? withDelay(was.whole, self, wholeAtMs) : was.lacked(missing),
-            fitted: missing.length === 0,
+            knowledge: did.whole(page, waited),
+            actual: missing.length === 0 ? withDelay(was.whole, self, wholeAtMs) : was.lacked(missing),
+            suitedActual: missing.length === 0,
             weight: self.clockMs - wholeAtMs < SLOWER_MS ? 1 : 6,
           }
         }
         case 'degrade': {
           const why = whyMissing(truth, self, request, missing)
-          return { did: did.degraded(page, waited), was: why.was, fitted: why.isStuck, weight: 7 }
+          return { knowledge: did.degraded(page, waited), actual: why.was, suitedActual: why.isStuck, weight: 7 }
         }
         case 'hedge': {
           const hedges = nextHedgesOf(self, request)
           const parts = hedges.map(({ part }) => part)
           const why = whyMissing(truth, self, request, parts)
           return {
-            did: did.hedged(page, waited),
-            was: withDelay(why.was, self, Math.min(...hedges.map(({ dueMs }) => dueMs))),
-            fitted: why.isStuck,
+            knowledge: did.hedged(page, waited),
+            actual: withDelay(why.was, self, Math.min(...hedges.map(({ dueMs }) => dueMs))),
+            suitedActual: why.isStuck,
             weight: why.isStuck ? 8 : 2,
           }
         }
         case 'ask-both': {
           const others = othersWaiting(truth, self)
-          return { did: did.askedBoth(page), was: was.others(others), fitted: others === 0, weight: 4 }
+          return { knowledge: did.askedBoth(page), actual: was.others(others), suitedActual: others === 0, weight: 4 }
         }
         default:
           return null
@@ -151,7 +152,7 @@ export function debriefIn({ did, was, believed }: DebriefWords): DebriefSpec<Lat
     peer(self, peer) {
       const isClosed = closedForMs(peer) > 0
       return {
-        was: was.desk(isClosed, peer.memory.line.length),
+        actual: was.desk(isClosed, peer.memory.line.length),
         differs: isClosed && debtsOf(self).some(debt => debt.peer === peer.id),
       }
     },

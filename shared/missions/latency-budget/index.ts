@@ -48,9 +48,9 @@ const base: Omit<
   ...usualPace,
   state,
   messages: {
-    get: { letter: 'Q', family: 'ask', name: 'GET', about },
-    part: { letter: 'V', family: 'answer', name: 'PART', about },
-    busy: { letter: 'N', family: 'answer', name: 'BUSY', about, hollow: () => true },
+    get: { letter: 'Q', family: 'ask', name: 'GET', subject: about },
+    part: { letter: 'V', family: 'answer', name: 'PART', subject: about },
+    busy: { letter: 'N', family: 'answer', name: 'BUSY', subject: about, isHollow: () => true },
   },
   arrive,
   timers,
@@ -59,7 +59,7 @@ const base: Omit<
   misconceptions,
   workload: {
     clientCount: (nodes, level) => (level === 'L3' ? 2 * nodes : nodes),
-    gapMs: level => (level === 'L3' ? [6_000, 12_000] : isByHand(level) ? [12_000, 18_000] : [8_000, 14_000]),
+    thinkTimeMs: level => (level === 'L3' ? [6_000, 12_000] : isByHand(level) ? [12_000, 18_000] : [8_000, 14_000]),
     deadlineMs: DEADLINE_MS,
     operation: (client, n, rng, _carried, round) => ({
       kind: 'page',

@@ -6,7 +6,7 @@ import { english } from './words/en.ts'
 
 export const misconceptions: { readonly [id: string]: Misconception<LatencyBudget> } = {
   'nearly-whole': {
-    idea: english.ideas['nearly-whole'],
+    statement: english.ideas['nearly-whole'],
     replaces: {
       whole: {
         ...rules.whole,
@@ -17,33 +17,33 @@ export const misconceptions: { readonly [id: string]: Misconception<LatencyBudge
         }),
       },
     },
-    breaks: ['whole-means-whole'],
+    violates: ['whole-means-whole'],
     heldBy: 'one',
   },
   'waits-for-all': {
-    idea: english.ideas['waits-for-all'],
+    statement: english.ideas['waits-for-all'],
     replaces: { degrade: null },
-    breaks: ['bounded-wait'],
+    violates: ['bounded-wait'],
     heldBy: 'one',
   },
   'endless-line': {
-    idea: english.ideas['endless-line'],
+    statement: english.ideas['endless-line'],
     replaces: { admit: { ...rules.admit, ...forMessage('take', () => true) } },
-    breaks: ['short-line'],
+    violates: ['short-line'],
     heldBy: 'one',
   },
   'never-twice': {
-    idea: english.ideas['never-twice'],
+    statement: english.ideas['never-twice'],
     replaces: { hedge: null },
-    breaks: [],
-    misses: 'in-budget',
+    violates: [],
+    missesObjective: 'in-budget',
     heldBy: 'all',
   },
   'both-at-once': {
-    idea: english.ideas['both-at-once'],
+    statement: english.ideas['both-at-once'],
     replaces: { ask: { ...rules.ask, ...forRequests('ask-both', isUnasked) } },
-    breaks: [],
-    misses: 'asks',
+    violates: [],
+    missesObjective: 'asks',
     heldBy: 'all',
   },
 }

@@ -1,5 +1,5 @@
 import type { LastHeard } from '../last-heard.ts'
-import type { ClockMs, NodeId, OpenRequest, Self as AnySelf } from '../../sim/model/types.ts'
+import type { ClockMs, NodeId, PendingRequest, Self as AnySelf } from '../../sim/model/types.ts'
 
 /** What every page is made of, from top to bottom. */
 export const PARTS = ['picture', 'text', 'prices'] as const
@@ -70,7 +70,7 @@ export interface Operation {
 export type Reply = { kind: 'whole'; page: number } | { kind: 'degraded'; page: number; missing: Part[] }
 
 export type Self = AnySelf<LatencyBudget>
-export type Request = OpenRequest<Operation>
+export type Request = PendingRequest<Operation>
 
 /** Why an action cannot be done. */
 export type Refusal =

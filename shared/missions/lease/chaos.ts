@@ -20,7 +20,7 @@ export const chaos: readonly MissionStep[] = [
   {
     do: 'fault',
     atMs: 1_000,
-    lateMs: 10_000,
+    jitterMs: 10_000,
     type: 'latency',
     params: { from: ['all'], to: ['file'], ...slow, extraMs: 34_000, spreadMs: 6_000, share: 30 },
     durationMs: 269_000,
@@ -28,7 +28,7 @@ export const chaos: readonly MissionStep[] = [
   {
     do: 'fault',
     atMs: 20_000,
-    lateMs: 10_000,
+    jitterMs: 10_000,
     when: atWork,
     type: 'pause',
     params: { nodes: ['holder'] },
@@ -37,7 +37,7 @@ export const chaos: readonly MissionStep[] = [
   {
     do: 'fault',
     atMs: 100_000,
-    lateMs: 10_000,
+    jitterMs: 10_000,
     when: atWork,
     type: 'latency',
     params: { from: ['holder'], to: ['file'], ...slow, extraMs: 40_000, spreadMs: 0, share: 100 },

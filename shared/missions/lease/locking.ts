@@ -1,4 +1,4 @@
-import type { Locking } from '../../sim/model/scenario.ts'
+import type { LockTracker } from '../../sim/model/scenario.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 
 interface State {
@@ -13,7 +13,7 @@ interface State {
  * Who holds the lock. While students work, only they count as at work, and first those who have not slept yet: a plan
  * that hit a bot would keep the night from the one who came to have it.
  */
-export const locking: Locking = {
+export const locking: LockTracker = {
   init: (): State => ({ holder: null, isWorking: false, byHand: {}, slept: {} }),
   fold(state: State, fact) {
     if (fact.kind === 'seat-changed') delete state.byHand[fact.node]
@@ -26,7 +26,7 @@ export const locking: Locking = {
     if (node === state.holder) state.isWorking = action.kind === 'begin'
   },
   holder: ({ holder }: State) => holder,
-  isAtWork({ holder, isWorking, byHand, slept }: State) {
+  isInCriticalSection({ holder, isWorking, byHand, slept }: State) {
     const students = Object.keys(byHand)
     const rested = students.filter(node => slept[node] === undefined)
     const awaited = rested.length > 0 ? rested : students

@@ -10,31 +10,31 @@ const SILENCE_MS = 20_000
 const wrongIdeas = {
   'no-fence': {
     replaces: { ...fencing(() => true), show: answering('show', 'handler', 'read'), 'refuse-read': null },
-    breaks: ['fencing-monotonic'],
+    violates: ['fencing-monotonic'],
   },
   'fence-writes-only': {
     replaces: fencing(({ disk }, token) => token >= disk.writtenUnder),
-    breaks: ['fencing-monotonic'],
+    violates: ['fencing-monotonic'],
   },
   'check-then-act': {
     replaces: {
       write: pressing('write', 'judgement', ['alarm done'], () => true),
       ...leaving(self => stageOf(self) !== 'working' && stageOf(self) !== 'done'),
     },
-    breaks: ['lease-kept'],
+    violates: ['lease-kept'],
   },
-  'counts-from-the-answer': { replaces: { take: taking('answer') }, breaks: ['lease-kept'] },
-  'other-clock': { replaces: { take: taking('lock') }, breaks: ['lease-kept'] },
+  'counts-from-the-answer': { replaces: { take: taking('answer') }, violates: ['lease-kept'] },
+  'other-clock': { replaces: { take: taking('lock') }, violates: ['lease-kept'] },
   'early-regrant': {
     replaces: granting(self => self.clockMs - (running(self)?.fromMs ?? -Infinity) >= SILENCE_MS),
-    breaks: ['one-holder'],
+    violates: ['one-holder'],
   },
-} satisfies { [id in keyof typeof english.ideas]: Pick<Misconception<Lease>, 'replaces' | 'breaks'> }
+} satisfies { [id in keyof typeof english.ideas]: Pick<Misconception<Lease>, 'replaces' | 'violates'> }
 
 /** All hold each of them: an idea of one seat might fall on a role that it does not concern. */
 export const misconceptions: { readonly [id: string]: Misconception<Lease> } = Object.fromEntries(
   Object.entries(wrongIdeas).map(([id, wrong]) => [
     id,
-    { ...wrong, idea: english.ideas[id as keyof typeof wrongIdeas], heldBy: 'all' },
+    { ...wrong, statement: english.ideas[id as keyof typeof wrongIdeas], heldBy: 'all' },
   ]),
 )

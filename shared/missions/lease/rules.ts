@@ -38,7 +38,7 @@ export const pressing = (
   sort,
   role: kind === 'next' ? 'lock' : 'worker',
   sentence: english.rules[sentence],
-  when: self => actions[kind].offered(self, null) && holds(self),
+  when: self => actions[kind].isOffered(self, null) && holds(self),
   act: self => [kind === 'next' ? { kind, to: lineOf(self)[0]?.node ?? '' } : { kind }],
 })
 
@@ -56,7 +56,7 @@ export const answering = (
   sentence: english.rules[sentence],
   when: (self, event) =>
     event.on === 'message' &&
-    actions[kind].offered(self, event.letter) &&
+    actions[kind].isOffered(self, event.letter) &&
     holds(self, 'token' in event.letter.body ? event.letter.body.token : 0),
   act: (_self, event) => (event.on === 'message' && kind !== 'take' ? [{ kind, letter: event.letter.n }] : []),
 })

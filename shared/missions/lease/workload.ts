@@ -10,8 +10,8 @@ const CLIENTS_A_NODE = 9
  */
 export const workload: Workload<Lease> = {
   clientCount: nodes => CLIENTS_A_NODE * nodes,
-  gapMs: () => [280_000, 320_000],
-  firstByMs: client => (client % CLIENTS_A_NODE === 0 ? 5_000 : null),
+  thinkTimeMs: () => [280_000, 320_000],
+  firstRequestByMs: client => (client % CLIENTS_A_NODE === 0 ? 5_000 : null),
   deadlineMs: 180_000,
   contactNodes: roles => nodesIn('worker', roles),
   operation: (_client, _n, _rng, _carried, _round, roles) => ({

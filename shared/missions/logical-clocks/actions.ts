@@ -1,6 +1,6 @@
 import { fail } from '../../sim/model/assert.ts'
-import { choice, integer, messageField, request, stamp } from '../../sim/model/fields.ts'
-import type { Out, Mission } from '../../sim/model/scenario.ts'
+import { choiceField, integerField, messageField, requestField, timestampField } from '../../sim/model/fields.ts'
+import type { Effects, Mission } from '../../sim/model/scenario.ts'
 import { applied, broughtBy, entryOf, insert, isKnown, isReady, nextStamp, pairOf, relationOf } from './state.ts'
 import { RELATIONS, REPEAT_MS } from './types.ts'
 import type { Entry, LogicalClocks, Operation, Relation, Self, Stamp } from './types.ts'
@@ -14,7 +14,7 @@ export const opIn = (on: On<LogicalClocks>): Entry | null =>
 /** The same by the letter's number; null where there is no such letter. */
 export const opNumbered = (self: Self, n: number): Entry | null => opIn(self.inbox.find(one => one.n === n) ?? null)
 
-function sendTo(self: Self, entry: Entry, acks: readonly string[], out: Out<LogicalClocks>): void {
+function sendTo(self: Self, entry: Entry, acks: readonly string[], out: Effects<LogicalClocks>): void {
   for (const to of self.peers) if (!acks.includes(to)) out.send(to, { kind: 'op', entry })
 }
 
@@ -24,13 +24,13 @@ export function actionsIn(say: ClockWords['keys']): Mission<LogicalClocks>['acti
     self.requests.find(one => one.n === action.request)?.operation
   return {
     stamp: {
-      key: 3,
-      fields: { request: request(), stamp: stamp(say.stampField) },
+      shortcut: 3,
+      fields: { request: requestField(), stamp: timestampField(say.stampField) },
       label: () => say.stamp,
       consequence: (self, on) =>
         isRequest(on) ? say.as(nextStamp(self, broughtBy(on.operation)?.stamp ?? null)[0]) : '',
-      offered: (_self, on) => isRequest(on) && on.operation.kind === 'place',
-      fill: (self, on) =>
+      isOffered: (_self, on) => isRequest(on) && on.operation.kind === 'place',
+      autofill: (self, on) =>
         isRequest(on) ? { stamp: [...nextStamp(self, broughtBy(on.operation)?.stamp ?? null)] } : {},
       // Nobody can file what builds on something that is not in the book.
       refusal(self, action) {
@@ -68,19 +68,19 @@ export function actionsIn(say: ClockWords['keys']): Mission<LogicalClocks>['acti
       },
     },
     apply: {
-      key: 1,
-      fields: { letter: messageField('op'), stamp: stamp(say.stampField) },
+      shortcut: 1,
+      fields: { letter: messageField('op'), stamp: timestampField(say.stampField) },
       label: () => say.apply,
       consequence: (self, on) => {
         const entry = opIn(on)
         return entry === null ? '' : isReady(self, entry) ? say.as(nextStamp(self, entry.stamp)[0]) : say.early
       },
-      offered: (self, on) => {
+      isOffered: (self, on) => {
         const entry = opIn(on)
         return entry !== null && entryOf(self, entry.name) === undefined
       },
       // A letter that was answered has its stamp too: why it cannot be applied again, the refusal says.
-      fill: (self, on) =>
+      autofill: (self, on) =>
         isMessage(on) && on.body.kind === 'op' ? { stamp: [...nextStamp(self, on.body.entry.stamp)] } : {},
       // A letter that was answered is asked about too: a second press would count an event that never happened.
       refusal: (self, action) => {
@@ -101,11 +101,11 @@ export function actionsIn(say: ClockWords['keys']): Mission<LogicalClocks>['acti
       },
     },
     ack: {
-      key: 2,
+      shortcut: 2,
       fields: { letter: messageField('op') },
       label: () => say.ack,
       consequence: (_self, on) => (isMessage(on) ? say.tell(on.from) : ''),
-      offered: (self, on) => {
+      isOffered: (self, on) => {
         const entry = opIn(on)
         return entry !== null && entryOf(self, entry.name) !== undefined
       },
@@ -117,11 +117,11 @@ export function actionsIn(say: ClockWords['keys']): Mission<LogicalClocks>['acti
       },
     },
     note: {
-      key: 1,
+      shortcut: 1,
       fields: { letter: messageField('got') },
       label: () => say.note,
       consequence: (_self, on) => (isMessage(on) ? say.hasIt(on.from) : ''),
-      offered: (_self, on) => isMessage(on) && !on.handled && on.body.kind === 'got',
+      isOffered: (_self, on) => isMessage(on) && !on.handled && on.body.kind === 'got',
       perform(self, action) {
         const { from, body: message } = messageOf(self, action.letter)
         const one = message.kind === 'got' ? self.disk.outbox.find(({ name }) => name === message.name) : undefined
@@ -130,11 +130,11 @@ export function actionsIn(say: ClockWords['keys']): Mission<LogicalClocks>['acti
       },
     },
     repeat: {
-      key: 8,
+      shortcut: 8,
       fields: {},
       label: () => say.repeat,
       consequence: self => say.waiting(self.disk.outbox.length),
-      offered: self => self.disk.outbox.length > 0,
+      isOffered: self => self.disk.outbox.length > 0,
       perform(self, _action, out) {
         self.memory.sentAtMs = self.clockMs
         out.sync()
@@ -145,28 +145,28 @@ export function actionsIn(say: ClockWords['keys']): Mission<LogicalClocks>['acti
       },
     },
     'set-repeat': {
-      key: 7,
-      fields: { repeatMs: integer(say.every, 'ms', REPEAT_MS.min, REPEAT_MS.most, 8_000, 1_000) },
+      shortcut: 7,
+      fields: { repeatMs: integerField(say.every, 'ms', REPEAT_MS.min, REPEAT_MS.most, 8_000, 1_000) },
       label: () => say.repeatEvery,
       consequence: self => say.nowEvery(Math.round(self.disk.repeatMs / 1_000)),
-      now: self => ({ repeatMs: self.disk.repeatMs }),
-      offered: (_self, on) => on === null,
+      currentValues: self => ({ repeatMs: self.disk.repeatMs }),
+      isOffered: (_self, on) => on === null,
       perform(self, action, out) {
         self.disk.repeatMs = action.repeatMs
         out.sync()
       },
     },
     answer: {
-      key: 4,
+      shortcut: 4,
       fields: {
-        request: request(),
+        request: requestField(),
         relation: {
-          ...choice(say.relation, RELATIONS),
+          ...choiceField(say.relation, RELATIONS),
           names: { before: say.before, after: say.after, concurrent: say.concurrent },
-        } as ReturnType<typeof choice>,
+        } as ReturnType<typeof choiceField>,
       },
       label: () => say.answer,
-      option(self, word) {
+      optionLabel(self, word) {
         const [first, second] = pairOf(self) ?? [{ name: '' }, { name: '' }]
         switch (word as Relation) {
           case 'before':
@@ -177,7 +177,7 @@ export function actionsIn(say: ClockWords['keys']): Mission<LogicalClocks>['acti
             return { label: say.neither, consequence: say.areConcurrent }
         }
       },
-      offered: (self, on) => isRequest(on) && on.operation.kind === 'compare' && pairOf(self) !== null,
+      isOffered: (self, on) => isRequest(on) && on.operation.kind === 'compare' && pairOf(self) !== null,
       refusal: (self, action) =>
         operationOf(self, action)?.kind !== 'compare'
           ? { code: 'places-order' }
@@ -195,11 +195,11 @@ export function actionsIn(say: ClockWords['keys']): Mission<LogicalClocks>['acti
       },
     },
     'too-few': {
-      key: 4,
-      fields: { request: request() },
+      shortcut: 4,
+      fields: { request: requestField() },
       label: () => say.tooFew,
       consequence: () => say.fewer,
-      offered: (self, on) => isRequest(on) && on.operation.kind === 'compare' && pairOf(self) === null,
+      isOffered: (self, on) => isRequest(on) && on.operation.kind === 'compare' && pairOf(self) === null,
       refusal: (self, action) => (operationOf(self, action)?.kind === 'compare' ? null : { code: 'places-order' }),
       perform(self, action, out) {
         out.reply(requestOf(self, action.request), { kind: 'too-few' })

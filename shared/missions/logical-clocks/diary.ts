@@ -5,7 +5,7 @@ import { inOrderOf } from './hindsight.ts'
 import { isReady, nextStamp, pairOf } from './state.ts'
 import { rightAnswer } from './actions.ts'
 import { messageOf } from '../usual/in-hand.ts'
-import { stampText } from '../../sim/model/fields.ts'
+import { formatLogicalTimestamp } from '../../sim/model/fields.ts'
 
 /** What a bot notes of its own play. */
 export const botLogIn =
@@ -25,8 +25,8 @@ export const botLogIn =
     const [first, second] = inOrderOf(pair, action.relation)
     return {
       text: botLog[action.relation === 'concurrent' ? 'concurrent' : 'before'](
-        stampText(first.stamp),
-        stampText(second.stamp),
+        formatLogicalTimestamp(first.stamp),
+        formatLogicalTimestamp(second.stamp),
       ),
       isClue: action.relation !== rightAnswer(self),
     }

@@ -145,7 +145,7 @@ const settled: Metric = {
     return nowMs - calmMs > 120_000 ? nowMs - calmMs : null
   },
   objective: { atMost: 60_000 },
-  shares: [
+  percentileBounds: [
     { percent: 90, atMost: 40_000 },
     { percent: 99, atMost: 60_000 },
     { percent: 100, atMost: 120_000 },

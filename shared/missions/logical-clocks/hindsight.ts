@@ -1,14 +1,14 @@
 import type { DebriefWords } from './words/hindsight-en.ts'
 import type { Entry, LogicalClocks, Relation, Stamp } from './types.ts'
-import type { DebriefSpec, Review, Truth } from '../../sim/model/shown/screen.ts'
+import type { DebriefSpec, DecisionReview, GlobalState } from '../../sim/model/shown/screen.ts'
 import { applied, broughtBy, entryOf, isReady, nextStamp, pairOf } from './state.ts'
-import { isSame } from '../../sim/engine/disk.ts'
+import { isDeepEqual } from '../../sim/engine/disk.ts'
 import { rightAnswer } from './actions.ts'
 import { messageOf, requestOf } from '../usual/in-hand.ts'
-import { stampText } from '../../sim/model/fields.ts'
+import { formatLogicalTimestamp } from '../../sim/model/fields.ts'
 
 /** How many operations there are: each is in the book of its maker. */
-const madeByAll = ({ nodes }: Truth<LogicalClocks>): number =>
+const madeByAll = ({ nodes }: GlobalState<LogicalClocks>): number =>
   nodes.reduce((sum, { self }, seat) => sum + (applied(self)[seat] ?? 0), 0)
 
 /** Two operations, that one first of which a relation says that it happened before. */
@@ -19,18 +19,20 @@ export const inOrderOf = ([one, other]: [Entry, Entry], relation: Relation): [En
 export const debriefIn = ({ did, was, believed }: DebriefWords): DebriefSpec<LogicalClocks> => ({
   review(self, action, truth) {
     /** What is said of a stamp that was miscounted by hand; null for a right one. */
-    const miscounted = (stamp: readonly number[], told: Stamp | null): Omit<Review, 'did'> | null => {
+    const miscounted = (stamp: readonly number[], told: Stamp | null): Omit<DecisionReview, 'knowledge'> | null => {
       const right = nextStamp(self, told)
-      return isSame(stamp, right) ? null : { was: was.rightStamp(stampText(right)), fitted: false, weight: 1 }
+      return isDeepEqual(stamp, right)
+        ? null
+        : { actual: was.rightStamp(formatLogicalTimestamp(right)), suitedActual: false, weight: 1 }
     }
     if (action.kind === 'stamp') {
       const brought = broughtBy(requestOf(self, action.request).operation)
       const unseen = madeByAll(truth) - self.disk.log.length
       return {
-        did: did.stamp(action.stamp[0] ?? 0),
+        knowledge: did.stamp(action.stamp[0] ?? 0),
         ...(miscounted(action.stamp, brought?.stamp ?? null) ?? {
-          was: was.unseen(unseen),
-          fitted: true,
+          actual: was.unseen(unseen),
+          suitedActual: true,
           weight: Math.min(9, 1 + unseen),
         }),
       }
@@ -40,10 +42,10 @@ export const debriefIn = ({ did, was, believed }: DebriefWords): DebriefSpec<Log
       if (message.kind !== 'op') return null
       const fitted = isReady(self, message.entry)
       return {
-        did: did.apply(message.entry.name, action.stamp[0] ?? 0),
+        knowledge: did.apply(message.entry.name, action.stamp[0] ?? 0),
         ...(miscounted(action.stamp, message.entry.stamp) ?? {
-          was: fitted ? was.ready : was.early,
-          fitted,
+          actual: fitted ? was.ready : was.early,
+          suitedActual: fitted,
           weight: 1,
         }),
       }
@@ -54,12 +56,12 @@ export const debriefIn = ({ did, was, believed }: DebriefWords): DebriefSpec<Log
     const [early, late] = inOrderOf(pair, right)
     const [first, second] = inOrderOf(pair, action.relation)
     return {
-      did: did[action.relation === 'concurrent' ? 'concurrent' : 'before'](first.name, second.name),
-      was:
+      knowledge: did[action.relation === 'concurrent' ? 'concurrent' : 'before'](first.name, second.name),
+      actual:
         right === 'concurrent'
           ? was.neither(first.stamp[0], second.stamp[0])
           : was.knew(late.node, early.name, late.name),
-      fitted: action.relation === right,
+      suitedActual: action.relation === right,
       weight: right === 'concurrent' ? 8 : 5,
     }
   },
@@ -75,6 +77,6 @@ export const debriefIn = ({ did, was, believed }: DebriefWords): DebriefSpec<Log
   },
   peer(self, peer) {
     const count = peer.disk.log.filter(({ name }) => entryOf(self, name) === undefined).length
-    return { was: was.holds(count), differs: count > 0 }
+    return { actual: was.holds(count), differs: count > 0 }
   },
 })

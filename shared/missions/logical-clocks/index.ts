@@ -44,8 +44,8 @@ const base: Omit<
   state,
   settled: ['log'],
   messages: {
-    op: { letter: 'P', family: 'order', name: 'OPERATION', about: message => message.entry.name },
-    got: { letter: 'K', family: 'answer', name: 'GOT', about: message => message.name },
+    op: { letter: 'P', family: 'order', name: 'OPERATION', subject: message => message.entry.name },
+    got: { letter: 'K', family: 'answer', name: 'GOT', subject: message => message.name },
   },
   arrive(self, from) {
     self.memory.heardAtMs[from] = self.clockMs
@@ -59,9 +59,9 @@ const base: Omit<
   misconceptions,
   workload: {
     clientCount: (nodes, level) => (isByHand(level) ? Math.max(2, nodes >> 1) : nodes),
-    gapMs: level => (isByHand(level) ? [14_000, 20_000] : [9_000, 15_000]),
+    thinkTimeMs: level => (isByHand(level) ? [14_000, 20_000] : [9_000, 15_000]),
     deadlineMs: 40_000,
-    carries: reply => (reply.kind === 'placed' ? { name: reply.entry.name, stamp: [...reply.entry.stamp] } : null),
+    sessionFrom: reply => (reply.kind === 'placed' ? { name: reply.entry.name, stamp: [...reply.entry.stamp] } : null),
     operation(client, n, rng, carried) {
       if (rng.between('compare', `${client} ${n}`, 0, 3) === 0) return { kind: 'compare' }
       return {

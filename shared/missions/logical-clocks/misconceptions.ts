@@ -14,42 +14,42 @@ const ownOnly = withClock(self => self.disk.stamp[0] + 1)
 
 export const misconceptions: { readonly [id: string]: Misconception<LogicalClocks> } = {
   'wall-clock': {
-    idea: english.ideas['wall-clock'],
+    statement: english.ideas['wall-clock'],
     replaces: {
       stamp: stampRule('Stamp with the time on your clock.', byProjector),
       apply: applyRule('Apply it at the time on your clock.', byProjector),
     },
-    breaks: ['clock-condition'],
+    violates: ['clock-condition'],
     heldBy: 'all',
   },
   'no-max': {
-    idea: english.ideas['no-max'],
+    statement: english.ideas['no-max'],
     replaces: {
       stamp: stampRule('Count one more.', ownOnly),
       apply: applyRule('Apply it and count one more.', ownOnly),
     },
-    breaks: ['clock-condition'],
+    violates: ['clock-condition'],
     heldBy: 'one',
   },
   'no-tick': {
-    idea: english.ideas['no-tick'],
+    statement: english.ideas['no-tick'],
     replaces: {
       apply: applyRule(
         'Apply it and take the larger clock.',
         withClock((self, told) => Math.max(self.disk.stamp[0], told?.[0] ?? 0)),
       ),
     },
-    breaks: ['clock-condition'],
+    violates: ['clock-condition'],
     heldBy: 'one',
   },
   'arrival-order': {
-    idea: english.ideas['arrival-order'],
+    statement: english.ideas['arrival-order'],
     replaces: { apply: applyRule('Apply what arrives, when it arrives.', nextStamp, () => true) },
-    breaks: ['causal-delivery'],
+    violates: ['causal-delivery'],
     heldBy: 'one',
   },
   'total-means-causal': {
-    idea: english.ideas['total-means-causal'],
+    statement: english.ideas['total-means-causal'],
     replaces: {
       answer: answerRule('The lower clock happened before.', self => {
         const pair = pairOf(self)
@@ -60,7 +60,7 @@ export const misconceptions: { readonly [id: string]: Misconception<LogicalClock
           : 'after'
       }),
     },
-    breaks: ['right-answer'],
+    violates: ['right-answer'],
     heldBy: 'one',
   },
 }

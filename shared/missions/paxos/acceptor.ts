@@ -1,5 +1,5 @@
 import { fail } from '../../sim/model/assert.ts'
-import { durable, messageField } from '../../sim/model/fields.ts'
+import { durableField, messageField } from '../../sim/model/fields.ts'
 import type { Mission } from '../../sim/model/scenario.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import { isAsk, messageAt, notesToWrite, openAsk, slotOf, slotToWrite } from './state.ts'
@@ -24,11 +24,11 @@ const refusal = (self: Self, action: AcceptorAction): Refusal | null =>
 export function acceptorActionsIn(say: PaxosWords['keys']): Pick<Mission<Paxos>['actions'], AcceptorAction['kind']> {
   return {
     promise: {
-      key: 1,
-      fields: { letter: messageField('prepare'), durable: durable() },
+      shortcut: 1,
+      fields: { letter: messageField('prepare'), durable: durableField() },
       label: () => say.promise,
       consequence: (_self, on) => say.number(askOn(on)?.number ?? 0),
-      offered: (_self, on) => askOn(on)?.kind === 'prepare',
+      isOffered: (_self, on) => askOn(on)?.kind === 'prepare',
       refusal,
       perform(self, action, out) {
         const { from, ask } = askedIn(self, action.letter)
@@ -40,11 +40,11 @@ export function acceptorActionsIn(say: PaxosWords['keys']): Pick<Mission<Paxos>[
       },
     },
     accept: {
-      key: 1,
-      fields: { letter: messageField('accept'), durable: durable() },
+      shortcut: 1,
+      fields: { letter: messageField('accept'), durable: durableField() },
       label: () => say.accept,
       consequence: (_self, on) => say.number(askOn(on)?.number ?? 0),
-      offered: (_self, on) => askOn(on)?.kind === 'accept',
+      isOffered: (_self, on) => askOn(on)?.kind === 'accept',
       refusal,
       perform(self, action, out) {
         const { from, ask } = askedIn(self, action.letter)
@@ -59,11 +59,11 @@ export function acceptorActionsIn(say: PaxosWords['keys']): Pick<Mission<Paxos>[
       },
     },
     no: {
-      key: 2,
+      shortcut: 2,
       fields: { letter: messageField('prepare', 'accept') },
       label: () => say.no,
       consequence: (self, on) => say.promised(slotOf(self.disk, askOn(on)?.flight ?? 0).promised),
-      offered: (_self, on) => askOn(on) !== undefined,
+      isOffered: (_self, on) => askOn(on) !== undefined,
       refusal,
       perform(self, action, out) {
         const { from, ask } = askedIn(self, action.letter)

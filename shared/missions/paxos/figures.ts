@@ -71,7 +71,7 @@ const recovery: Metric = {
   },
   value: (state: Recovery, nowMs) => (state.faults.length > 0 || !state.isServed ? null : waitedAt(state, nowMs)),
   objective: { atMost: 60_000 },
-  shares: [
+  percentileBounds: [
     { percent: 90, atMost: 60_000 },
     { percent: 100, atMost: 120_000 },
   ],

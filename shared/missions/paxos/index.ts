@@ -23,7 +23,7 @@ import { english } from './words/en.ts'
 import type { PaxosWords } from './words/en.ts'
 import { workload } from './workload.ts'
 
-const about: MessageSpec<Message>['about'] = ({ flight, number }) => `${flight}.${number}`
+const about: MessageSpec<Message>['subject'] = ({ flight, number }) => `${flight}.${number}`
 
 /**
  * One gate for each flight, for ever. Every flight is a single-decree Paxos of its own, and every node is proposer,
@@ -48,12 +48,12 @@ const base: Omit<
   ...usualPace,
   state,
   messages: {
-    prepare: { letter: 'R', family: 'ask', name: 'PREPARE', about },
-    promise: { letter: 'Y', family: 'answer', name: 'PROMISE', about },
-    accept: { letter: 'S', family: 'order', name: 'ACCEPT', about },
-    accepted: { letter: 'K', family: 'answer', name: 'ACCEPTED', about },
-    no: { letter: 'N', family: 'answer', name: 'NO', about, hollow: () => true },
-    chosen: { letter: 'X', family: 'beat', name: 'CHOSEN', about },
+    prepare: { letter: 'R', family: 'ask', name: 'PREPARE', subject: about },
+    promise: { letter: 'Y', family: 'answer', name: 'PROMISE', subject: about },
+    accept: { letter: 'S', family: 'order', name: 'ACCEPT', subject: about },
+    accepted: { letter: 'K', family: 'answer', name: 'ACCEPTED', subject: about },
+    no: { letter: 'N', family: 'answer', name: 'NO', subject: about, isHollow: () => true },
+    chosen: { letter: 'X', family: 'beat', name: 'CHOSEN', subject: about },
   },
   arrive: hear,
   timers: self => ({ rest: openBallots(self)[0]?.ballot.dueMs ?? null }),

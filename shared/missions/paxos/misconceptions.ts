@@ -13,50 +13,50 @@ const inMemory = (rule: PaxosRule): PaxosRule => ({
 
 export const misconceptions: { readonly [id: string]: Misconception<Paxos> } = {
   'my-value': {
-    idea: english.ideas['my-value'],
+    statement: english.ideas['my-value'],
     replaces: { propose: proposing((_highest, wish) => wish) },
-    breaks: ['adopt-highest', 'agreement'],
+    violates: ['adopt-highest', 'agreement'],
     heldBy: 'one',
   },
   'one-is-enough': {
-    idea: english.ideas['one-is-enough'],
+    statement: english.ideas['one-is-enough'],
     replaces: {
       answer: saying((self, flight) => {
         const { chosen, ballot } = notesOf(self, flight)
         return chosen !== null || ballot?.acceptedBy.some(node => node !== self.id) === true
       }),
     },
-    breaks: ['chosen-before-said'],
+    violates: ['chosen-before-said'],
     // The others mostly do accept in time: of one node alone it shows too seldom.
     heldBy: 'all',
   },
   'ack-before-disk': {
-    idea: english.ideas['ack-before-disk'],
+    statement: english.ideas['ack-before-disk'],
     replaces: Object.fromEntries(
       (['promise-plain', 'accept-plain', 'promise', 'accept'] as const).map(id => [id, inMemory(rules[id])]),
     ),
-    breaks: ['chosen-before-said'],
+    violates: ['chosen-before-said'],
     heldBy: 'one',
   },
   'last-letter-wins': {
-    idea: english.ideas['last-letter-wins'],
+    statement: english.ideas['last-letter-wins'],
     replaces: {
       accept: {
         ...rules.accept,
         when: (_self, event) => event.on === 'message' && openAsk(event.letter) !== undefined,
       },
     },
-    breaks: ['promise-kept'],
+    violates: ['promise-kept'],
     heldBy: 'one',
   },
   'any-gate': {
-    idea: english.ideas['any-gate'],
+    statement: english.ideas['any-gate'],
     replaces: { propose: proposing(highest => highest?.gate ?? 'north') },
-    breaks: ['validity'],
+    violates: ['validity'],
     heldBy: 'all',
   },
   'no-rest': {
-    idea: english.ideas['no-rest'],
+    statement: english.ideas['no-rest'],
     replaces: {
       hurry: {
         on: ['start'],
@@ -66,8 +66,8 @@ export const misconceptions: { readonly [id: string]: Misconception<Paxos> } = {
         act: () => [{ kind: 'set-rest', restMs: 5_000, jitterMs: 0 }],
       },
     },
-    breaks: [],
-    misses: 'in-time',
+    violates: [],
+    missesObjective: 'in-time',
     heldBy: 'all',
   },
 }

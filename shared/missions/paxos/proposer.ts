@@ -4,8 +4,8 @@
 
 import { drawBetween } from '../../sim/engine/random.ts'
 import { fail } from '../../sim/model/assert.ts'
-import { integer, messageField, request } from '../../sim/model/fields.ts'
-import type { Out, Mission } from '../../sim/model/scenario.ts'
+import { integerField, messageField, requestField } from '../../sim/model/fields.ts'
+import type { Effects, Mission } from '../../sim/model/scenario.ts'
 import {
   JITTER_MS,
   REST_MS,
@@ -51,7 +51,7 @@ function restFrom({ clockMs, disk, memory }: Self, flight: number, number: numbe
 }
 
 /** Phase 1a. The node's promise to itself is on its disk first: so no crash lets it use a number twice. */
-function prepare(self: Self, flight: number, out: Out<Paxos>): void {
+function prepare(self: Self, flight: number, out: Effects<Paxos>): void {
   const number = nextNumber(self, flight)
   const slot = slotToWrite(self.disk, flight)
   slot.promised = number
@@ -68,7 +68,7 @@ function prepare(self: Self, flight: number, out: Out<Paxos>): void {
 }
 
 /** Phase 2a. The node accepts its own proposal unless it has promised a rival more meanwhile. */
-function propose(self: Self, flight: number, gate: Gate, out: Out<Paxos>): void {
+function propose(self: Self, flight: number, gate: Gate, out: Effects<Paxos>): void {
   const ballot = notesToWrite(self, flight).ballot ?? fail('refused before')
   const { number } = ballot
   const slot = slotToWrite(self.disk, flight)
@@ -89,23 +89,23 @@ export function proposerActionsIn({
 }: PaxosWords): Pick<Mission<Paxos>['actions'], ProposerAction['kind']> {
   return {
     prepare: {
-      key: 3,
-      fields: { request: request() },
+      shortcut: 3,
+      fields: { request: requestField() },
       label: () => say.prepare,
       consequence: (self, on) => say.withNumber(nextNumber(self, flightOn(on))),
-      offered: isIn('new'),
+      isOffered: isIn('new'),
       refusal: (self, action) =>
         notesOf(self, flightAt(self, action)).ballot === null ? null : { code: 'asked-already' },
       perform: (self, action, out) => prepare(self, flightAt(self, action), out),
     },
     propose: {
-      key: 3,
-      fields: { request: request(), gate: { type: 'choice', label: say.gate, options: GATES } },
+      shortcut: 3,
+      fields: { request: requestField(), gate: { type: 'choice', label: say.gate, options: GATES } },
       label: () => say.propose,
       // Keys of full size: three small ones side by side have no room for the verb.
-      row: () => GATES,
-      option: (_self, gate) => ({ label: say.gates[gate as Gate], consequence: '' }),
-      offered: isIn('asking', 'promised'),
+      shortcutOptions: () => GATES,
+      optionLabel: (_self, gate) => ({ label: say.gates[gate as Gate], consequence: '' }),
+      isOffered: isIn('asking', 'promised'),
       refusal(self, action) {
         const { ballot } = notesOf(self, flightAt(self, action))
         return ballot === null ? { code: 'ask-first' } : ballot.gate === null ? null : { code: 'proposed-already' }
@@ -114,14 +114,14 @@ export function proposerActionsIn({
       perform: (self, action, out) => propose(self, flightAt(self, action), action.gate, out),
     },
     answer: {
-      key: 3,
-      fields: { request: request() },
+      shortcut: 3,
+      fields: { request: requestField() },
       label: () => say.answer,
       consequence(self, on) {
         const gate = gateToSay(self, flightOn(on))
         return gate === null ? '' : say.forEver(gates[gate])
       },
-      offered: isIn('proposed', 'chosen'),
+      isOffered: isIn('proposed', 'chosen'),
       refusal: (self, action) => (gateToSay(self, flightAt(self, action)) === null ? { code: 'propose-first' } : null),
       warning: (self, action) => (isSafeToSay(self, flightAt(self, action)) ? null : say.fewAccepted),
       perform(self, action, out) {
@@ -134,23 +134,23 @@ export function proposerActionsIn({
       },
     },
     again: {
-      key: 6,
+      shortcut: 6,
       fields: {},
       label: () => say.again,
       consequence(self) {
         const flight = openBallots(self)[0]?.flight
         return flight === undefined ? '' : say.againWith(flight, nextNumber(self, flight))
       },
-      offered: self => openBallots(self).length > 0,
+      isOffered: self => openBallots(self).length > 0,
       refusal: self => (openBallots(self).length > 0 ? null : { code: 'nothing-open' }),
       perform: (self, _action, out) => prepare(self, openBallots(self)[0]?.flight ?? fail('refused before'), out),
     },
     tell: {
-      key: 1,
+      shortcut: 1,
       fields: { letter: messageField('accepted') },
       label: () => say.tell,
       consequence: (self, on) => say.toRivals(notesOf(self, flightOn(on)).rivals),
-      offered: (self, on) => on !== null && 'body' in on && !on.handled && isNewsForRivals(self, on),
+      isOffered: (self, on) => on !== null && 'body' in on && !on.handled && isNewsForRivals(self, on),
       refusal: (self, action) =>
         notesOf(self, flightOn(messageAt(self, action.letter) ?? null)).chosen === null
           ? { code: 'nothing-to-tell' }
@@ -164,14 +164,14 @@ export function proposerActionsIn({
     },
     'set-rest': {
       fields: {
-        restMs: integer(say.rest, 'ms', 2_000, 60_000, REST_MS, 1_000),
-        jitterMs: integer(say.jitter, 'ms', 0, 40_000, JITTER_MS, 1_000),
+        restMs: integerField(say.rest, 'ms', 2_000, 60_000, REST_MS, 1_000),
+        jitterMs: integerField(say.jitter, 'ms', 0, 40_000, JITTER_MS, 1_000),
       },
       label: () => say.setRest,
       price: say.restPrice,
-      now: ({ disk: { restMs, jitterMs } }) => ({ restMs, jitterMs }),
+      currentValues: ({ disk: { restMs, jitterMs } }) => ({ restMs, jitterMs }),
       // Sliders at L3. Below it each rest is the student's own decision.
-      offered: () => false,
+      isOffered: () => false,
       perform(self, { restMs, jitterMs }, out) {
         Object.assign(self.disk, { restMs, jitterMs })
         out.sync()

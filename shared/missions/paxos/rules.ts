@@ -1,5 +1,5 @@
 import type { Rule } from '../../sim/model/scenario.ts'
-import type { NodeEvent, OpenRequest } from '../../sim/model/types.ts'
+import type { NodeEvent, PendingRequest } from '../../sim/model/types.ts'
 import { highestOf, roundOf } from './proposals.ts'
 import { isBelowPromise, isNewsForRivals, notesOf, openAsk, openBallots, phaseOf, slotOf } from './state.ts'
 import type { Ask, Gate, Operation, Paxos, Report, Self } from './types.ts'
@@ -9,7 +9,7 @@ export type PaxosRule = Rule<Paxos>
 type Named = Pick<PaxosRule, 'sort' | 'sentence'>
 
 /** The customers whom an event concerns: its own, or all who wait for the flight of its letter. */
-const concerned = ({ requests }: Self, event: NodeEvent<Paxos>): OpenRequest<Operation>[] =>
+const concerned = ({ requests }: Self, event: NodeEvent<Paxos>): PendingRequest<Operation>[] =>
   requests.filter(({ n, operation }) =>
     event.on === 'message'
       ? operation.flight === event.letter.body.flight

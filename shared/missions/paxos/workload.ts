@@ -10,7 +10,7 @@ import type { Gate, Paxos } from './types.ts'
  */
 export const workload: Workload<Paxos> = {
   clientCount: (nodes, level) => Math.min(nodes, isByHand(level) ? 3 : 4),
-  gapMs: level => (isByHand(level) ? [8_000, 18_000] : [10_000, 24_000]),
+  thinkTimeMs: level => (isByHand(level) ? [8_000, 18_000] : [10_000, 24_000]),
   deadlineMs: 60_000,
   operation(client, n, _rng, _carried, _round, _roles, crowd) {
     const isEarly = client === 0

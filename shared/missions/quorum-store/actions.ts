@@ -1,6 +1,6 @@
 import { fail } from '../../sim/model/assert.ts'
-import { durable, integer, messageField, request } from '../../sim/model/fields.ts'
-import type { Out, Mission } from '../../sim/model/scenario.ts'
+import { durableField, integerField, messageField, requestField } from '../../sim/model/fields.ts'
+import type { Effects, Mission } from '../../sim/model/scenario.ts'
 import { NODE_IDS } from '../../sim/model/types.ts'
 import type { InboxMessage } from '../../sim/model/types.ts'
 import { answered, copyOf, holders, newest, quorumOf, take, under, underOf } from './state.ts'
@@ -14,7 +14,7 @@ const messageAsks = (on: On<QuorumStore>, ...kinds: Message['kind'][]): on is In
   isMessage(on) && !on.handled && kinds.includes(on.body.kind)
 
 /** Sends a copy to be stored everywhere, from the own disk on. */
-function storeAt(self: Self, n: number, copy: Copy, isDurable: boolean, out: Out<QuorumStore>): void {
+function storeAt(self: Self, n: number, copy: Copy, isDurable: boolean, out: Effects<QuorumStore>): void {
   const one = underOf(self, n) ?? fail(`request ${n} is not coordinated here`)
   const { key } = requestOf(self, n).operation
   one.phase = 'store'
@@ -27,7 +27,7 @@ function storeAt(self: Self, n: number, copy: Copy, isDurable: boolean, out: Out
 }
 
 /** Asks again, or sends again, those who have not answered. */
-function sendAgain(self: Self, out: Out<QuorumStore>): void {
+function sendAgain(self: Self, out: Effects<QuorumStore>): void {
   for (const {
     request: {
       operation: { key },
@@ -77,11 +77,11 @@ export function actionsIn(say: QuorumWords['keys']): Specs {
     self.requests.find(one => one.n === action.request)?.operation.kind === 'read' ? null : { code: 'wants-to-write' }
   return {
     query: {
-      key: 2,
-      fields: { request: request(), durable: durable() },
+      shortcut: 2,
+      fields: { request: requestField(), durable: durableField() },
       label: () => say.query,
       consequence: (_self, on) => (isRequest(on) ? say.ofKey(on.operation.key) : ''),
-      offered: (self, on) => isRequest(on) && phaseOf(self, on) === 'none',
+      isOffered: (self, on) => isRequest(on) && phaseOf(self, on) === 'none',
       refusal: (self, action) => (underOf(self, action.request) === undefined ? null : { code: 'asked-already' }),
       perform(self, action, out) {
         const { key } = requestOf(self, action.request).operation
@@ -101,11 +101,11 @@ export function actionsIn(say: QuorumWords['keys']): Specs {
       },
     },
     store: {
-      key: 3,
-      fields: { request: request(), durable: durable() },
+      shortcut: 3,
+      fields: { request: requestField(), durable: durableField() },
       label: () => say.store,
       consequence: (self, on) => say.asVersion(nextCounter(self, on)),
-      offered: inPhase('write', 'query'),
+      isOffered: inPhase('write', 'query'),
       refusal: (self, action) => isWrite(self, action) ?? notAsked(self, action),
       warning: (self, action) => tooFew(self, action.request),
       perform(self, action, out) {
@@ -120,11 +120,11 @@ export function actionsIn(say: QuorumWords['keys']): Specs {
       },
     },
     'store-by-clock': {
-      key: 4,
-      fields: { request: request(), durable: durable() },
+      shortcut: 4,
+      fields: { request: requestField(), durable: durableField() },
       label: () => say.byClock,
       consequence: self => say.asVersion(Math.max(1, self.clockMs)),
-      offered: inPhase('write', 'query'),
+      isOffered: inPhase('write', 'query'),
       refusal: (self, action) => isWrite(self, action) ?? notAsked(self, action),
       warning: () => say.clocksDiffer,
       perform(self, action, out) {
@@ -139,14 +139,14 @@ export function actionsIn(say: QuorumWords['keys']): Specs {
       },
     },
     'write-back': {
-      key: 3,
-      fields: { request: request(), durable: durable() },
+      shortcut: 3,
+      fields: { request: requestField(), durable: durableField() },
       label: () => say.writeBack,
       consequence: (self, on) => {
         const one = isRequest(on) ? underOf(self, on.n) : undefined
         return one === undefined ? '' : say.newestOf(newest(one).value)
       },
-      offered: inPhase('read', 'query'),
+      isOffered: inPhase('read', 'query'),
       refusal: (self, action) => isRead(self, action) ?? notAsked(self, action),
       warning: (self, action) => tooFew(self, action.request),
       perform(self, action, out) {
@@ -160,14 +160,14 @@ export function actionsIn(say: QuorumWords['keys']): Specs {
       },
     },
     'reply-value': {
-      key: 5,
-      fields: { request: request() },
+      shortcut: 5,
+      fields: { request: requestField() },
       label: () => say.replyValue,
       consequence: (self, on) => {
         const one = isRequest(on) ? underOf(self, on.n) : undefined
         return one === undefined ? '' : say.newestOf((one.chosen ?? newest(one)).value)
       },
-      offered: inPhase('read', 'query', 'store'),
+      isOffered: inPhase('read', 'query', 'store'),
       refusal: (self, action) => isRead(self, action) ?? started(self, action),
       warning(self, action) {
         const one = underOf(self, action.request)
@@ -184,14 +184,14 @@ export function actionsIn(say: QuorumWords['keys']): Specs {
       },
     },
     'reply-ok': {
-      key: 5,
-      fields: { request: request() },
+      shortcut: 5,
+      fields: { request: requestField() },
       label: () => say.replyOk,
       consequence: (self, on) => {
         const one = isRequest(on) ? underOf(self, on.n) : undefined
         return isRequest(on) ? say.storedBy(one?.acks.length ?? 0, on.operation.write) : ''
       },
-      offered: inPhase('write', 'store'),
+      isOffered: inPhase('write', 'store'),
       refusal: (self, action) =>
         isWrite(self, action) ?? (underOf(self, action.request)?.phase === 'store' ? null : { code: 'store-first' }),
       warning: (self, action) => {
@@ -206,14 +206,14 @@ export function actionsIn(say: QuorumWords['keys']): Specs {
       },
     },
     'reply-fail': {
-      key: 6,
-      fields: { request: request() },
+      shortcut: 6,
+      fields: { request: requestField() },
       label: () => say.replyFail,
       consequence: (self, on) =>
         phaseOf(self, on) === 'store' && isRequest(on) && on.operation.kind === 'write'
           ? say.mayBeStored
           : say.nothingDone,
-      offered: (_self, on) => isRequest(on),
+      isOffered: (_self, on) => isRequest(on),
       perform(self, action, out) {
         const waiting = requestOf(self, action.request)
         out.reply(waiting, {
@@ -223,11 +223,11 @@ export function actionsIn(say: QuorumWords['keys']): Specs {
       },
     },
     answer: {
-      key: 1,
-      fields: { letter: messageField('query'), durable: durable() },
+      shortcut: 1,
+      fields: { letter: messageField('query'), durable: durableField() },
       label: () => say.answer,
       consequence: (self, on) => (isMessage(on) ? say.yourCopy(copyOf(self, on.body.key).value) : ''),
-      offered: (_self, on) => messageAsks(on, 'query'),
+      isOffered: (_self, on) => messageAsks(on, 'query'),
       perform(self, action, out) {
         const { from, body: message } = messageOf(self, action.letter)
         // What others will build on must be on disk first.
@@ -236,11 +236,11 @@ export function actionsIn(say: QuorumWords['keys']): Specs {
       },
     },
     ack: {
-      key: 1,
-      fields: { letter: messageField('store'), durable: durable() },
+      shortcut: 1,
+      fields: { letter: messageField('store'), durable: durableField() },
       label: () => say.ack,
       consequence: (_self, on) => (isMessage(on) ? say.tells(on.from) : ''),
-      offered: (_self, on) => messageAsks(on, 'store'),
+      isOffered: (_self, on) => messageAsks(on, 'store'),
       perform(self, action, out) {
         const { from, body: message } = messageOf(self, action.letter)
         if (message.kind !== 'store') return
@@ -250,11 +250,12 @@ export function actionsIn(say: QuorumWords['keys']): Specs {
       },
     },
     count: {
-      key: 1,
+      shortcut: 1,
       fields: { letter: messageField('value', 'stored') },
       label: () => say.count,
       consequence: (_self, on) => (isMessage(on) ? say.from(on.from) : ''),
-      offered: (self, on) => messageAsks(on, 'value', 'stored') && under(self).some(({ one }) => one.op === on.body.op),
+      isOffered: (self, on) =>
+        messageAsks(on, 'value', 'stored') && under(self).some(({ one }) => one.op === on.body.op),
       perform(self, action) {
         const { from, body: message } = messageOf(self, action.letter)
         const one = under(self).find(each => each.one.op === message.op)?.one
@@ -268,23 +269,23 @@ export function actionsIn(say: QuorumWords['keys']): Specs {
       },
     },
     repeat: {
-      key: 8,
+      shortcut: 8,
       fields: {},
       label: () => say.repeat,
       consequence: () => say.whoIsSilent,
-      offered: self => under(self).length > 0,
+      isOffered: self => under(self).length > 0,
       perform: (self, _action, out) => sendAgain(self, out),
     },
     'set-quorum': {
-      key: 7,
+      shortcut: 7,
       fields: {
-        read: integer(say.read, '', 1, NODE_IDS.length, 3),
-        write: integer(say.write, '', 1, NODE_IDS.length, 3),
+        read: integerField(say.read, '', 1, NODE_IDS.length, 3),
+        write: integerField(say.write, '', 1, NODE_IDS.length, 3),
       },
       label: () => say.setQuorum,
       consequence: self => say.nowQuorum(quorumOf(self).read, quorumOf(self).write),
-      now: quorumOf,
-      offered: () => true,
+      currentValues: quorumOf,
+      isOffered: () => true,
       refusal: (self, action) =>
         Math.max(action.read ?? 1, action.write ?? 1) > self.peers.length + 1
           ? { code: 'only-copies', count: self.peers.length + 1 }

@@ -43,8 +43,8 @@ export const betsIn = ({ bets, was }: DebriefWords): { readonly [id: string]: Be
     settle({ nodes }, _self, [epoch, version = 0]) {
       const count = nodes.filter(({ self }) => counterOf(self, busyKey(epoch)) >= version).length
       return {
-        right: count === nodes.length ? 2 : count >= majorityOf(nodes.length) ? 1 : 0,
-        was: was.disks(count, nodes.length),
+        answerIndex: count === nodes.length ? 2 : count >= majorityOf(nodes.length) ? 1 : 0,
+        actual: was.disks(count, nodes.length),
       }
     },
   },

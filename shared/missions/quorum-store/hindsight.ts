@@ -1,5 +1,5 @@
 import type { DebriefWords } from './words/hindsight-en.ts'
-import type { DebriefSpec, Review, Truth } from '../../sim/model/shown/screen.ts'
+import type { DebriefSpec, DecisionReview, GlobalState } from '../../sim/model/shown/screen.ts'
 import type { QuorumStore, Self, Version } from './types.ts'
 import { answered, copyOf, isNewer, knownHolders, newest, underOf } from './state.ts'
 import { inReach, nodesWhere } from '../from-above.ts'
@@ -10,7 +10,7 @@ import { secondsText } from '../../i18n/format.ts'
 export const counterOf = (self: Self, key: string): number => copyOf(self, key).version[0]
 
 /** The node with the newest copy of a key; `own` where none is newer. */
-const newestAt = ({ nodes }: Truth<QuorumStore>, own: Self, key: string): Self =>
+const newestAt = ({ nodes }: GlobalState<QuorumStore>, own: Self, key: string): Self =>
   nodes.reduce((best, { self }) => (isNewer(copyOf(self, key).version, copyOf(best, key).version) ? self : best), own)
 
 /** What a node believed and did, beside what was the case. */
@@ -19,9 +19,9 @@ export const debriefIn = ({ did, was, believed }: DebriefWords): DebriefSpec<Quo
     if (action.kind === 'set-quorum') {
       const fitted = action.read + action.write > truth.nodes.length
       return {
-        did: did.quorum(action.read, action.write, truth.nodes.length),
-        was: fitted ? was.overlap : was.noOverlap,
-        fitted,
+        knowledge: did.quorum(action.read, action.write, truth.nodes.length),
+        actual: fitted ? was.overlap : was.noOverlap,
+        suitedActual: fitted,
         weight: 9,
       }
     }
@@ -33,9 +33,9 @@ export const debriefIn = ({ did, was, believed }: DebriefWords): DebriefSpec<Quo
     const reached = inReach(truth, self.id).length
     if (action.kind === 'reply-fail')
       return {
-        did: did.failed(secondsText(self.clockMs - request.atMs, 'whole')),
-        was: was.reach(reached, nodes),
-        fitted: reached < Math.max(read, write),
+        knowledge: did.failed(secondsText(self.clockMs - request.atMs, 'whole')),
+        actual: was.reach(reached, nodes),
+        suitedActual: reached < Math.max(read, write),
         weight: 7,
       }
     if (one === undefined) return null
@@ -43,29 +43,32 @@ export const debriefIn = ({ did, was, believed }: DebriefWords): DebriefSpec<Quo
     const heard = did.copies(answered(one), read)
     const first = newestAt(truth, self, key)
     const disks = nodesWhere(truth, node => !isNewer(version, copyOf(node.self, key).version)).length
-    const spread = { was: was.disks(disks, nodes), fitted: disks >= write, weight: reached < nodes ? 6 : 3 }
-    const freshness = (of: Version): Omit<Review, 'did'> =>
+    const spread = { actual: was.disks(disks, nodes), suitedActual: disks >= write, weight: reached < nodes ? 6 : 3 }
+    const freshness = (of: Version): Omit<DecisionReview, 'knowledge'> =>
       isNewer(copyOf(first, key).version, of)
-        ? { was: was.newer(first.id, counterOf(first, key)), fitted: false, weight: 1 }
-        : { was: was.newest, fitted: true, weight: 2 }
+        ? { actual: was.newer(first.id, counterOf(first, key)), suitedActual: false, weight: 1 }
+        : { actual: was.newest, suitedActual: true, weight: 2 }
     // With a quorum, a newer copy elsewhere is a write still under way: it may be missed.
     const isQuorum = answered(one) >= read
-    const chosen = { ...freshness(version), ...(isQuorum ? { fitted: true } : {}) }
+    const chosen = { ...freshness(version), ...(isQuorum ? { suitedActual: true } : {}) }
     switch (action.kind) {
       case 'store':
-        return { did: did.store(key, heard), ...chosen }
+        return { knowledge: did.store(key, heard), ...chosen }
       case 'write-back':
         // Needless, but no gamble.
         if (isQuorum && knownHolders(one) >= write) return null
-        return { did: did.writeBack(key, heard), ...(isQuorum ? { ...spread, fitted: true, weight: 8 } : chosen) }
-      case 'store-by-clock':
-        return { did: did.byClock(key), ...freshness([self.clockMs, one.op]) }
-      case 'reply-ok':
-        return { did: did.stored(key, did.copies(one.acks.length, write)), ...spread }
-      case 'reply-value':
-        if (!isQuorum) return { did: did.read(key, heard), ...chosen }
         return {
-          did: knownHolders(one) < write ? did.readUnsafe(key, knownHolders(one), write) : did.read(key, heard),
+          knowledge: did.writeBack(key, heard),
+          ...(isQuorum ? { ...spread, suitedActual: true, weight: 8 } : chosen),
+        }
+      case 'store-by-clock':
+        return { knowledge: did.byClock(key), ...freshness([self.clockMs, one.op]) }
+      case 'reply-ok':
+        return { knowledge: did.stored(key, did.copies(one.acks.length, write)), ...spread }
+      case 'reply-value':
+        if (!isQuorum) return { knowledge: did.read(key, heard), ...chosen }
+        return {
+          knowledge: knownHolders(one) < write ? did.readUnsafe(key, knownHolders(one), write) : did.read(key, heard),
           ...spread,
         }
       default:
@@ -84,6 +87,6 @@ export const debriefIn = ({ did, was, believed }: DebriefWords): DebriefSpec<Quo
   },
   peer(self, peer) {
     const [key] = keysOf(self)
-    return { was: was.holds(key, counterOf(peer, key)), differs: counterOf(peer, key) !== counterOf(self, key) }
+    return { actual: was.holds(key, counterOf(peer, key)), differs: counterOf(peer, key) !== counterOf(self, key) }
   },
 })

@@ -55,16 +55,16 @@ const base: Omit<
   ...usualPace,
   state,
   messages: {
-    query: { letter: 'Q', family: 'ask', name: 'QUERY', about: message => message.op },
+    query: { letter: 'Q', family: 'ask', name: 'QUERY', subject: message => message.op },
     value: {
       letter: 'V',
       family: 'answer',
       name: 'VALUE',
-      about: message => message.op,
-      hollow: message => message.copy.value === null,
+      subject: message => message.op,
+      isHollow: message => message.copy.value === null,
     },
-    store: { letter: 'S', family: 'order', name: 'STORE', about: message => message.op },
-    stored: { letter: 'K', family: 'answer', name: 'STORED', about: message => message.op },
+    store: { letter: 'S', family: 'order', name: 'STORE', subject: message => message.op },
+    stored: { letter: 'K', family: 'answer', name: 'STORED', subject: message => message.op },
   },
   arrive(self, from) {
     self.memory.heardAtMs[from] = self.clockMs
@@ -78,7 +78,7 @@ const base: Omit<
   misconceptions,
   workload: {
     clientCount: (nodes, level) => Math.max(2, nodes - (isByHand(level) ? 2 : 1)),
-    gapMs: level => (isByHand(level) ? [10_000, 18_000] : [8_000, 14_000]),
+    thinkTimeMs: level => (isByHand(level) ? [10_000, 18_000] : [8_000, 14_000]),
     deadlineMs: 40_000,
     operation(client, n, rng, _carried, round) {
       // One key is asked for three times as often: operations must meet to go wrong.

@@ -6,26 +6,26 @@ import { english } from './words/en.ts'
 
 export const misconceptions: { readonly [id: string]: Misconception<QuorumStore> } = {
   'write-one': {
-    idea: english.ideas['write-one'],
+    statement: english.ideas['write-one'],
     replaces: {
       'one-write': quorums(nodes => ({ read: majorityOf(nodes), write: 1 }), 'One copy is enough for a write.'),
     },
-    breaks: ['linearizable'],
+    violates: ['linearizable'],
     heldBy: 'one',
   },
   'no-overlap': {
-    idea: english.ideas['no-overlap'],
+    statement: english.ideas['no-overlap'],
     replaces: {
       'few-copies': quorums(
         nodes => ({ read: nodes >> 1, write: nodes >> 1 }),
         'Half of the copies are enough for everything.',
       ),
     },
-    breaks: ['linearizable'],
+    violates: ['linearizable'],
     heldBy: 'all',
   },
   'no-write-back': {
-    idea: english.ideas['no-write-back'],
+    statement: english.ideas['no-write-back'],
     replaces: {
       'write-back': null,
       'reply-value': whenReady(
@@ -36,11 +36,11 @@ export const misconceptions: { readonly [id: string]: Misconception<QuorumStore>
           request.operation.kind === 'read' && one.phase === 'query' && answered(one) >= request.operation.read,
       ),
     },
-    breaks: ['linearizable'],
+    violates: ['linearizable'],
     heldBy: 'all',
   },
   'last-clock-wins': {
-    idea: english.ideas['last-clock-wins'],
+    statement: english.ideas['last-clock-wins'],
     replaces: {
       store: whenReady(
         'store',
@@ -49,11 +49,11 @@ export const misconceptions: { readonly [id: string]: Misconception<QuorumStore>
         next.store,
       ),
     },
-    breaks: ['linearizable'],
+    violates: ['linearizable'],
     heldBy: 'all',
   },
   'ack-volatile': {
-    idea: english.ideas['ack-volatile'],
+    statement: english.ideas['ack-volatile'],
     replaces: {
       query: {
         ...rules.query,
@@ -82,7 +82,7 @@ export const misconceptions: { readonly [id: string]: Misconception<QuorumStore>
         act: (_self, event) => [{ kind: 'ack', letter: event.on === 'message' ? event.letter.n : -1, durable: false }],
       },
     },
-    breaks: ['no-lost-write'],
+    violates: ['no-lost-write'],
     heldBy: 'all',
   },
 }

@@ -11,7 +11,7 @@ export const chaos: readonly MissionStep[] = [
   onLeader(
     {
       atMs: 28_000,
-      lateMs: 4_000,
+      jitterMs: 4_000,
       type: 'loss',
       params: { from: ['leader'], to: ['all'], share: 25 },
       durationMs: 24_000,
@@ -19,20 +19,20 @@ export const chaos: readonly MissionStep[] = [
     10_000,
   ),
   onLeader(
-    { atMs: 64_000, lateMs: 6_000, type: 'partition', params: { side: ['leaders-minority'] }, durationMs: 45_000 },
+    { atMs: 64_000, jitterMs: 6_000, type: 'partition', params: { side: ['leaders-minority'] }, durationMs: 45_000 },
     10_000,
   ),
   {
     do: 'fault',
     atMs: 140_000,
-    lateMs: 5_000,
+    jitterMs: 5_000,
     type: 'reorder',
     params: { from: ['all'], to: ['all'], share: 30, gap: 1 },
     durationMs: 35_000,
   },
   onLeader(
-    { atMs: 175_000, lateMs: 4_000, type: 'partition', params: { side: ['any-other'] }, durationMs: 40_000 },
+    { atMs: 175_000, jitterMs: 4_000, type: 'partition', params: { side: ['any-other'] }, durationMs: 40_000 },
     10_000,
   ),
-  { do: 'fault', atMs: 234_000, lateMs: 4_000, type: 'power-cut', params: { nodes: ['all'] }, durationMs: 4_000 },
+  { do: 'fault', atMs: 234_000, jitterMs: 4_000, type: 'power-cut', params: { nodes: ['all'] }, durationMs: 4_000 },
 ]

@@ -45,7 +45,7 @@ export const history: HistorySpec<ReplicatedLog> = {
     key: operation.key,
     arg: operation.kind === 'write' ? operation.value : null,
   }),
-  answer: ({ kind }, { value }) => ({ status: 'ok', result: kind === 'write' ? undefined : (value ?? 0) }),
+  response: ({ kind }, { value }) => ({ status: 'ok', result: kind === 'write' ? undefined : (value ?? 0) }),
 }
 
 /** All claims of the mission, each resting on those before it. The cockpit shows them in this order. */

@@ -1,5 +1,5 @@
 import type { Metric } from '../../sim/model/figure.ts'
-import type { Leading } from '../../sim/model/scenario.ts'
+import type { LeaderTracker } from '../../sim/model/scenario.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import { recovery, whileAsked } from '../recovery.ts'
 import { summed } from '../summed.ts'
@@ -11,7 +11,7 @@ import { english } from './words/en.ts'
 type Reigns = { [node: NodeId]: number }
 
 /** A node leads until it hears of a higher term or of another leader, stands again, or crashes. */
-export const leading: Leading = {
+export const leading: LeaderTracker = {
   init: (): Reigns => ({}),
   fold(reigns: Reigns, fact) {
     if (fact.kind === 'acted') {
@@ -26,7 +26,7 @@ export const leading: Leading = {
     }
     if (fact.kind === 'crashed') delete reigns[fact.node]
   },
-  soonMs: timings => 2 * (timings['timeoutMs'] ?? 0),
+  expectedRecoveryMs: timings => 2 * (timings['timeoutMs'] ?? 0),
   leaders: (reigns: Reigns) =>
     Object.entries(reigns)
       .toSorted(([a, one], [b, other]) => other - one || (a < b ? -1 : 1))

@@ -8,39 +8,39 @@ const isFit = (self: Self, append: Append): boolean => answerTo(self, append) !=
 
 export const misconceptions: { readonly [id: string]: Misconception<ReplicatedLog> } = {
   'any-log': {
-    idea: english.ideas['any-log'],
+    statement: english.ideas['any-log'],
     replaces: { grant: onAsk('grant', rules.grant, isVoteFree) },
-    breaks: ['leader-completeness', 'state-machine-safety'],
+    violates: ['leader-completeness', 'state-machine-safety'],
     heldBy: 'all',
   },
   'cuts-always': {
-    idea: english.ideas['cuts-always'],
+    statement: english.ideas['cuts-always'],
     replaces: { 'take-plain': null, take: onAppend('cut', rules.take, isFit) },
-    breaks: ['no-lost-commit'],
+    violates: ['no-lost-commit'],
     heldBy: 'all',
-    showsInOne: true,
+    hasCluesInOneNode: true,
   },
   'takes-all': {
-    idea: english.ideas['takes-all'],
+    statement: english.ideas['takes-all'],
     replaces: {
       'refuse-again': null,
       refuse: onAppend('take', rules.refuse, (self, append) => !isFit(self, append)),
     },
-    breaks: ['log-matching'],
+    violates: ['log-matching'],
     heldBy: 'one',
   },
   'ack-before-disk': {
-    idea: english.ideas['ack-before-disk'],
+    statement: english.ideas['ack-before-disk'],
     replaces: {
       'take-plain': null,
       take: onAppend('take', rules.take, (self, append) => answerTo(self, append) === 'take', false),
     },
-    breaks: ['no-lost-commit'],
+    violates: ['no-lost-commit'],
     heldBy: 'all',
-    showsInOne: true,
+    hasCluesInOneNode: true,
   },
   'commits-alone': {
-    idea: english.ideas['commits-alone'],
+    statement: english.ideas['commits-alone'],
     replaces: {
       commit: {
         ...rules.commit,
@@ -49,18 +49,18 @@ export const misconceptions: { readonly [id: string]: Misconception<ReplicatedLo
         act: self => [{ kind: 'commit', index: self.disk.log.length }],
       },
     },
-    breaks: ['no-lost-commit'],
+    violates: ['no-lost-commit'],
     heldBy: 'one',
   },
   'counts-old-terms': {
-    idea: english.ideas['counts-old-terms'],
+    statement: english.ideas['counts-old-terms'],
     replaces: { commit: { ...rules.commit, when: self => isLeader(self) && copiedUpTo(self) > self.memory.commit } },
-    breaks: ['no-lost-commit'],
+    violates: ['no-lost-commit'],
     heldBy: 'all',
     position: 'figure-8',
   },
   'reads-alone': {
-    idea: english.ideas['reads-alone'],
+    statement: english.ideas['reads-alone'],
     replaces: {
       append: {
         ...rules.append,
@@ -71,7 +71,7 @@ export const misconceptions: { readonly [id: string]: Misconception<ReplicatedLo
           })),
       },
     },
-    breaks: ['linearizable'],
+    violates: ['linearizable'],
     heldBy: 'all',
   },
 }

@@ -1,5 +1,5 @@
 import type { Rule } from '../../sim/model/scenario.ts'
-import type { InboxMessage, NodeEvent, OpenRequest } from '../../sim/model/types.ts'
+import type { InboxMessage, NodeEvent, PendingRequest } from '../../sim/model/types.ts'
 import { isMessage } from '../usual/in-hand.ts'
 import { levelsBySort } from '../usual/levels.ts'
 import { callsForMore } from './actions/leader.ts'
@@ -55,9 +55,10 @@ const isRoutine = (self: Self, append: Append): boolean =>
   answerTo(self, append) === 'take' && (append.commands.length === 0 || endOf(append) === self.disk.log.length)
 
 /** Customers whose operations are not in the own log. One that is may be committed yet, so its customer stays. */
-export const unlogged = (self: Self): OpenRequest<Operation>[] =>
+export const unlogged = (self: Self): PendingRequest<Operation>[] =>
   self.requests.filter(({ operation }) => indexOf(self.disk.log, operation) === null)
-const answerable = (self: Self): OpenRequest<Operation>[] => self.requests.filter(one => answerFor(self, one) !== null)
+const answerable = (self: Self): PendingRequest<Operation>[] =>
+  self.requests.filter(one => answerFor(self, one) !== null)
 
 /** In the order in which they are asked. Of the rules on a letter the first that fits answers it. */
 export const rules = {

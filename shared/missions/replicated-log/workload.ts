@@ -7,7 +7,7 @@ const READ_PERCENT = 40
 /** Every operation is an entry, and every entry a decision of every node: so there are as many at any size. */
 export const workload: Workload<ReplicatedLog> = {
   clientCount: (_nodes, level) => (isByHand(level) ? 2 : 3),
-  gapMs: () => [22_000, 34_000],
+  thinkTimeMs: () => [22_000, 34_000],
   deadlineMs: 40_000,
   operation(client, number, rng) {
     const draw = (purpose: string, min: number, max: number): number => rng.between(purpose, String(number), min, max)

@@ -1,6 +1,6 @@
 import { fail } from '../../sim/model/assert.ts'
 import type { ActionSpec, Rule, Mission } from '../../sim/model/scenario.ts'
-import type { NodeEvent, NodeId, OpenRequest, Self as AnySelf } from '../../sim/model/types.ts'
+import type { NodeEvent, NodeId, PendingRequest, Self as AnySelf } from '../../sim/model/types.ts'
 import { answer } from './actions/desk.ts'
 import { requestOf } from '../usual/in-hand.ts'
 import { byHeat, lineOf, noteClient, takers } from './load.ts'
@@ -39,7 +39,7 @@ interface Copying extends Omit<Sharding, 'disk' | 'message' | 'action'> {
   action: Own
 }
 type Self = AnySelf<Copying>
-type Client = OpenRequest<Operation>
+type Client = PendingRequest<Operation>
 type Perform<K extends Own['kind']> = ActionSpec<Copying, Own & { kind: K }>['perform']
 
 /** The copy from which a read can be answered here. */
@@ -168,8 +168,8 @@ export function withCopies(sharding: Mission<Sharding>): Mission {
     },
     messages: {
       ...base.messages,
-      replica: { letter: 'R', family: 'order', name: 'REPLICA', about: one => `${one.shard.range} ${one.version}` },
-      applied: { letter: 'P', family: 'answer', name: 'APPLIED', about: one => `${one.range} ${one.version}` },
+      replica: { letter: 'R', family: 'order', name: 'REPLICA', subject: one => `${one.shard.range} ${one.version}` },
+      applied: { letter: 'P', family: 'answer', name: 'APPLIED', subject: one => `${one.range} ${one.version}` },
     },
     actions: { ...base.actions, ...Object.fromEntries(keyless) },
     timers: self => ({ ...base.timers(self), desk: waiting(self).length === 0 ? null : self.memory.deskFreeAtMs }),

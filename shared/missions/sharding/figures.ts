@@ -117,7 +117,7 @@ const recovery: Metric = {
   value: (state: Recovery, nowMs) =>
     state.calmMs === null || state.answered.length === 0 ? null : Math.max(...waitedAt(state, nowMs)),
   objective: { atMost: 60_000 },
-  shares: [
+  percentileBounds: [
     { percent: 90, atMost: 30_000 },
     { percent: 99, atMost: 60_000 },
     { percent: 100, atMost: 120_000 },

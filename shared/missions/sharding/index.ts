@@ -40,10 +40,10 @@ export function shardingIn(words: ShardingWords): Mission<Sharding> {
     state,
     settled: ['taken'],
     messages: {
-      move: { letter: 'S', family: 'order', name: 'MOVE', about: ({ shard }) => `${shard.range} ${shard.epoch}` },
-      have: { letter: 'K', family: 'answer', name: 'HAVE', about: ({ range, epoch }) => `${range} ${epoch}` },
-      map: { letter: 'L', family: 'beat', name: 'MAP', about: () => '' },
-      help: { letter: 'O', family: 'ask', name: 'OFFER', about: () => '' },
+      move: { letter: 'S', family: 'order', name: 'MOVE', subject: ({ shard }) => `${shard.range} ${shard.epoch}` },
+      have: { letter: 'K', family: 'answer', name: 'HAVE', subject: ({ range, epoch }) => `${range} ${epoch}` },
+      map: { letter: 'L', family: 'beat', name: 'MAP', subject: () => '' },
+      help: { letter: 'O', family: 'ask', name: 'OFFER', subject: () => '' },
     },
     arrive,
     // Giving comes last: five ranges must not push the map off a screen that is played by hand.

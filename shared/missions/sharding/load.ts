@@ -1,4 +1,4 @@
-import type { NodeId, OpenRequest } from '../../sim/model/types.ts'
+import type { NodeId, PendingRequest } from '../../sim/model/types.ts'
 import { ownedBy, rangeOf, servedFrom, timeOf } from './state.ts'
 import type { Node, Operation, Range } from './types.ts'
 
@@ -8,7 +8,7 @@ import type { Node, Operation, Range } from './types.ts'
 export const WINDOW_MS = 30_000
 
 /** The customers who wait for the desk, in the order in which they came. */
-export const lineOf = (self: Node): OpenRequest<Operation>[] =>
+export const lineOf = (self: Node): PendingRequest<Operation>[] =>
   self.requests.filter(({ operation }) => servedFrom(self, rangeOf(operation)) !== undefined)
 
 /** How many customers wait here for a range. */

@@ -12,7 +12,7 @@ const KEY_ENDS = [4, 7]
 /** More customers than the busiest desk of the first split can serve, and fewer than all desks together. */
 export const workload: Workload<Sharding> = {
   clientCount: (nodes, level) => (level === 'L0' ? nodes : Math.min(2 * nodes, nodes + 5)),
-  gapMs: level => (level === 'L0' ? [10_000, 20_000] : [4_000, 8_000]),
+  thinkTimeMs: level => (level === 'L0' ? [10_000, 20_000] : [4_000, 8_000]),
   deadlineMs: 20_000,
   operation(client, n, rng, _carried, _round, _roles, crowd) {
     const about = String(n)

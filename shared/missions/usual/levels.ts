@@ -1,7 +1,7 @@
 import type { Rule } from '../../sim/model/scenario.ts'
-import type { Level, Shape } from '../../sim/model/types.ts'
+import type { Level, MissionTypes } from '../../sim/model/types.ts'
 
-type Sort = Rule<Shape>['sort']
+type Sort = Rule<MissionTypes>['sort']
 
 /**
  * What runs by itself at each level, in a mission where the sort of a rule decides that: nothing at L0, the chores at

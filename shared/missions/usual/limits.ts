@@ -1,4 +1,4 @@
-import type { ChaosLimits } from '../../sim/model/scenario.ts'
+import type { RandomFaultLimits } from '../../sim/model/scenario.ts'
 
 /** A fault of a random plan lasts from two seconds up to so many ms. */
 export const max = (ms: number): { durationMs: readonly [number, number] } => ({ durationMs: [2_000, ms] })
@@ -23,7 +23,7 @@ export const usualLimits = {
   restart: { durationMs: [200, 5_000] },
   pause: max(45_000),
   'slow-node': { ...max(60_000), params: { workMs: [100, 5_000] } },
-} as const satisfies ChaosLimits
+} as const satisfies RandomFaultLimits
 
 const { 'slow-node': slowNode, ...others } = usualLimits
 
@@ -32,4 +32,4 @@ export const limitsWithBentClocks = {
   ...others,
   'clock-bump': { params: { byMs: [-20_000, 20_000] } },
   'slow-node': slowNode,
-} as const satisfies ChaosLimits
+} as const satisfies RandomFaultLimits

@@ -12,13 +12,13 @@ export type AskVote = { kind: 'ask-vote'; term: number }
 export type Vote = { kind: 'vote'; term: number; granted: boolean }
 
 export const ballotMessages: { 'ask-vote': MessageSpec<AskVote>; vote: MessageSpec<Vote> } = {
-  'ask-vote': { letter: 'R', family: 'ask', name: 'REQUEST_VOTE', about: message => `${message.term}` },
+  'ask-vote': { letter: 'R', family: 'ask', name: 'REQUEST_VOTE', subject: message => `${message.term}` },
   vote: {
     letter: 'V',
     family: 'answer',
     name: 'VOTE',
-    about: message => `${message.term}`,
-    hollow: message => !message.granted,
+    subject: message => `${message.term}`,
+    isHollow: message => !message.granted,
   },
 }
 

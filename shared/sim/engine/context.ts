@@ -15,14 +15,15 @@ import type { NodeWorld, ScheduledEvent } from '../model/world.ts'
  */
 export function emit(run: Run, fact: Fact, previousDisk?: Disk): FactNo {
   const world = run.world
-  if (world.facts >= FACTS_MAX) fail(`a round has at most ${FACTS_MAX} facts`)
-  const n = world.facts++
+  if (world.factCount >= FACTS_MAX) fail(`a round has at most ${FACTS_MAX} facts`)
+  const n = world.factCount++
   fact.n = n
   fact.atMs = world.nowMs
-  if (run.isDigested) digestFact(world.digest, fact, previousDisk)
+  if (run.computesDigest) digestFact(world.digest, fact, previousDisk)
   run.sink(fact)
-  const foldings = run.folds.get(fact.kind)
-  if (foldings !== undefined) for (const one of foldings) one.fold(one.state, fact, one.judge, run.cluster)
+  const handlers = run.folds.get(fact.kind)
+  if (handlers !== undefined)
+    for (const handler of handlers) handler.fold(handler.state, fact, handler.checker, run.cluster)
   return n
 }
 
@@ -34,7 +35,7 @@ export function emitAt(run: Run, node: NodeWorld, fact: Fact, previousDisk?: Dis
 }
 
 /** Returns the happened-before predecessors of a node's next fact: its latest fact and, if given, `also`. */
-export function since(node: NodeWorld, also = -1): FactNo[] {
+export function predecessorsOf(node: NodeWorld, also = -1): FactNo[] {
   return also < 0 || also === node.lastFact
     ? node.lastFact < 0
       ? []
@@ -45,7 +46,7 @@ export function since(node: NodeWorld, also = -1): FactNo[] {
 }
 
 export function schedule(run: Run, atMs: SimMs, event: ScheduledEvent): void {
-  push(run.world.queue, { atMs, order: run.world.order++, event })
+  push(run.world.queue, { atMs, sequence: run.world.nextSequence++, event })
 }
 
 /** Returns the node at `seat`. Throws if there is none. */
@@ -56,6 +57,6 @@ export function nodeAt(run: Run, seat: number): NodeWorld {
 }
 
 /** Updates `self.clockMs`. Must be called before mission code runs on the node. */
-export function wind(run: Run, node: NodeWorld): void {
+export function updateClockReading(run: Run, node: NodeWorld): void {
   node.self.clockMs = clockAt(node.clock, run.world.nowMs)
 }

@@ -1,4 +1,4 @@
-import { drawHashed, spread } from './random.ts'
+import { drawHashed, scaleToRange } from './random.ts'
 import type { Seed } from '../model/types.ts'
 import { hashOnce, hashText } from './hash.ts'
 import type { Rng } from '../model/scenario.ts'
@@ -19,6 +19,6 @@ export function createRng(seed: Seed, name: string): Rng {
   }
   return {
     between: (purpose, key, min, max) =>
-      spread(drawHashed(seed, purposes.get(purpose) ?? hashOf(purpose), hashOnce(key), 0), min, max),
+      scaleToRange(drawHashed(seed, purposes.get(purpose) ?? hashOf(purpose), hashOnce(key), 0), min, max),
   }
 }

@@ -2,78 +2,78 @@
 // ignores the order of object keys and survives a round trip through JSON. It runs on every fact, so common kinds of
 // facts have hand-written paths and key hashes are cached.
 
-import { diskChange } from './disk.ts'
+import { diffDisk } from './disk.ts'
 import type { Disk } from './disk.ts'
-import { finish, hashOnce, hashText, mix } from './hash.ts'
+import { finalizeHash, hashOnce, hashText, mix } from './hash.ts'
 import type { Fact } from '../model/facts.ts'
 
 /** Type tags, added to the hash state before a value so that values of different types hash differently. */
-const WHOLE = 0x77686f6c
-const LARGE = 0x6c617267
-const BROKEN = 0x62726f6b
-const TEXT = 0x74657874
-const TRUTH = 0x74727574
-const NULL = 0x6e756c6c
-const LIST = 0x6c697374
-const OBJECT = 0x6f626a65
+const TAG_INT32 = 0x77686f6c
+const TAG_LARGE_INT = 0x6c617267
+const TAG_FRACTION = 0x62726f6b
+const TAG_STRING = 0x74657874
+const TAG_BOOLEAN = 0x74727574
+const TAG_NULL = 0x6e756c6c
+const TAG_ARRAY = 0x6c697374
+const TAG_OBJECT = 0x6f626a65
 
 /** An object's keys with their hashes, and the precomputed contribution of its `kind`. */
-interface Form {
+interface KeyLayout {
   keys: string[]
   hashes: number[]
   kindPart: number
 }
-type Forms = Map<string, Form>
+type LayoutCache = Map<string, KeyLayout>
 /**
  * The keys first seen for each kind of message, action and fact, cached to avoid a hash lookup per key. The caches
  * never affect a result.
  */
-const messageForms: Forms = new Map()
-const actionForms: Forms = new Map()
-const factForms: Forms = new Map()
-const FORMS_MAX = 256
-const NO_FORM: Form = { keys: [], hashes: [], kindPart: 0 }
+const messageLayouts: LayoutCache = new Map()
+const actionLayouts: LayoutCache = new Map()
+const factLayouts: LayoutCache = new Map()
+const LAYOUTS_MAX = 256
+const NO_LAYOUT: KeyLayout = { keys: [], hashes: [], kindPart: 0 }
 const KIND = hashText('kind')
 
-function formOf(forms: Forms, kind: string, value: object): Form {
+function cacheLayout(layouts: LayoutCache, kind: string, value: object): KeyLayout {
   const keys = Object.keys(value)
-  const form = { keys, hashes: keys.map(hashText), kindPart: finish(mixValue(KIND, kind)) }
-  if (forms.size >= FORMS_MAX) forms.clear()
-  forms.set(kind, form)
-  return form
+  const layout = { keys, hashes: keys.map(hashText), kindPart: finalizeHash(mixValue(KIND, kind)) }
+  if (layouts.size >= LAYOUTS_MAX) layouts.clear()
+  layouts.set(kind, layout)
+  return layout
 }
 
 /**
  * Mixes an object into `h`. `layout` predicts its keys. The hashes of the entries are summed, because a store may
  * return the keys in another order.
  */
-function mixObject(h: number, value: object, form: Form): number {
-  const { keys, hashes, kindPart } = form
-  const own = Object.keys(value)
+function mixObject(h: number, value: object, layout: KeyLayout): number {
+  const { keys, hashes, kindPart } = layout
+  const ownKeys = Object.keys(value)
   let sum = kindPart
-  for (let at = 0; at < own.length; at++) {
-    const key = own[at] as string
-    if (key === 'kind' && form !== NO_FORM) continue
-    const hash = at < keys.length && keys[at] === key ? (hashes[at] as number) : hashText(key)
+  for (let index = 0; index < ownKeys.length; index++) {
+    const key = ownKeys[index] as string
+    if (key === 'kind' && layout !== NO_LAYOUT) continue
+    const hash = index < keys.length && keys[index] === key ? (hashes[index] as number) : hashText(key)
     const part = (value as { readonly [key: string]: unknown })[key]
     // Skip undefined values, which disappear when the world is serialised as JSON.
-    if (part !== undefined) sum = (sum + finish(mixValue(hash, part))) | 0
+    if (part !== undefined) sum = (sum + finalizeHash(mixValue(hash, part))) | 0
   }
-  return mix(h + OBJECT, sum)
+  return mix(h + TAG_OBJECT, sum)
 }
 
-function mixForm(h: number, value: { readonly kind: string }, forms: Forms): number {
-  return mixObject(h, value, forms.get(value.kind) ?? formOf(forms, value.kind, value))
+function mixWithLayout(h: number, value: { readonly kind: string }, layouts: LayoutCache): number {
+  return mixObject(h, value, layouts.get(value.kind) ?? cacheLayout(layouts, value.kind, value))
 }
 
 /** A faster `mixValue` for messages. */
 export function mixMessage(h: number, message: { readonly kind: string }): number {
-  return mixForm(h, message, messageForms)
+  return mixWithLayout(h, message, messageLayouts)
 }
 
 /** A faster `mixValue` for actions. */
 export function mixAction(h: number, action: { readonly kind: string }): number {
-  return mixForm(h, action, actionForms)
+  return mixWithLayout(h, action, actionLayouts)
 }
 
 /** Mixes a plain JSON value into `h`, including its structure, keys and values. */
@@ -81,18 +81,18 @@ export function mixValue(h: number, value: unknown): number {
   switch (typeof value) {
     case 'number':
       return (value | 0) === value
-        ? mix(h + WHOLE, value)
+        ? mix(h + TAG_INT32, value)
         : Number.isInteger(value)
-          ? mix(mix(h + LARGE, value | 0), Math.floor(value / 4_294_967_296))
-          : mix(h + BROKEN, hashText(String(value)))
+          ? mix(mix(h + TAG_LARGE_INT, value | 0), Math.floor(value / 4_294_967_296))
+          : mix(h + TAG_FRACTION, hashText(String(value)))
     case 'string':
-      return mix(h + TEXT, hashText(value))
+      return mix(h + TAG_STRING, hashText(value))
     case 'boolean':
-      return mix(h + TRUTH, value ? 1 : 0)
+      return mix(h + TAG_BOOLEAN, value ? 1 : 0)
     case 'object': {
-      if (value === null) return mix(h, NULL)
-      if (!Array.isArray(value)) return mixObject(h, value, NO_FORM)
-      h = mix(h + LIST, value.length)
+      if (value === null) return mix(h, TAG_NULL)
+      if (!Array.isArray(value)) return mixObject(h, value, NO_LAYOUT)
+      h = mix(h + TAG_ARRAY, value.length)
       for (let i = 0; i < value.length; i++) h = mixValue(h, value[i])
       return h
     }
@@ -108,7 +108,7 @@ function mixNumbers(h: number, list: readonly number[]): number {
 }
 
 /** Hashes the fields that all facts share. */
-function mixHead(
+function mixCommonFields(
   kind: number,
   n: number,
   atMs: number,
@@ -133,7 +133,7 @@ function mixFact(fact: Fact, previousDisk: Disk): number {
     case 'sent':
       return mixNumbers(
         mixMessage(
-          mix(mixHead(SENT, fact.n, fact.atMs, fact.node, fact.before, fact.because), hashOnce(fact.message)),
+          mix(mixCommonFields(SENT, fact.n, fact.atMs, fact.node, fact.before, fact.because), hashOnce(fact.message)),
           fact.body,
         ),
         fact.arrivals,
@@ -141,7 +141,7 @@ function mixFact(fact: Fact, previousDisk: Disk): number {
     case 'delivered': {
       const h = mix(
         mix(
-          mix(mixHead(DELIVERED, fact.n, fact.atMs, fact.node, fact.before, fact.because), hashText(fact.from)),
+          mix(mixCommonFields(DELIVERED, fact.n, fact.atMs, fact.node, fact.before, fact.because), hashText(fact.from)),
           fact.letter,
         ),
         fact.copy,
@@ -152,7 +152,7 @@ function mixFact(fact: Fact, previousDisk: Disk): number {
     case 'acted':
       return mixAction(
         mix(
-          mixHead(ACTED, fact.n, fact.atMs, fact.node, fact.before, fact.because),
+          mixCommonFields(ACTED, fact.n, fact.atMs, fact.node, fact.before, fact.because),
           fact.rule === null ? 1 : hashText(fact.rule),
         ),
         fact.action,
@@ -160,16 +160,16 @@ function mixFact(fact: Fact, previousDisk: Disk): number {
     // Hash only the change since the node's previous `stored` fact, so that a growing log is not rehashed each time.
     case 'stored':
       return mixValue(
-        mixHead(STORED, fact.n, fact.atMs, fact.node, fact.before, fact.because),
-        diskChange(previousDisk, fact.disk as Disk),
+        mixCommonFields(STORED, fact.n, fact.atMs, fact.node, fact.before, fact.because),
+        diffDisk(previousDisk, fact.disk as Disk),
       )
     case 'timer':
       return mix(
-        mix(mixHead(TIMER, fact.n, fact.atMs, fact.node, fact.before, fact.because), hashText(fact.name)),
+        mix(mixCommonFields(TIMER, fact.n, fact.atMs, fact.node, fact.before, fact.because), hashText(fact.name)),
         fact.dueMs,
       )
     default:
-      return mixForm(0, fact, factForms)
+      return mixWithLayout(0, fact, factLayouts)
   }
 }
 
@@ -181,7 +181,7 @@ function mixFact(fact: Fact, previousDisk: Disk): number {
 export function digestFact(digest: [number, number], fact: Fact, previousDisk: Disk = {}): void {
   const h = mixFact(fact, previousDisk)
   digest[0] = mix(digest[0], h) >>> 0
-  digest[1] = finish(digest[1] ^ Math.imul(h, 0x9e3779b1)) >>> 0
+  digest[1] = finalizeHash(digest[1] ^ Math.imul(h, 0x9e3779b1)) >>> 0
 }
 
 /** Formats a digest as sixteen hexadecimal digits. */
@@ -194,7 +194,7 @@ export class FactsDigest {
   readonly #digest: [number, number] = [0, 0]
   readonly #previousDisks = new Map<string, Disk>()
 
-  take(fact: Fact): void {
+  observe(fact: Fact): void {
     digestFact(this.#digest, fact, fact.kind === 'stored' ? this.#previousDisks.get(fact.node) : undefined)
     if (fact.kind === 'stored') this.#previousDisks.set(fact.node, fact.disk as Disk)
   }

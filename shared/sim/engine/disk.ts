@@ -11,34 +11,34 @@ export type Disk = { readonly [part: string]: Json | undefined }
  */
 export interface DiskChange {
   readonly set: { readonly [part: string]: Json }
-  readonly lists: { readonly [part: string]: { at: number; gone: number; now: readonly Json[] } }
+  readonly lists: { readonly [part: string]: { start: number; deleteCount: number; items: readonly Json[] } }
 }
 
 /** Returns whether two values are deeply equal as JSON. */
-export function isSame(one: unknown, other: unknown): boolean {
-  if (one === other) return true
-  if (typeof one !== 'object' || typeof other !== 'object' || one === null || other === null) return false
-  if (Array.isArray(one) || Array.isArray(other)) {
+export function isDeepEqual(left: unknown, right: unknown): boolean {
+  if (left === right) return true
+  if (typeof left !== 'object' || typeof right !== 'object' || left === null || right === null) return false
+  if (Array.isArray(left) || Array.isArray(right)) {
     return (
-      Array.isArray(one) &&
-      Array.isArray(other) &&
-      one.length === other.length &&
-      one.every((value, at) => isSame(value, other[at]))
+      Array.isArray(left) &&
+      Array.isArray(right) &&
+      left.length === right.length &&
+      left.every((value, index) => isDeepEqual(value, right[index]))
     )
   }
-  const [a, b] = [one as Disk, other as Disk]
-  for (const key in a) if (!isSame(a[key], b[key])) return false
+  const [a, b] = [left as Disk, right as Disk]
+  for (const key in a) if (!isDeepEqual(a[key], b[key])) return false
   for (const key in b) if (b[key] !== undefined && a[key] === undefined) return false
   return true
 }
 
 /** Returns the lengths of the common prefix and the common suffix of two lists. The two never overlap. */
-function ends(before: readonly unknown[], now: readonly unknown[]): { head: number; tail: number } {
-  const min = Math.min(before.length, now.length)
+function commonEnds(before: readonly unknown[], after: readonly unknown[]): { head: number; tail: number } {
+  const min = Math.min(before.length, after.length)
   let head = 0
   let tail = 0
-  while (head < min && isSame(before[head], now[head])) head++
-  while (tail < min - head && isSame(before[before.length - 1 - tail], now[now.length - 1 - tail])) tail++
+  while (head < min && isDeepEqual(before[head], after[head])) head++
+  while (tail < min - head && isDeepEqual(before[before.length - 1 - tail], after[after.length - 1 - tail])) tail++
   return { head, tail }
 }
 
@@ -47,23 +47,23 @@ function ends(before: readonly unknown[], now: readonly unknown[]): { head: numb
  * mutated afterwards.
  */
 export const copyList = <T>(list: readonly T[], earlier: T[] | undefined): T[] =>
-  earlier?.length === list.length && earlier.every((entry, at) => entry === list[at]) ? earlier : [...list]
+  earlier?.length === list.length && earlier.every((entry, index) => entry === list[index]) ? earlier : [...list]
 
 /**
  * Returns a snapshot of `disk` that shares unchanged values with the snapshot `earlier`. Neither snapshot may be
  * mutated afterwards. `immutableLists` names the lists with immutable entries, which the snapshot shares with `disk`
  * itself.
  */
-export function copyDisk(disk: Disk, earlier: Disk, settled: readonly string[] = []): Disk {
+export function snapshotDisk(disk: Disk, earlier: Disk, immutableLists: readonly string[] = []): Disk {
   const copy: { [part: string]: Json | undefined } = {}
   for (const part in disk) {
     const value = disk[part]
     const before = earlier[part]
-    if (Array.isArray(value) && settled.includes(part))
+    if (Array.isArray(value) && immutableLists.includes(part))
       copy[part] = copyList(value as Json[], Array.isArray(before) ? (before as Json[]) : undefined)
-    else if (isSame(before, value)) copy[part] = before
+    else if (isDeepEqual(before, value)) copy[part] = before
     else if (Array.isArray(before) && Array.isArray(value)) {
-      const { head, tail } = ends(before, value)
+      const { head, tail } = commonEnds(before, value)
       copy[part] = before.toSpliced(
         head,
         before.length - tail - head,
@@ -75,27 +75,31 @@ export function copyDisk(disk: Disk, earlier: Disk, settled: readonly string[] =
 }
 
 /** Returns the change from `before` to `now`. Parts may be added but not removed. */
-export function diskChange(before: Disk, now: Disk): DiskChange {
+export function diffDisk(before: Disk, now: Disk): DiskChange {
   const set: { [part: string]: Json } = {}
   const lists: { [part: string]: DiskChange['lists'][string] } = {}
   for (const part in now) {
-    const was = before[part]
-    const is = now[part]
-    if (is === undefined || isSame(was, is)) continue
-    if (!Array.isArray(was) || !Array.isArray(is)) {
-      set[part] = is
+    const oldValue = before[part]
+    const newValue = now[part]
+    if (newValue === undefined || isDeepEqual(oldValue, newValue)) continue
+    if (!Array.isArray(oldValue) || !Array.isArray(newValue)) {
+      set[part] = newValue
       continue
     }
-    const { head, tail } = ends(was, is)
-    lists[part] = { at: head, gone: was.length - tail - head, now: is.slice(head, is.length - tail) as Json[] }
+    const { head, tail } = commonEnds(oldValue, newValue)
+    lists[part] = {
+      start: head,
+      deleteCount: oldValue.length - tail - head,
+      items: newValue.slice(head, newValue.length - tail) as Json[],
+    }
   }
   return { set, lists }
 }
 
 /** Returns the result of applying a change to `before`, sharing the unchanged values. */
-export function changedDisk(before: Disk, { set, lists }: DiskChange): Disk {
+export function applyDiskChange(before: Disk, { set, lists }: DiskChange): Disk {
   const after: { [part: string]: Json | undefined } = { ...before, ...set }
-  for (const [part, { at, gone, now }] of Object.entries(lists))
-    after[part] = (before[part] as readonly Json[]).toSpliced(at, gone, ...now)
+  for (const [part, { start, deleteCount, items }] of Object.entries(lists))
+    after[part] = (before[part] as readonly Json[]).toSpliced(start, deleteCount, ...items)
   return after
 }

@@ -11,7 +11,7 @@ export function mix(h: number, k: number): number {
 }
 
 /** Applies MurmurHash3's finaliser, so that every input bit affects every output bit. Returns an unsigned integer. */
-export function finish(h: number): number {
+export function finalizeHash(h: number): number {
   h ^= h >>> 16
   h = Math.imul(h, 0x85ebca6b)
   h ^= h >>> 13
@@ -19,8 +19,8 @@ export function finish(h: number): number {
   return (h ^ (h >>> 16)) >>> 0
 }
 
-const remembered = new Map<string, number>()
-const REMEMBERED_MAX = 4_096
+const cache = new Map<string, number>()
+const CACHE_SIZE_MAX = 4_096
 
 let lastText = ''
 let lastHash = 0
@@ -33,7 +33,7 @@ function mixText(h: number, text: string): number {
 /** Returns the unsigned 32-bit hash of a string that is unlikely to recur. Only the latest result is cached. */
 export function hashOnce(text: string): number {
   if (text.length === lastText.length && text === lastText) return lastHash
-  lastHash = finish(mixText(text.length, text))
+  lastHash = finalizeHash(mixText(text.length, text))
   lastText = text
   return lastHash
 }
@@ -43,7 +43,7 @@ export function hashOnce(text: string): number {
  * the JavaScript engine from flattening the string.
  */
 export function hashParts(whole: string, first: string, second: string, third: string): number {
-  lastHash = finish(mixText(mixText(mixText(whole.length, first), second), third))
+  lastHash = finalizeHash(mixText(mixText(mixText(whole.length, first), second), third))
   lastText = whole
   return lastHash
 }
@@ -51,17 +51,17 @@ export function hashParts(whole: string, first: string, second: string, third: s
 /** Returns the unsigned 32-bit hash of a string. Results for short strings are kept in a bounded cache. */
 export function hashText(text: string): number {
   // Fast path for node names.
-  if (text.length === 1) return finish(mix(1, text.charCodeAt(0)))
+  if (text.length === 1) return finalizeHash(mix(1, text.charCodeAt(0)))
   if (text.length > 32) return hashOnce(text)
-  const known = remembered.get(text)
-  if (known !== undefined) return known
-  if (remembered.size >= REMEMBERED_MAX) remembered.clear()
+  const cached = cache.get(text)
+  if (cached !== undefined) return cached
+  if (cache.size >= CACHE_SIZE_MAX) cache.clear()
   const value = hashOnce(text)
-  remembered.set(text, value)
+  cache.set(text, value)
   return value
 }
 
 /** Returns a string's hash as eight hexadecimal digits. Used as the checksum of a line in a recording. */
-export function hexOfText(text: string): string {
+export function checksumHex(text: string): string {
   return hashOnce(text).toString(16).padStart(8, '0')
 }

@@ -55,11 +55,11 @@ export function drawHashed(seed: Seed, purposeHash: number, key: number, n: numb
 }
 
 /** Maps the 32-bit draw `bits` to an integer from `min` to `max`, inclusive. Requires `max - min` < 2^21. */
-export function spread(bits: number, min: number, max: number): number {
+export function scaleToRange(bits: number, min: number, max: number): number {
   return min + Math.floor((bits * (max - min + 1)) / 4_294_967_296)
 }
 
 /** Draws an integer from `min` to `max`, inclusive. */
 export function drawBetween(seed: Seed, purpose: string, key: number, n: number, min: number, max: number): number {
-  return spread(draw(seed, purpose, key, n), min, max)
+  return scaleToRange(draw(seed, purpose, key, n), min, max)
 }

@@ -6,38 +6,38 @@ import type { NodeEvent, Self } from '../model/types.ts'
 import type { NodeWorld } from '../model/world.ts'
 
 /** A cache of the lists as sets, for fast repeated lookups. The lists are replaced but never mutated. */
-const asSets = new WeakMap<readonly string[], ReadonlySet<string>>()
+const setCache = new WeakMap<readonly string[], ReadonlySet<string>>()
 
-function setOf(leaves: readonly string[]): ReadonlySet<string> {
-  let set = asSets.get(leaves)
-  if (set === undefined) asSets.set(leaves, (set = new Set(leaves)))
+function toCachedSet(reservedIds: readonly string[]): ReadonlySet<string> {
+  let set = setCache.get(reservedIds)
+  if (set === undefined) setCache.set(reservedIds, (set = new Set(reservedIds)))
   return set
 }
 
 /** Returns whether the event concerns a reserved message or request. */
-export function isLeft(node: NodeWorld, event: NodeEvent): boolean {
+export function isReserved(node: NodeWorld, event: NodeEvent): boolean {
   const id =
     event.on === 'message'
       ? toGlobalMessageId(node, event.letter.n)
       : event.on === 'request'
         ? node.requestIds[event.request.n]
         : undefined
-  return id !== undefined && node.leaves !== undefined && setOf(node.leaves).has(id)
+  return id !== undefined && node.reservedIds !== undefined && toCachedSet(node.reservedIds).has(id)
 }
 
 /**
  * Returns the node's `self` with reserved messages marked as handled and reserved requests removed. Returns `self`
  * itself if the node has no reservations.
  */
-export function withoutLeft(node: NodeWorld): Self {
-  const { self, leaves } = node
-  if (leaves === undefined) return self
-  const left = setOf(leaves)
+export function withoutReserved(node: NodeWorld): Self {
+  const { self, reservedIds } = node
+  if (reservedIds === undefined) return self
+  const reserved = toCachedSet(reservedIds)
   return {
     ...self,
     inbox: self.inbox.map(message =>
-      left.has(toGlobalMessageId(node, message.n) ?? '') ? { ...message, handled: true } : message,
+      reserved.has(toGlobalMessageId(node, message.n) ?? '') ? { ...message, handled: true } : message,
     ),
-    requests: self.requests.filter(({ n }) => !left.has(node.requestIds[n] ?? '')),
+    requests: self.requests.filter(({ n }) => !reserved.has(node.requestIds[n] ?? '')),
   }
 }

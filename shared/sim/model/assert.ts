@@ -4,13 +4,13 @@ export class AssertionFailed extends Error {
 }
 
 /** Throws `AssertionFailed` with `message` unless `condition` holds. */
-export function assert(condition: unknown, what: string): asserts condition {
-  if (!condition) throw new AssertionFailed(what)
+export function assert(condition: unknown, message: string): asserts condition {
+  if (!condition) throw new AssertionFailed(message)
 }
 
 /** Throws `AssertionFailed`. Use `if (...) fail(...)` on hot paths, where `assert` would build its text every time. */
-export function fail(what: string): never {
-  throw new AssertionFailed(what)
+export function fail(message: string): never {
+  throw new AssertionFailed(message)
 }
 
 /** Marks the `default` of an exhaustive switch, which the compiler then proves unreachable. */

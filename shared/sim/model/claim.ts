@@ -2,7 +2,7 @@ import type { FactKind, FactOf, Severity } from './facts.ts'
 import type { FactNo, Json, NodeId, Roles, SimMs, Timings } from './types.ts'
 
 /** The interface through which an invariant reports violations and schedules checks. */
-export interface Judge {
+export interface Checker {
   readonly nowMs: SimMs
   /**
    * Reports a violation, at most once per `key`. `witness` is the smallest set of facts found that still shows the
@@ -25,8 +25,8 @@ export interface ClusterInfo {
 }
 
 /** One handler for each kind of fact that the invariant reads. Each must take constant or logarithmic time. */
-export type Folds<T> = {
-  readonly [K in FactKind]?: (state: T, fact: FactOf<K>, judge: Judge, cluster: ClusterInfo) => void
+export type FactHandlers<T> = {
+  readonly [K in FactKind]?: (state: T, fact: FactOf<K>, checker: Checker, cluster: ClusterInfo) => void
 }
 
 /**
@@ -34,16 +34,16 @@ export type Folds<T> = {
  * exercised by an event after which a wrong rule would violate it, never by the mere passing of time. The code that
  * displays invariants runs this fold. The simulation does not, so no fact or digest depends on it.
  */
-export interface Trials {
-  init(cluster: ClusterInfo): Tried
+export interface Coverage {
+  init(cluster: ClusterInfo): CoverageState
   /** Handlers with the same time bounds as the invariant's. Their `checker` supplies the time and ignores reports. */
-  folds: Folds<Tried>
+  folds: FactHandlers<CoverageState>
   /** Returns the completion time of each test still in progress, or `Infinity` if it depends on future events. */
-  open?(state: Tried, cluster: ClusterInfo): readonly SimMs[]
+  pendingUntilMs?(state: CoverageState, cluster: ClusterInfo): readonly SimMs[]
 }
 /** The part of the state that all these folds share: the number of completed tests. */
-export interface Tried {
-  tried: number
+export interface CoverageState {
+  exercisedCount: number
 }
 
 /** The translatable text of an invariant. */
@@ -65,8 +65,8 @@ export interface Invariant<T = never> extends InvariantText {
   /** The lesson concept that the invariant illustrates. */
   concept: string
   /** Returns the initial state. May schedule a check through `checker`. */
-  init(cluster: ClusterInfo, judge: Judge): T
-  folds: Folds<T>
-  due?(state: T, key: string, judge: Judge, cluster: ClusterInfo): void
-  trials: Trials
+  init(cluster: ClusterInfo, checker: Checker): T
+  folds: FactHandlers<T>
+  onCheckDue?(state: T, key: string, checker: Checker, cluster: ClusterInfo): void
+  coverage: Coverage
 }

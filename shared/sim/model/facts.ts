@@ -1,7 +1,18 @@
-import type { FactNo, Json, Level, MessageId, NodeId, PlayedBy, RequestId, SeatReason, Shape, SimMs } from './types.ts'
-import type { CaughtHow } from './inputs.ts'
+import type {
+  FactNo,
+  Json,
+  Level,
+  MessageId,
+  NodeId,
+  PlayedBy,
+  RequestId,
+  SeatReason,
+  MissionTypes,
+  SimMs,
+} from './types.ts'
+import type { InterceptMode } from './inputs.ts'
 import type { FaultRefusal, Refusal } from './refusals.ts'
-import type { ParkReason } from './world.ts'
+import type { HoldReason } from './world.ts'
 
 /**
  * The fields common to all facts. A fact is a numbered event that the simulation derives from the recording, with two
@@ -10,7 +21,7 @@ import type { ParkReason } from './world.ts'
  * the workload, a witness) but implies no flow of information: a partition does not order two nodes that never
  * communicated.
  */
-interface Base {
+interface FactBase {
   n: FactNo
   atMs: SimMs
   /** The node at which the fact happened, or null if no node observes it. */
@@ -25,57 +36,57 @@ interface Base {
  */
 export type LossReason = 'loss' | 'cut' | 'crashed' | 'corrupted' | 'rate' | 'overflow' | 'caught'
 /** Plain text, which facts stored by simulation version 5 and earlier have in place of a refusal value. */
-export type Sentence = string
+export type LegacyRefusalText = string
 
 export type Fact =
   /**
    * A client sent a request to a paused or slow node. The node accepts it later (`requested`), but for the client the
    * operation starts here.
    */
-  | (Base & {
+  | (FactBase & {
       kind: 'asked'
       node: null
       request: RequestId
       customer: number
       to: NodeId
-      operation: Shape['operation']
+      operation: MissionTypes['operation']
       deadlineAtMs: SimMs
     })
   /**
    * A client's request reached a node. `localNumber` is its number at that node, `hop` the number of redirects so far.
    */
-  | (Base & {
+  | (FactBase & {
       kind: 'requested'
       node: NodeId
       request: RequestId
       customer: number
       local: number
       hop: number
-      operation: Shape['operation']
+      operation: MissionTypes['operation']
       deadlineAtMs: SimMs
     })
   /** A request failed because the node was down or full, or because it was redirected too often. */
-  | (Base & { kind: 'unreached'; node: null; request: RequestId; customer: number; to: NodeId })
+  | (FactBase & { kind: 'unreached'; node: null; request: RequestId; customer: number; to: NodeId })
   /** `latenciesMs` is the planned latency of each copy, or empty if the message is lost at once. Hidden from nodes. */
-  | (Base & {
+  | (FactBase & {
       kind: 'sent'
       node: NodeId
       message: MessageId
       to: NodeId
-      body: Shape['message']
+      body: MissionTypes['message']
       arrivals: readonly number[]
     })
   /** `inboxNumber` is the message's number in the receiver's inbox. `copy` is 0 for the original. */
-  | (Base & {
+  | (FactBase & {
       kind: 'delivered'
       node: NodeId
       message: MessageId
       from: NodeId
-      body: Shape['message']
+      body: MissionTypes['message']
       letter: number
       copy: number
     })
-  | (Base & {
+  | (FactBase & {
       kind: 'lost'
       node: null
       message: MessageId
@@ -85,55 +96,71 @@ export type Fact =
       reason: LossReason
     })
   /** A message is held on its link by a hold fault, a rate limit or reordering. */
-  | (Base & { kind: 'held'; node: null; message: MessageId; from: NodeId; to: NodeId; copy: number; why: ParkReason })
+  | (FactBase & {
+      kind: 'held'
+      node: null
+      message: MessageId
+      from: NodeId
+      to: NodeId
+      copy: number
+      why: HoldReason
+    })
   /** A held message is released and is due to arrive in `inMs`. */
-  | (Base & { kind: 'released'; node: null; message: MessageId; from: NodeId; to: NodeId; copy: number; inMs: number })
+  | (FactBase & {
+      kind: 'released'
+      node: null
+      message: MessageId
+      from: NodeId
+      to: NodeId
+      copy: number
+      inMs: number
+    })
   /** A message was intercepted manually. It, or its new duplicate, is due to arrive in `inMs`. */
-  | (Base & {
+  | (FactBase & {
       kind: 'caught'
       node: null
       message: MessageId
       from: NodeId
       to: NodeId
       copy: number
-      how: CaughtHow
+      how: InterceptMode
       inMs: number
     })
   /** `message` and `request` identify what the action responds to. `rule` is the deciding rule, null for a student. */
-  | (Base & {
+  | (FactBase & {
       kind: 'acted'
       node: NodeId
-      action: Shape['action']
+      action: MissionTypes['action']
       rule: string | null
       message: MessageId | null
       request: RequestId | null
     })
   /** Node `by` set cluster-wide parameters, which this node uses from now on. */
-  | (Base & { kind: 'chosen'; node: NodeId; by: NodeId; values: { readonly [name: string]: number } })
-  | (Base & { kind: 'refused'; node: NodeId; action: Json; reason: Refusal | Sentence })
+  | (FactBase & { kind: 'chosen'; node: NodeId; by: NodeId; values: { readonly [name: string]: number } })
+  | (FactBase & { kind: 'refused'; node: NodeId; action: Json; reason: Refusal | LegacyRefusalText })
   /** An fsync completed, and `disk` is now durable. */
-  | (Base & { kind: 'stored'; node: NodeId; disk: Shape['disk'] })
-  | (Base & { kind: 'timer'; node: NodeId; name: string; dueMs: number })
-  | (Base & {
+  | (FactBase & { kind: 'stored'; node: NodeId; disk: MissionTypes['disk'] })
+  | (FactBase & { kind: 'timer'; node: NodeId; name: string; dueMs: number })
+  | (FactBase & {
       kind: 'replied'
       node: NodeId
       request: RequestId
       customer: number
       local: number
-      reply: Shape['reply']
+      reply: MissionTypes['reply']
       tookMs: number
     })
-  | (Base & { kind: 'redirected'; node: NodeId; request: RequestId; customer: number; local: number; to: NodeId })
+  | (FactBase & { kind: 'redirected'; node: NodeId; request: RequestId; customer: number; local: number; to: NodeId })
   /** A request timed out. `node` is the running node at which it was pending, or null. */
-  | (Base & { kind: 'expired'; request: RequestId; customer: number; local: number | null })
+  | (FactBase & { kind: 'expired'; request: RequestId; customer: number; local: number | null })
   /** `lostWrite` marks a power failure, which also loses unsynced writes. */
-  | (Base & { kind: 'crashed'; node: NodeId; lostWrite: boolean })
-  | (Base & { kind: 'restarted'; node: NodeId })
-  | (Base & { kind: 'paused'; node: NodeId })
-  | (Base & { kind: 'resumed'; node: NodeId; heldCount: number; pausedMs: number })
+  | (FactBase & { kind: 'crashed'; node: NodeId; lostWrite: boolean })
+  | (FactBase & { kind: 'restarted'; node: NodeId })
+  | (FactBase & { kind: 'paused'; node: NodeId })
+  | (FactBase & { kind: 'resumed'; node: NodeId; heldCount: number; pausedMs: number })
   /** The node's clock jumped by `byMs` or changed its drift. `offsetMs` is its new offset from true time. */
-  | (Base & { kind: 'clock-bent'; node: NodeId; byMs: number; offsetMs: number; driftPpm: number })
-  | (Base & {
+  | (FactBase & { kind: 'clock-bent'; node: NodeId; byMs: number; offsetMs: number; driftPpm: number })
+  | (FactBase & {
       kind: 'fault-started'
       node: null
       fault: string
@@ -143,9 +170,9 @@ export type Fact =
       nodes: readonly NodeId[]
       links: readonly (readonly [NodeId, NodeId])[]
     })
-  | (Base & { kind: 'fault-ended'; node: null; fault: string; type: string; healed: boolean })
+  | (FactBase & { kind: 'fault-ended'; node: null; fault: string; type: string; healed: boolean })
   /** An intermittent fault toggled for the `phase`-th time. The fault is off in odd phases. */
-  | (Base & {
+  | (FactBase & {
       kind: 'fault-turned'
       node: null
       fault: string
@@ -156,18 +183,18 @@ export type Fact =
       links: readonly (readonly [NodeId, NodeId])[]
     })
   /** A fault could not be started, e.g. because it is unknown, out of bounds or already active. */
-  | (Base & { kind: 'fault-refused'; node: null; fault: string; reason: FaultRefusal | Sentence })
-  | (Base & { kind: 'seat-changed'; node: NodeId; playedBy: PlayedBy; reason?: SeatReason })
-  | (Base & { kind: 'level-changed'; node: NodeId; level: Level })
+  | (FactBase & { kind: 'fault-refused'; node: null; fault: string; reason: FaultRefusal | LegacyRefusalText })
+  | (FactBase & { kind: 'seat-changed'; node: NodeId; playedBy: PlayedBy; reason?: SeatReason })
+  | (FactBase & { kind: 'level-changed'; node: NodeId; level: Level })
   /** A violation. `because` is the witness in causal order; `values` are the arguments of the invariant's text. */
-  | (Base & {
+  | (FactBase & {
       kind: 'breached'
       claim: string
       key: string
       severity: Severity
       values: { readonly [name: string]: Json }
     })
-  | (Base & { kind: 'ended'; node: null })
+  | (FactBase & { kind: 'ended'; node: null })
 
 export type Severity = 'severe' | 'minor' | 'liveness'
 export type FactKind = Fact['kind']
@@ -206,4 +233,4 @@ export const FACT_KINDS: readonly FactKind[] = Object.keys({
 } satisfies { [K in FactKind]: 0 }) as FactKind[]
 export type FactOf<K extends FactKind> = Extract<Fact, { kind: K }>
 /** A fact without its number and time. */
-export type Draft = Fact extends infer F ? (F extends Fact ? Omit<F, 'n' | 'atMs'> : never) : never
+export type FactDraft = Fact extends infer F ? (F extends Fact ? Omit<F, 'n' | 'atMs'> : never) : never

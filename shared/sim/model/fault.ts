@@ -1,5 +1,5 @@
 import type { Field } from './fields.ts'
-import type { Json, LatencyShape, NodeId } from './types.ts'
+import type { Json, LatencyDistribution, NodeId } from './types.ts'
 
 /**
  * The effect of an active fault on one directed link. Effects compose in a fixed order, regardless of when the faults
@@ -8,22 +8,22 @@ import type { Json, LatencyShape, NodeId } from './types.ts'
  */
 export interface LinkEffect {
   /** Drops all messages. A message already in flight is lost if the partition is in place when it arrives. */
-  cut?: boolean
+  partitioned?: boolean
   /** The probability of losing each message, in ppm. Each fault draws independently. */
   lossPpm?: number
   /** Bursty loss, modelled as a Gilbert-Elliott channel. */
-  burst?: Burst
+  burst?: BurstLoss
   /** The probability of duplicating each message, in ppm. The copies travel independently. */
   duplicatePpm?: number
   /**
    * The probability of corrupting each copy, in ppm. If `detected`, a checksum catches the corruption on arrival and
    * the copy is discarded.
    */
-  corrupt?: { ppm: number; caught: boolean }
+  corrupt?: { ppm: number; detected: boolean }
   /** A rate limit. Of several on one link, the slowest applies. */
-  rate?: Rate
+  rate?: RateLimit
   /** Extra latency, added to the base latency and to that of other faults. */
-  latency?: LatencyShape
+  latency?: LatencyDistribution
   /** The share of messages that get the extra latency, in ppm. Default: all. */
   latencyPpm?: number
   /** The probability that a second keeps the previous second's extra latency, in ppm. Default: uncorrelated. */
@@ -31,7 +31,7 @@ export interface LinkEffect {
   /** Holds arriving messages until no hold affects the link, then delivers them all at once, in order. */
   hold?: boolean
   /** Reordering: with probability `ppm`, a message waits on arrival until `gap` later messages have overtaken it. */
-  overtaken?: { ppm: number; gap: number }
+  reorder?: { ppm: number; gap: number }
 }
 
 /**
@@ -39,14 +39,14 @@ export interface LinkEffect {
  * notation of `tc netem`. Once a second it moves from good to bad with probability p, or back with probability r. All
  * values are in ppm.
  */
-export interface Burst {
+export interface BurstLoss {
   pPpm: number
   rPpm: number
   lossBadPpm: number
   lossGoodPpm: number
 }
 /** One message per `intervalMs`. At most `queueMax` are queued; beyond that, the newest or the oldest is dropped. */
-export interface Rate {
+export interface RateLimit {
   intervalMs: number
   queueMax: number
   drop: 'newest' | 'oldest'
@@ -70,11 +70,11 @@ export interface ClockEffect {
   /** The drift in ppm. The drifts of several faults add up, to at most `DRIFT_PPM_MAX`. */
   driftPpm?: number
   /** Whether the shift is reverted however the fault ends. Otherwise only a `heal` input reverts it. */
-  returns?: boolean
+  revertsOnEnd?: boolean
 }
 
 /** The context of a fault's effect: the cluster's nodes, and the number of times that the fault has toggled. */
-export interface Turn {
+export interface FaultContext {
   ids: readonly NodeId[]
   phase: number
 }
@@ -94,9 +94,9 @@ export type FaultParams = { readonly [name: string]: Json }
  * `shared/chaos/selectors.ts` resolves when the fault starts. If `title` mentions the leader, `leaderlessTitle` is the
  * title for missions without one, or null to hide the preset there.
  */
-export interface Preset {
+export interface FaultPreset {
   title: string
-  unled?: string | null
+  leaderlessTitle?: string | null
   params: { readonly [name: string]: Json }
   durationMs?: number | null
 }
@@ -105,9 +105,9 @@ export interface Preset {
  * Validation that the fields cannot express, e.g. that two nodes must differ. `check` returns the key of an error text
  * in `sentences`, or null if the parameters are valid. Keys must be unique across all faults.
  */
-export interface Invalid<Why extends string = string> {
-  sentences: { readonly [W in Why]: string }
-  check(params: FaultParams, ids: readonly NodeId[]): Why | null
+export interface ParamValidator<Reason extends string = string> {
+  sentences: { readonly [W in Reason]: string }
+  check(params: FaultParams, ids: readonly NodeId[]): Reason | null
 }
 
 /** A type of fault. Each is defined in its own file and listed in the registry. */
@@ -117,21 +117,21 @@ export interface Fault {
   sentence(params: FaultParams): string
   fields: FaultFields
   /** The presets for the fault palette. */
-  presets: readonly Preset[]
+  presets: readonly FaultPreset[]
   defaultDurationMs: number
   /** The maximum duration. If `canLastUntilHealed` is set, the fault may instead have no end time. */
   durationMsMax: number
-  untilHealed: boolean
+  canLastUntilHealed: boolean
   /** Help text on how the fault combines with others. */
-  composes: string
-  invalid?: Invalid
+  compositionHelp: string
+  validator?: ParamValidator
   /** Returns what the mission must allow: undetected corruption (`lies`), clock faults, or loss of unsynced writes. */
   needs?(params: FaultParams): 'lies' | 'bent-clocks' | 'lost-writes' | null
   /** Returns the interval at which an intermittent fault toggles. Null or absent for a constant fault. */
   phaseMs?(params: FaultParams): number | null
-  link?(params: FaultParams, from: NodeId, to: NodeId, turn: Turn): LinkEffect | null
-  node?(params: FaultParams, node: NodeId, turn: Turn): NodeEffect | null
-  clock?(params: FaultParams, node: NodeId, turn: Turn): ClockEffect | null
+  link?(params: FaultParams, from: NodeId, to: NodeId, context: FaultContext): LinkEffect | null
+  node?(params: FaultParams, node: NodeId, context: FaultContext): NodeEffect | null
+  clock?(params: FaultParams, node: NodeId, context: FaultContext): ClockEffect | null
 }
 
 export type FaultRegistry = { readonly [type: string]: Fault }

@@ -1,4 +1,4 @@
-import type { ActionRefusal, Expected } from './refusals.ts'
+import type { ActionRefusal, ExpectedValue } from './refusals.ts'
 import type { Json, NodeId, Self } from './types.ts'
 
 /**
@@ -6,7 +6,7 @@ import type { Json, NodeId, Self } from './types.ts'
  * samples. A message or request field names what the action responds to, and puts the button on that card.
  */
 export type Field =
-  | { type: 'letter'; of: readonly string[] }
+  | { type: 'letter'; kinds: readonly string[] }
   | { type: 'request' }
   | { type: 'peer' }
   | { type: 'integer'; min: number; max: number; step: number; unit: string; label: string; defaultValue: number }
@@ -19,15 +19,15 @@ export type Field =
 export type Fields = { readonly [name: string]: Field }
 
 /** Declares that the action responds to a message of one of these kinds, or of any kind if none is given. */
-export const messageField = (...of: string[]): Field => ({ type: 'letter', of })
-export const request = (): Field => ({ type: 'request' })
-export const peer = (): Field => ({ type: 'peer' })
+export const messageField = (...kinds: string[]): Field => ({ type: 'letter', kinds })
+export const requestField = (): Field => ({ type: 'request' })
+export const peerField = (): Field => ({ type: 'peer' })
 /** Declares a Lamport clock and a vector clock that the student types in. */
-export const stamp = (label: string): Field => ({ type: 'stamp', label })
-export const durable = (): Field => ({ type: 'durable' })
-export const choice = (label: string, options: readonly string[]): Field => ({ type: 'choice', options, label })
+export const timestampField = (label: string): Field => ({ type: 'stamp', label })
+export const durableField = (): Field => ({ type: 'durable' })
+export const choiceField = (label: string, options: readonly string[]): Field => ({ type: 'choice', options, label })
 /** Declares an integer from `min` to `max`, inclusive. */
-export const integer = (
+export const integerField = (
   label: string,
   unit: string,
   min: number,
@@ -37,7 +37,8 @@ export const integer = (
 ): Extract<Field, { type: 'integer' }> => ({ type: 'integer', min, max, step, unit, label, defaultValue })
 
 /** Formats a timestamp for display, e.g. `4 [2 1 0]`. */
-export const stampText = ([clock, ...vector]: readonly number[]): string => `${clock} [${vector.join(' ')}]`
+export const formatLogicalTimestamp = ([clock, ...vector]: readonly number[]): string =>
+  `${clock} [${vector.join(' ')}]`
 
 /** Maximum value of any component of a timestamp. */
 const TIMESTAMP_MAX = 1_000_000_000
@@ -45,46 +46,58 @@ const TIMESTAMP_MAX = 1_000_000_000
 export const NAME_LENGTH_MAX = 40
 
 /** The parsed values, or the refusal for the first invalid field. */
-export type Parsed = { ok: true; value: { [name: string]: Json } } | { ok: false; refusal: ActionRefusal }
+export type ParsedFields = { ok: true; value: { [name: string]: Json } } | { ok: false; refusal: ActionRefusal }
 
 /** Returns whether `value` is an integer within the inclusive bounds. */
-export const isWhole = (value: Json | undefined, { min, max }: { min: number; max: number }): boolean =>
+export const isIntegerInRange = (value: Json | undefined, { min, max }: { min: number; max: number }): boolean =>
   typeof value === 'number' && Number.isInteger(value) && value >= min && value <= max
 
-function wrong(field: Field, name: string, value: Json | undefined, self: Self): ActionRefusal | null {
-  const unless = (isRight: boolean, expected: Expected): ActionRefusal | null =>
-    isRight ? null : { code: 'must-be', name, expected }
+function validateField(field: Field, name: string, value: Json | undefined, self: Self): ActionRefusal | null {
+  const check = (isValid: boolean, expected: ExpectedValue): ActionRefusal | null =>
+    isValid ? null : { code: 'must-be', name, expected }
   switch (field.type) {
     case 'letter': {
-      const found = self.inbox.find(one => one.n === value)
-      if (found === undefined) return { code: 'letter-gone' }
-      return unless(field.of.length === 0 || field.of.includes(found.body.kind), { code: 'letter', kinds: field.of })
+      const message = self.inbox.find(item => item.n === value)
+      if (message === undefined) return { code: 'letter-gone' }
+      return check(field.kinds.length === 0 || field.kinds.includes(message.body.kind), {
+        code: 'letter',
+        kinds: field.kinds,
+      })
     }
     case 'request':
-      return self.requests.some(one => one.n === value) ? null : { code: 'request-gone' }
+      return self.requests.some(item => item.n === value) ? null : { code: 'request-gone' }
     case 'peer':
-      return unless(self.peers.includes(value as NodeId), { code: 'one-of', options: [...self.peers] })
+      return check(self.peers.includes(value as NodeId), { code: 'one-of', options: [...self.peers] })
     case 'integer':
-      return unless(isWhole(value, field), { code: 'whole', least: field.min, most: field.max, unit: field.unit })
+      return check(isIntegerInRange(value, field), {
+        code: 'whole',
+        least: field.min,
+        most: field.max,
+        unit: field.unit,
+      })
     case 'choice':
-      return unless(field.options.includes(value as string), { code: 'one-of', options: field.options })
+      return check(field.options.includes(value as string), { code: 'one-of', options: field.options })
     case 'stamp':
-      return unless(
+      return check(
         Array.isArray(value) &&
           value.length === self.peers.length + 2 &&
-          value.every(one => Number.isInteger(one) && Number(one) >= 0 && Number(one) <= TIMESTAMP_MAX),
+          value.every(item => Number.isInteger(item) && Number(item) >= 0 && Number(item) <= TIMESTAMP_MAX),
         { code: 'stamp', numbers: self.peers.length + 2, most: TIMESTAMP_MAX },
       )
     case 'durable':
-      return unless(typeof value === 'boolean', { code: 'boolean' })
+      return check(typeof value === 'boolean', { code: 'boolean' })
   }
 }
 
 /**
- * Validates `raw` against `fields` and the node's current state. A missing `durable` defaults to true. Undeclared
+ * Validates `raw` against `fields` and the node's current state. A missing `durableField` defaults to true. Undeclared
  * fields are refused, because ignoring them would hide mistakes.
  */
-export function parseFields(fields: Fields, raw: { readonly [name: string]: Json | undefined }, self: Self): Parsed {
+export function parseFields(
+  fields: Fields,
+  raw: { readonly [name: string]: Json | undefined },
+  self: Self,
+): ParsedFields {
   const value: { [name: string]: Json } = {}
   for (const name of Object.keys(raw)) {
     if (name !== 'kind' && !Object.hasOwn(fields, name))
@@ -92,10 +105,10 @@ export function parseFields(fields: Fields, raw: { readonly [name: string]: Json
   }
   for (const name in fields) {
     const field = fields[name] as Field
-    const given = field.type === 'durable' && raw[name] === undefined ? true : raw[name]
-    const refusal = wrong(field, name, given, self)
+    const fieldValue = field.type === 'durable' && raw[name] === undefined ? true : raw[name]
+    const refusal = validateField(field, name, fieldValue, self)
     if (refusal !== null) return { ok: false, refusal }
-    value[name] = given as Json
+    value[name] = fieldValue as Json
   }
   return { ok: true, value }
 }

@@ -3,7 +3,7 @@ import type { Fact } from './facts.ts'
 import type { NodeId } from './types.ts'
 
 /** Counts and durations accumulated since the start of the round. */
-export type Sums = { readonly [name: string]: number }
+export type MetricTotals = { readonly [name: string]: number }
 
 /** A metric: a number computed from the facts of one cluster, with its objective. */
 export interface Metric {
@@ -18,10 +18,10 @@ export interface Metric {
    * Support for time windows: `at` returns the running totals, and `value` computes the metric from their increase over
    * a window. Absent for a metric about a single event, such as the last heal.
    */
-  sums?: { at(state: object, nowMs: number): Sums; value(grown: Sums): number | null }
+  totals?: { at(state: object, nowMs: number): MetricTotals; value(increase: MetricTotals): number | null }
   /** Returns the value for one node. Needed if the mission's score is based on this metric. */
-  valueAt?(state: object, nowMs: number, node: NodeId): number | null
+  valueForNode?(state: object, nowMs: number, node: NodeId): number | null
   objective: { atMost?: number; atLeast?: number } | null
   /** Percentile bounds for correct bots: the value is at most `atMost` in at least `percent` percent of runs. */
-  shares?: readonly { percent: number; atMost: number }[]
+  percentileBounds?: readonly { percent: number; atMost: number }[]
 }

@@ -34,7 +34,7 @@ export type Input =
       leaves?: readonly string[]
     }
   /** Manually intercepts a message in flight. Has no effect if the message has arrived. */
-  | { kind: 'catch'; atMs: SimMs; message: MessageId; copy: number; how: CaughtHow }
+  | { kind: 'catch'; atMs: SimMs; message: MessageId; copy: number; how: InterceptMode }
   | { kind: 'level'; atMs: SimMs; seat: number; level: Level }
   /** Switches to another seed, which gives the same past a different future. Messages in flight are unaffected. */
   | { kind: 'luck'; atMs: SimMs; seed: Seed }
@@ -54,8 +54,8 @@ export type Input =
   | { kind: 'end'; atMs: SimMs }
 
 /** The ways to intercept a message in flight: drop, delay, speed up or duplicate it. */
-export const CAUGHT_HOW = ['lose', 'hold', 'hurry', 'double'] as const
-export type CaughtHow = (typeof CAUGHT_HOW)[number]
+export const INTERCEPT_MODES = ['lose', 'hold', 'hurry', 'double'] as const
+export type InterceptMode = (typeof INTERCEPT_MODES)[number]
 
 /** An action as recorded: it refers to its message and request by global id instead of the node's local numbers. */
 export type RecordedAction = {

@@ -3,22 +3,22 @@ export type Json = null | boolean | number | string | readonly Json[] | { readon
 
 /** Returns a deep copy of plain JSON. Equivalent to a round trip through JSON text, but several times faster. */
 export function cloneJson<T>(value: T): T {
-  return copyOf(value as Json | undefined) as T
+  return cloneValue(value as Json | undefined) as T
 }
 
-function copyOf(value: Json | undefined): Json | undefined {
+function cloneValue(value: Json | undefined): Json | undefined {
   if (typeof value === 'number') return value === 0 ? 0 : value
   if (typeof value !== 'object' || value === null) return value
-  if (Array.isArray(value)) return (value as readonly Json[]).map(one => copyOf(one) ?? null)
+  if (Array.isArray(value)) return (value as readonly Json[]).map(item => cloneValue(item) ?? null)
   const copy: { [key: string]: Json } = {}
-  const from = value as { readonly [key: string]: Json | undefined }
-  for (const key of Object.keys(from)) {
-    const part = copyOf(from[key])
-    if (part === undefined) continue
+  const source = value as { readonly [key: string]: Json | undefined }
+  for (const key of Object.keys(source)) {
+    const child = cloneValue(source[key])
+    if (child === undefined) continue
     // Assigning to this key would change the copy's prototype.
     if (key === '__proto__')
-      Object.defineProperty(copy, key, { value: part, writable: true, enumerable: true, configurable: true })
-    else copy[key] = part
+      Object.defineProperty(copy, key, { value: child, writable: true, enumerable: true, configurable: true })
+    else copy[key] = child
   }
   return copy
 }

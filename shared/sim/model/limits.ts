@@ -6,11 +6,11 @@ export const FACTS_MAX = 50_000_000
 /** Inbox capacity. When the inbox is full, the oldest message is evicted. */
 export const INBOX_MAX = 24
 /** Maximum number of pending requests at a node. Further requests are rejected. */
-export const REQUESTS_WAITING_MAX = 24
+export const PENDING_REQUESTS_MAX = 24
 /** Backlog capacity of a paused or slow node, like a receive buffer. Further arrivals are dropped. */
-export const HELD_MAX = 512
+export const BACKLOG_MAX = 512
 /** Number of fired due times remembered per timer: more than a student can switch between within one timeout. */
-export const FIRED_MAX = 32
+export const TIMER_HISTORY_MAX = 32
 /** Timer firings allowed per node within one millisecond. More indicates a livelock in the rules. */
 export const TIMERS_PER_MS_MAX = 64
 /** Maximum number of active faults in a cluster. */
@@ -28,17 +28,17 @@ export const CLOCK_START_MS = 10_000
 /** Maximum total drift of a clock under all faults, in ppm. Ensures that drift never stops or reverses a clock. */
 export const DRIFT_PPM_MAX = 900_000
 /** Maximum number of redirects of a request. After one more, the client gives up. */
-export const HOPS_MAX = 6
+export const REDIRECTS_MAX = 6
 /** Number of distinct messages whose attempts a node counts. Beyond it, the oldest counters are evicted. */
-export const ATTEMPTS_MAX = 4_096
+export const ATTEMPT_COUNTERS_MAX = 4_096
 /** Maximum latency that a fault can draw. Heavy tails are clamped to it. */
-export const TRAVEL_MS_MAX = 120_000
+export const LATENCY_MS_MAX = 120_000
 /** Maximum number of messages held or rate-limited on one directed link. Further ones are dropped. */
-export const PARKED_MAX = 512
+export const LINK_BUFFER_MAX = 512
 /** Longest time that a reordered message waits for later ones to overtake it. */
-export const OVERTAKEN_MS_MAX = 20_000
+export const REORDER_WAIT_MS_MAX = 20_000
 /** Extra delay of a message that is held manually. */
-export const CAUGHT_MS = 20_000
+export const INTERCEPT_DELAY_MS = 20_000
 /** Minimum phase length of an intermittent fault, which therefore toggles at most five times a second. */
 export const PHASE_MS_MIN = 200
 

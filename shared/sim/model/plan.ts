@@ -19,7 +19,7 @@ export interface PlannedFault {
 }
 
 /** A step of a mission's default plan. It starts after a random delay of up to `jitterMs` from `atMs`. */
-export type MissionStep = PlanStep & { lateMs?: number }
+export type MissionStep = PlanStep & { jitterMs?: number }
 
 /**
  * A condition that a step waits for, from its `atMs` on. It is polled twice a second. If it does not hold before the

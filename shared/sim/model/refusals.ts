@@ -2,10 +2,10 @@
 // contain no text, so a round is the same in every language and the wording can change freely. The texts are in
 // `shared/describe/refusals.ts` and, for a mission's own refusals, in that mission's catalogue.
 
-import type { NodeId, Shape } from './types.ts'
+import type { NodeId, MissionTypes } from './types.ts'
 
 /** The constraint that a supplied value failed to meet. */
-export type Expected =
+export type ExpectedValue =
   | { code: 'whole'; least: number; most: number; unit: string }
   | { code: 'one-of'; options: readonly string[] }
   /** An inbox message of one of these kinds. */
@@ -17,10 +17,10 @@ export type Expected =
   | { code: 'nodes'; nodes: readonly NodeId[]; proper: boolean }
 
 /** An invalid value of the field or parameter `name`. */
-interface WrongValue {
+interface InvalidValue {
   code: 'must-be'
   name: string
-  expected: Expected
+  expected: ExpectedValue
 }
 
 /** The reasons for refusing an action that all missions share. */
@@ -30,13 +30,13 @@ export type ActionRefusal =
   | { code: 'request-gone' }
   | { code: 'unknown-action' }
   | { code: 'unknown-field'; name: string }
-  | WrongValue
+  | InvalidValue
 
 /** A reason for refusing an action, either shared or specific to the mission. */
-export type Refusal = ActionRefusal | Shape['refusal']
+export type Refusal = ActionRefusal | MissionTypes['refusal']
 
 /** A fault capability that the mission does not allow. `lies` is undetected message corruption. */
-export type Forbidden = { code: 'lies' } | { code: 'bent-clocks' } | { code: 'lost-writes' }
+export type ForbiddenCapability = { code: 'lies' } | { code: 'bent-clocks' } | { code: 'lost-writes' }
 
 /** Why a fault cannot be started. */
 export type FaultRefusal =
@@ -45,16 +45,16 @@ export type FaultRefusal =
   | { code: 'too-many-faults'; most: number }
   | { code: 'no-parameters' }
   | { code: 'unknown-parameter'; name: string }
-  | WrongValue
+  | InvalidValue
   /** The fault's own validation failed. `why` is a key of its `validator.sentences`. */
   | { code: 'invalid'; why: string }
   | { code: 'endless'; mostMs: number }
   | { code: 'lasts'; mostMs: number }
-  | Forbidden
+  | ForbiddenCapability
 
 /** Declared as a method to make the parameter bivariant, so that any mission is assignable to the general type. */
 type RefusalFormatter<R> = { format(refusal: R): string }['format']
 /** For each code of a union, a function that formats the refusal as text. */
-export type Sentences<R extends { readonly code: string }> = {
+export type RefusalFormatters<R extends { readonly code: string }> = {
   readonly [C in R['code']]: RefusalFormatter<Extract<R, { code: C }>>
 }

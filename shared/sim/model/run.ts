@@ -1,9 +1,9 @@
 import type { World } from './world.ts'
-import type { Rule, Mission, Out, Rng } from './scenario.ts'
+import type { Rule, Mission, Effects, Rng } from './scenario.ts'
 import type { Fact } from './facts.ts'
-import type { Invariant, Judge, ClusterInfo } from './claim.ts'
-import type { Burst, Rate, FaultRegistry } from './fault.ts'
-import type { Seed, SimMs, FactNo, LatencyShape, NodeId, Shape } from './types.ts'
+import type { Invariant, Checker, ClusterInfo } from './claim.ts'
+import type { BurstLoss, RateLimit, FaultRegistry } from './fault.ts'
+import type { Seed, SimMs, FactNo, LatencyDistribution, NodeId, MissionTypes } from './types.ts'
 
 /**
  * The inputs of a link's per-second random process: the run's seed, a hashed purpose that identifies the fault, the
@@ -21,58 +21,58 @@ export interface Channel {
  * hashed in advance for the random draws.
  */
 export interface Link {
-  cut: FactNo | null
+  partition: FactNo | null
   losses: { ppm: number; purpose: number; fact: FactNo }[]
-  bursts: { burst: Burst; channel: Channel; purpose: number; fact: FactNo }[]
+  bursts: { burst: BurstLoss; channel: Channel; purpose: number; fact: FactNo }[]
   duplicates: { ppm: number; purpose: number; fact: FactNo }[]
-  corruptions: { ppm: number; caught: boolean; purpose: number; fact: FactNo }[]
-  rate: (Rate & { fact: FactNo }) | null
+  corruptions: { ppm: number; detected: boolean; purpose: number; fact: FactNo }[]
+  rate: (RateLimit & { fact: FactNo }) | null
   latencies: {
-    shape: LatencyShape
+    shape: LatencyDistribution
     ppm: number
     purpose: number
-    gate: number
+    selectionPurpose: number
     correlationPpm: number
     channel: Channel
   }[]
   hold: FactNo | null
-  overtakings: { ppm: number; gap: number; purpose: number; fault: string; fact: FactNo }[]
+  reorderings: { ppm: number; gap: number; purpose: number; fault: string; fact: FactNo }[]
 }
 
 /** Links indexed by `from * nodes + to`. Null for a link without faults. */
 export type LinkTable = readonly (Link | null)[]
 
 /** The common prefix of the ids of all messages of one kind on one directed link, with its hash. */
-export interface Opening {
+export interface MessageIdPrefix {
   text: string
   hash: number
 }
 
 /** A cache of message id prefixes by message kind, for each link at `from * nodes + to`. Not part of the state. */
-export type Openings = Map<string, Opening>[]
+export type MessageIdPrefixCache = Map<string, MessageIdPrefix>[]
 
 /** An invariant with its id and the interface through which it reports violations. */
-export interface Seated {
+export interface BoundInvariant {
   id: string
   invariant: Invariant
-  judge: Judge
+  checker: Checker
 }
 
 /** An invariant's handler for one kind of fact, with the state that it updates. */
-export interface Folding {
-  fold(state: unknown, fact: Fact, judge: Judge, cluster: ClusterInfo): void
+export interface BoundFactHandler {
+  fold(state: unknown, fact: Fact, checker: Checker, cluster: ClusterInfo): void
   state: unknown
-  judge: Judge
+  checker: Checker
 }
 
-type Ruled = readonly { id: string; rule: Rule<never> }[]
+type RuleEntries = readonly { id: string; rule: Rule<never> }[]
 
 /** The active rules of one node, indexed by trigger. */
-export interface RuleBook {
-  message: ReadonlyMap<string, Ruled>
-  alarm: ReadonlyMap<string, Ruled>
-  request: Ruled
-  start: Ruled
+export interface RuleIndex {
+  message: ReadonlyMap<string, RuleEntries>
+  alarm: ReadonlyMap<string, RuleEntries>
+  request: RuleEntries
+  start: RuleEntries
 }
 
 /**
@@ -84,21 +84,21 @@ export interface Run {
   readonly mission: Mission
   readonly faults: FaultRegistry
   readonly ids: readonly NodeId[]
-  readonly seatOf: ReadonlyMap<NodeId, number>
+  readonly seatById: ReadonlyMap<NodeId, number>
   readonly sink: (fact: Fact) => void
-  readonly isDigested: boolean
+  readonly computesDigest: boolean
   /** The handlers of all invariants, by kind of fact. */
-  readonly folds: ReadonlyMap<string, readonly Folding[]>
+  readonly folds: ReadonlyMap<string, readonly BoundFactHandler[]>
   readonly cluster: ClusterInfo
-  readonly invariants: ReadonlyMap<string, Seated>
+  readonly invariants: ReadonlyMap<string, BoundInvariant>
   /** The effects of the active faults on each link, or null while no fault is active. */
   links: LinkTable | null
   /** The true time at which each node's next timer fires, or Infinity if none is running. */
   readonly timerAtMs: number[]
-  readonly rules: (RuleBook | null)[]
+  readonly rules: (RuleIndex | null)[]
   /** The interface through which each seat's actions send, reply and sync. */
-  readonly outs: Out<Shape>[]
+  readonly effects: Effects<MissionTypes>[]
   readonly nodeRngs: Rng[]
   readonly clientRngs: Rng[]
-  readonly openings: Openings
+  readonly idPrefixes: MessageIdPrefixCache
 }

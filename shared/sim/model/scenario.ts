@@ -10,12 +10,12 @@ import type {
   DebriefSpec,
   Lesson,
   StudentView,
-  Timed,
+  TimedText,
   MessageCardText,
   RequestCardText,
 } from './shown/screen.ts'
 import type { MissionStep } from './plan.ts'
-import type { Position } from './shown/position.ts'
+import type { StartPosition } from './shown/position.ts'
 import type { Canvas, Chart, Drawing } from './shown/drawing.ts'
 import type { Counterfactual } from './shown/counterfactual.ts'
 import type { Metric } from './figure.ts'
@@ -24,20 +24,20 @@ import type { Invariant, ClusterInfo } from './claim.ts'
 import type {
   ClockMs,
   Json,
-  LatencyShape,
+  LatencyDistribution,
   InboxMessage,
   Level,
   NodeEvent,
   NodeId,
-  OpenRequest,
+  PendingRequest,
   Self,
-  Shape,
+  MissionTypes,
   Timings,
   Trigger,
   Roles,
 } from './types.ts'
 import type { Fact, FactOf } from './facts.ts'
-import type { ActionRefusal, Sentences } from './refusals.ts'
+import type { ActionRefusal, RefusalFormatters } from './refusals.ts'
 
 /**
  * A counter-based random number generator of one node or client: the same purpose and key always give the same draw.
@@ -48,13 +48,13 @@ export interface Rng {
 }
 
 /** The only interface through which an action has effects outside its node. */
-export interface Out<S extends Shape> {
+export interface Effects<S extends MissionTypes> {
   /** Sends a message. After `sync()`, the message is held until the write is durable. */
   send(to: NodeId, message: S['message']): void
   /** Replies to a client. After `sync()`, the reply is held until the write is durable. */
-  reply(request: OpenRequest<S['operation']>, reply: S['reply']): void
+  reply(request: PendingRequest<S['operation']>, reply: S['reply']): void
   /** Redirects the client to another node. */
-  redirect(request: OpenRequest<S['operation']>, to: NodeId): void
+  redirect(request: PendingRequest<S['operation']>, to: NodeId): void
   /**
    * Sets cluster-wide parameters on all nodes at once, without a message, because the students agree on them aloud. The
    * values are stored in the timings, together with an `epoch` that counts the changes.
@@ -68,13 +68,13 @@ export interface Out<S extends Shape> {
 }
 
 /** One kind of action: its parameters, its button and its effect. */
-export interface ActionSpec<S extends Shape, A extends S['action']> {
+export interface ActionSpec<S extends MissionTypes, A extends S['action']> {
   /**
    * The keyboard shortcut, 1 to 9, fixed for the whole mission. A row of options also takes the following numbers. Two
    * actions may share a shortcut only if they are never offered together, or if one is in the dock and the other on a
    * card; the card's action then takes precedence. Absent if students are never offered the action.
    */
-  key?: number
+  shortcut?: number
   /** The only role that has this action. Default: all roles. */
   role?: string
   fields: Fields
@@ -86,39 +86,39 @@ export interface ActionSpec<S extends Shape, A extends S['action']> {
    */
   consequence?(
     self: Self<S>,
-    subject: InboxMessage<S['message']> | OpenRequest<S['operation']> | null,
+    subject: InboxMessage<S['message']> | PendingRequest<S['operation']> | null,
     to?: NodeId | null,
   ): string
   /** Returns the field values that are filled in automatically from L1 on. At L0 the student enters them. */
-  fill?(
+  autofill?(
     self: Self<S>,
-    subject: InboxMessage<S['message']> | OpenRequest<S['operation']> | null,
+    subject: InboxMessage<S['message']> | PendingRequest<S['operation']> | null,
   ): { readonly [field: string]: Json }
   /**
    * Returns the current values of the numeric fields, for a form or a slider. If absent, the form shows the defaults
    * and there is no slider.
    */
-  now?(self: Self<S>, to: NodeId | null): { readonly [field: string]: number }
+  currentValues?(self: Self<S>, to: NodeId | null): { readonly [field: string]: number }
   /** The trade-off shown below the slider, e.g. `sooner: more asks`. Keyed by field if there are several sliders. */
   price?: string | { readonly [field: string]: string }
   /**
    * For values that a rule also sets: returns the actions that give control back to the rule, or none if the rule
    * already has it. A value set by hand stays until then. Absent if no rule sets the values.
    */
-  handBack?(self: Self<S>, to: NodeId | null): readonly S['action'][]
+  resetToAuto?(self: Self<S>, to: NodeId | null): readonly S['action'][]
   /**
    * For an action with a few options: returns the button text of one option. Default: the option's name and the
    * action's `consequence`.
    */
-  option?(self: Self<S>, word: string): { label: string; consequence: string }
+  optionLabel?(self: Self<S>, optionValue: string): { label: string; consequence: string }
   /**
    * For an action that takes a peer, an integer or one of many options: returns the values that currently have a
    * shortcut, numbered from `shortcut` upwards. Null skips a number. If absent, each of a few options always has a
    * shortcut, and a peer is selected on the stage.
    */
-  row?(self: Self<S>): readonly (string | null)[]
+  shortcutOptions?(self: Self<S>): readonly (string | null)[]
   /** Returns whether the button is shown now. Limits a screen to six buttons; it is not a permission check. */
-  offered(self: Self<S>, subject: InboxMessage<S['message']> | OpenRequest<S['operation']> | null): boolean
+  isOffered(self: Self<S>, subject: InboxMessage<S['message']> | PendingRequest<S['operation']> | null): boolean
   /**
    * Returns why the action is impossible, or null. An action that only violates the protocol must not be refused. The
    * mission's `refusals` has the text for each code.
@@ -130,38 +130,38 @@ export interface ActionSpec<S extends Shape, A extends S['action']> {
    * Returns extra fields for the `acted` fact, computed from the state just before the action, e.g. the term of the
    * committed entry. Invariants read only facts, and a witness of a few facts must suffice to show a violation.
    */
-  noted?(self: Self<S>, action: A): { readonly [name: string]: Json }
-  perform(self: Self<S>, action: A, out: Out<S>): void
+  extraFactFields?(self: Self<S>, action: A): { readonly [name: string]: Json }
+  perform(self: Self<S>, action: A, out: Effects<S>): void
 }
 
 /**
  * A condition and the actions to take when it holds. Rules run in listed order; each sees the earlier ones' effects.
  */
-export interface Rule<S extends Shape> {
+export interface Rule<S extends MissionTypes> {
   on: readonly Trigger[]
   sort: 'chore' | 'handler' | 'judgement'
   /** The only role whose players are shown the rule. Default: all roles. The engine does not filter by it. */
   role?: string
   /** The rule as text, shown to students as a hint and in the list of rules that they apply by hand. */
-  sentence: Timed
+  sentence: TimedText
   when(self: Self<S>, event: NodeEvent<S>): boolean
   act(self: Self<S>, event: NodeEvent<S>, rng: Rng): readonly S['action'][]
 }
 
 /** A plausible but wrong version of the protocol, defined as changes to its rules. */
-export interface Misconception<S extends Shape> {
+export interface Misconception<S extends MissionTypes> {
   /** The misconception, phrased as a student who holds it would state it. */
-  idea: string
+  statement: string
   /** Rules to replace or add, by id. Null removes the rule. */
   replaces: { readonly [rule: string]: Rule<S> | null }
   /** The invariants that it violates. Alternatively, `missesObjective` names the metric whose objective it misses. */
-  breaks: readonly string[]
-  misses?: string
+  violates: readonly string[]
+  missesObjective?: string
   heldBy: 'one' | 'all'
   /**
    * Set if a single node that holds it leaves clues in its bot log, although a violation needs all nodes to hold it.
    */
-  showsInOne?: true
+  hasCluesInOneNode?: true
   /** The start position that exposes it, if a run from the initial state hardly ever does. */
   position?: string
 }
@@ -174,18 +174,18 @@ export interface MessageSpec<M> {
   /** The name on the inbox card, in monospace, e.g. `REQUEST_VOTE`. */
   name: string
   /** Returns the subject of the message, which is part of its id. Must be the same for a retransmission. */
-  about(message: M): string
-  hollow?(message: M): boolean
+  subject(message: M): string
+  isHollow?(message: M): boolean
 }
 
 /** The simulated clients of a mission. All durations are in ms. */
-export interface Workload<S extends Shape> {
+export interface Workload<S extends MissionTypes> {
   /** Returns the number of clients at the round's help level. Students who do more by hand can serve fewer. */
   clientCount(nodes: number, level: Level): number
   /** Returns the range of the think time between the end of one request and the start of the next. */
-  gapMs(level: Level): readonly [min: number, max: number]
+  thinkTimeMs(level: Level): readonly [min: number, max: number]
   /** Returns the latest time of a client's first request, at least 1,000. Absent or null: the longest think time. */
-  firstByMs?(client: number): number | null
+  firstRequestByMs?(client: number): number | null
   deadlineMs: number
   /** Returns the nodes that clients contact, given the roles. Default: all nodes in turn. */
   contactNodes?(roles: Roles): readonly NodeId[]
@@ -202,16 +202,16 @@ export interface Workload<S extends Shape> {
     client: number,
     n: number,
     rng: Rng,
-    carried: Json | null,
-    round: Timings,
+    session: Json | null,
+    timings: Timings,
     roles: Roles,
-    crowd: Rng,
+    sharedRng: Rng,
   ): S['operation']
   /**
    * Returns the state that a client retains from a reply for its later requests, or null to leave that state unchanged.
    * Absent if clients are stateless.
    */
-  carries?(reply: S['reply']): Json | null
+  sessionFrom?(reply: S['reply']): Json | null
 }
 
 /**
@@ -224,7 +224,7 @@ type Outcome = 'served' | 'refused' | 'unknown'
  * The faults that random plans may use in a mission, by fault type, with bounds on their durations and parameters.
  * Where no bound is given, the fault's own limits apply.
  */
-export interface ChaosLimits {
+export interface RandomFaultLimits {
   readonly [fault: string]: {
     durationMs?: readonly [min: number, max: number]
     /** A range for an integer parameter, or the allowed options for a choice. */
@@ -236,7 +236,7 @@ export interface ChaosLimits {
  * Maps client operations to calls on an object that the consistency checkers model. Used by invariants over histories
  * and by the export.
  */
-export interface HistorySpec<S extends Shape> {
+export interface HistorySpec<S extends MissionTypes> {
   /** The name of a model in `shared/consistency/models`. `init` is the object's initial state. */
   model: string
   init: Json
@@ -245,44 +245,44 @@ export interface HistorySpec<S extends Shape> {
    * Maps a reply to a response. `fail` means that the operation certainly had no effect, `info` that its outcome is
    * unknown. An undefined `result` matches any value.
    */
-  answer(operation: S['operation'], reply: S['reply']): { status: 'ok' | 'fail' | 'info'; result: Json | undefined }
+  response(operation: S['operation'], reply: S['reply']): { status: 'ok' | 'fail' | 'info'; result: Json | undefined }
 }
 
 /** What the contacted node must reach to serve a request: a majority, no other node, or specific nodes. */
-export type Need = 'majority' | 'itself' | { nodes: readonly NodeId[] }
+export type Dependency = 'majority' | 'itself' | { nodes: readonly NodeId[] }
 
 /**
  * A fold over the facts that tracks which nodes act as leader. A node leads until it steps down or crashes, so a
  * partitioned or paused node may still count. Use it through `watchLeaders` in `shared/chaos/leaders.ts`.
  */
-export interface Leading {
+export interface LeaderTracker {
   /** Returns the initial state, as plain JSON. */
   init(): object
   fold(state: object, fact: Fact): void
   /** Returns the time within which a correctly played cluster usually has a leader again. */
-  soonMs(timings: Timings): number
+  expectedRecoveryMs(timings: Timings): number
   /** Returns all current leaders. The first is "the leader": the one with the highest term, if there are terms. */
   leaders(state: object): readonly NodeId[]
   /**
    * The id of the mission's own metric for the time without a leader. Reports then use its sum `withoutMs`. If absent,
    * they count the time during which no running node was leader.
    */
-  timeWithout?: string
+  leaderlessMetric?: string
 }
 
 /** A fold over the facts that tracks the lock holder, for fault plans that target it. */
-export interface Locking {
+export interface LockTracker {
   /** Returns the initial state, as plain JSON. */
   init(): object
   fold(state: object, fact: Fact): void
   /** Returns the node that acquired the lock last, or null if none has yet. */
   holder(state: object): NodeId | null
   /** Returns whether the holder is between its read and its write, where a fault is most instructive. */
-  isAtWork(state: object): boolean
+  isInCriticalSection(state: object): boolean
 }
 
 /** A cluster-wide parameter that is chosen before the round. */
-export interface Choice {
+export interface ClusterParameter {
   label: string
   min: number
   max(nodes: number): number
@@ -290,21 +290,21 @@ export interface Choice {
 }
 
 /** The text for each of a mission's refusal codes. A mission cannot reuse a code of `ActionRefusal`. */
-export type OwnSentences<R extends { readonly code: string }> = {
-  readonly [C in R['code']]: C extends ActionRefusal['code'] ? never : Sentences<R>[C]
+export type MissionRefusalFormatters<R extends { readonly code: string }> = {
+  readonly [C in R['code']]: C extends ActionRefusal['code'] ? never : RefusalFormatters<R>[C]
 }
 
 /** A mission: a playable protocol with its invariants, metrics, faults and lesson. */
-export interface Mission<S extends Shape = Shape> {
+export interface Mission<S extends MissionTypes = MissionTypes> {
   id: string
   title: string
   version: number
   lesson: Lesson
   nodes: { min: number; defaultCount: number; max: number }
   /** Leader tracking. Absent in a mission without leaders, whose screens then never mention one. */
-  leading?: Leading
+  leading?: LeaderTracker
   /** Lock holder tracking. Absent in a mission without a lock. */
-  locking?: Locking
+  locking?: LockTracker
   /** Returns the named durations. The engine itself reads only `clockErrorMs`, the bound on initial clock offsets. */
   timings(level: Level): Timings
   /**
@@ -318,18 +318,18 @@ export interface Mission<S extends Shape = Shape> {
    */
   cast?(nodes: readonly NodeId[], turn: number): Roles
   /** Start positions, by id. */
-  positions?: { readonly [id: string]: Position<S> }
+  positions?: { readonly [id: string]: StartPosition<S> }
   /** The default help level. L2 if absent. */
   defaultLevel?: Level
   /** The seat with the most decisions, which a student plays in solo practice. Default: the first. */
   practiceSeat?: number
   /** Cluster-wide parameters, by their names in the timings. */
-  choices?: { readonly [name: string]: Choice }
+  choices?: { readonly [name: string]: ClusterParameter }
   /** Returns whether correct rules satisfy the invariants with the chosen parameters. Absent if they always do. */
   isSafeWith?(cluster: ClusterInfo): boolean
   /** Returns the simulation speed at the start of a round. */
   speed(level: Level): number
-  latency: LatencyShape
+  latency: LatencyDistribution
   /** Returns a node's initial state. After a crash (`restarted`), only `memory` is used: the node keeps its disk. */
   state(
     id: NodeId,
@@ -356,7 +356,7 @@ export interface Mission<S extends Shape = Shape> {
   arrive(self: Self<S>, from: NodeId, message: S['message']): void
   actions: { readonly [K in S['action']['kind']]: ActionSpec<S, Extract<S['action'], { kind: K }>> }
   /** The text for each reason why an action can be refused. */
-  refusals: OwnSentences<S['refusal']>
+  refusals: MissionRefusalFormatters<S['refusal']>
   /** Returns each timer's due time on the node's clock, or null if it is not running. Depends only on `self`. */
   timers(self: Self<S>): { readonly [name: string]: ClockMs | null }
   /** The label of each timer on the student's screen, e.g. `next heartbeat`. A timer without one is not drawn. */
@@ -388,7 +388,7 @@ export interface Mission<S extends Shape = Shape> {
    * Returns what an operation needs to be served. Default: a majority. A node is not blamed for a request that it could
    * not have served.
    */
-  needs?(operation: S['operation']): Need
+  needs?(operation: S['operation']): Dependency
   /** Classifies a reply. If absent, every reply counts as served. */
   outcome?(reply: S['reply']): Outcome
   /**
@@ -417,12 +417,12 @@ export interface Mission<S extends Shape = Shape> {
   drawing?(
     self: Self<S>,
     canvas: Canvas,
-    request: OpenRequest<S['operation']> | null,
+    request: PendingRequest<S['operation']> | null,
     message?: InboxMessage<S['message']>,
   ): Drawing
   chart?: Chart
   describeMessage(self: Self<S>, message: InboxMessage<S['message']>): MessageCardText
-  describeRequest(self: Self<S>, request: OpenRequest<S['operation']>): RequestCardText
+  describeRequest(self: Self<S>, request: PendingRequest<S['operation']>): RequestCardText
   describeReply(reply: S['reply']): string
   /** Describes an operation briefly, for views of the whole cluster. Default: the operation's fields. */
   describeOperation?(operation: S['operation']): string
@@ -437,7 +437,7 @@ export interface Mission<S extends Shape = Shape> {
    * in this mission at all.
    */
   chaos: readonly MissionStep[]
-  chaosLimits: ChaosLimits
+  chaosLimits: RandomFaultLimits
   /** Returns whether a correct node could have responded to `event` with `action`. `nothing` means ignoring it. */
   allows(self: Self<S>, event: NodeEvent<S>, action: S['action'] | 'nothing'): boolean
 }

@@ -26,7 +26,7 @@ export const SEAT_REASONS = ['idle', 'absent', 'latecomer'] as const
 export type SeatReason = (typeof SEAT_REASONS)[number]
 
 /** The types that a mission defines: state, messages, actions, operations, replies and refusals. All plain JSON. */
-export interface Shape {
+export interface MissionTypes {
   disk: object
   memory: object
   message: { kind: string }
@@ -38,7 +38,7 @@ export interface Shape {
 }
 
 /** A message in a node's inbox. `n` numbers the arrivals at this node only, so it reveals nothing about other nodes. */
-export interface InboxMessage<M = Shape['message']> {
+export interface InboxMessage<M = MissionTypes['message']> {
   n: number
   from: NodeId
   body: M
@@ -49,7 +49,7 @@ export interface InboxMessage<M = Shape['message']> {
 }
 
 /** A client request that is pending at a node. `n` numbers the requests at this node only. */
-export interface OpenRequest<O = Shape['operation']> {
+export interface PendingRequest<O = MissionTypes['operation']> {
   n: number
   operation: O
   atMs: ClockMs
@@ -60,7 +60,7 @@ export interface OpenRequest<O = Shape['operation']> {
  * Everything that a node may know, and all that a rule, an action or a screen may read. It is sent to the browser
  * unfiltered, so it must never contain true time, random draws or another node's state.
  */
-export interface Self<S extends Shape = Shape> {
+export interface Self<S extends MissionTypes = MissionTypes> {
   id: NodeId
   peers: NodeId[]
   /** The current reading of the node's clock. */
@@ -68,7 +68,7 @@ export interface Self<S extends Shape = Shape> {
   disk: S['disk']
   memory: S['memory']
   inbox: InboxMessage<S['message']>[]
-  requests: OpenRequest<S['operation']>[]
+  requests: PendingRequest<S['operation']>[]
   /** The mission's timings for this round, which are public and the same on all nodes. */
   timings: Timings
   /** The node's role in this round, e.g. `lock`. Absent in a mission without roles. */
@@ -85,9 +85,9 @@ export type Roles = { readonly [node: NodeId]: string }
 export type Timings = { readonly [name: string]: number }
 
 /** An event that a node's rules can react to. A rule selects events with a `Trigger`. */
-export type NodeEvent<S extends Shape = Shape> =
+export type NodeEvent<S extends MissionTypes = MissionTypes> =
   | { on: 'message'; letter: InboxMessage<S['message']> }
-  | { on: 'request'; request: OpenRequest<S['operation']> }
+  | { on: 'request'; request: PendingRequest<S['operation']> }
   | { on: 'alarm'; name: string; dueMs: ClockMs }
   | { on: 'start'; restarted: boolean }
 
@@ -99,7 +99,7 @@ export const triggerOf = (event: NodeEvent): Trigger =>
   event.on === 'message' ? `message ${event.letter.body.kind}` : event.on === 'alarm' ? `alarm ${event.name}` : event.on
 
 /** A distribution of one-way latency, in integer ms. */
-export type LatencyShape =
+export type LatencyDistribution =
   | { shape: 'constant'; ms: number }
   | { shape: 'uniform'; leastMs: number; mostMs: number }
   /** Log-normal with sigma 0.4, clamped at both ends: most messages are fast and a few are slow. */
@@ -108,9 +108,9 @@ export type LatencyShape =
    * A distribution given by median and spread: 84% of samples are at most `medianMs + spreadMs`. Clamped to between 0
    * and two minutes.
    */
-  | { shape: 'tail'; of: TailShape; medianMs: number; spreadMs: number }
+  | { shape: 'tail'; of: TailDistribution; medianMs: number; spreadMs: number }
 
-export type TailShape = 'normal' | 'exponential' | 'log-normal' | 'pareto'
+export type TailDistribution = 'normal' | 'exponential' | 'log-normal' | 'pareto'
 
 /** The configuration of a round, stored in its recording's header. With the seed, it suffices to start the round. */
 export interface Settings {
@@ -119,7 +119,7 @@ export interface Settings {
   /** The initial offset of each node's clock, by seat. */
   clockOffsetsMs: readonly number[]
   /** The one-way latency of every link in the absence of faults. */
-  latency: LatencyShape
+  latency: LatencyDistribution
   /** The duration of an fsync. */
   syncMs: number
   /** The misconception that each seat's rules follow, by seat number. */

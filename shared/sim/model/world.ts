@@ -8,7 +8,7 @@ import type {
   RequestId,
   Self,
   Settings,
-  Shape,
+  MissionTypes,
   SimMs,
 } from './types.ts'
 import type { FaultParams } from './fault.ts'
@@ -21,22 +21,22 @@ export interface World {
   settings: Settings
   nowMs: SimMs
   /** The next sequence number for the event queue. */
-  order: number
-  facts: FactNo
+  nextSequence: number
+  factCount: FactNo
   /** The running digest of all facts so far: two unsigned 32-bit words. */
   digest: [number, number]
   nodes: NodeWorld[]
-  queue: Scheduled[]
+  queue: QueueEntry[]
   faults: ActiveFault[]
   /** Messages that faults are holding on links, in the order in which they were held. */
-  parked: Parked[]
+  heldMessages: HeldMessage[]
   /** The state of each rate-limited directed link, keyed by `from>to` seat numbers. */
-  lanes: { [link: string]: Lane }
+  rateLimiters: { [link: string]: RateLimiter }
   clients: SimulatedClient[]
   /** The state of each invariant, by id. */
   invariants: { [invariant: string]: Json }
   /** The keys of the reported violations, by invariant id. */
-  broken: { [invariant: string]: string[] }
+  violations: { [invariant: string]: string[] }
   ended: boolean
 }
 
@@ -48,86 +48,86 @@ export interface NodeWorld {
   playedBy: PlayedBy
   level: Level
   /** The id of the misconception that its rules follow, or null. */
-  belief: string | null
+  misconception: string | null
   /** The ids of the messages and requests that its bot must leave to future inputs. Absent if there are none. */
-  leaves?: readonly string[]
-  up: boolean
+  reservedIds?: readonly string[]
+  isUp: boolean
   /** The fact of the fault that crashed the node, while the node is down. */
   crashedBy: FactNo | null
   /** The start of the current pause, or null. During a pause, `self.clockMs` keeps its reading from that time. */
   pausedAtMs: SimMs | null
   /** The time of the node's last start or resume. */
-  runsSinceMs: SimMs
+  runningSinceMs: SimMs
   /** The disk contents that survive a power failure. A process crash also preserves unsynced writes. */
-  syncedDisk: Shape['disk']
+  syncedDisk: MissionTypes['disk']
   /**
    * The disk as of the node's last `stored` fact, if that differs from `syncedDisk`. It is empty before the first such
    * fact, and is also set after a crash that preserved unsynced writes.
    */
   lastReportedDisk?: object
   /** Pending fsyncs, oldest first, each with the output that is held until it completes. */
-  barriers: Barrier[]
+  pendingSyncs: PendingSync[]
   /** The processing time per item while the node is slow. Otherwise 0. */
-  workMs: number
+  processingMs: number
   /** The time at which a slow node finishes the first item of its backlog, or null if it is not processing. */
-  workAtMs: SimMs | null
+  processedAtMs: SimMs | null
   /** The backlog of a paused or slow node, in arrival order. */
-  held: Held[]
+  backlog: BacklogItem[]
   /** The rules enabled during the current pause. On resume, they are run on the pending events. */
-  fresh: string[]
+  newlyEnabledRules: string[]
   /**
    * The due times for which each timer has fired, ascending. A timer fires once per due time, unless the clock is set
    * back to before that time.
    */
-  fired: { [timer: string]: number[] }
+  firedTimers: { [timer: string]: number[] }
   lastFact: FactNo
   /** Send counts per message subject, which supply the attempt number in a message id. */
-  attempts: Attempts
+  attempts: AttemptCounters
   messageCount: number
-  requests: number
+  requestCount: number
   /** The origin of each inbox message, in inbox order. */
-  origins: Origin[]
+  origins: MessageOrigin[]
   requestIds: { [n: string]: RequestId }
   /** The number of restarts. Prevents an fsync that began before a crash from completing after it. */
-  boots: number
+  restartCount: number
 }
 
-interface Barrier {
-  disk: Shape['disk']
+interface PendingSync {
+  disk: MissionTypes['disk']
   out: Outgoing[]
 }
 export type Outgoing =
-  | { kind: 'send'; to: number; body: Shape['message'] }
-  | { kind: 'reply'; local: number; request: RequestId; reply: Shape['reply'] }
-  | { kind: 'redirect'; local: number; request: RequestId; to: number }
+  | { kind: 'send'; to: number; body: MissionTypes['message'] }
+  | { kind: 'reply'; localNumber: number; request: RequestId; reply: MissionTypes['reply'] }
+  | { kind: 'redirect'; localNumber: number; request: RequestId; to: number }
 
 /** An item in the backlog of a paused or slow node. */
-export type Held =
-  | { kind: 'deliver'; flight: Flight }
+export type BacklogItem =
+  | { kind: 'deliver'; packet: Packet }
   | { kind: 'act'; action: RecordedAction }
   | { kind: 'request'; client: number; n: number }
-  | { kind: 'synced'; boot: number }
+  | { kind: 'synced'; restartCount: number }
   | { kind: 'start'; restarted: boolean }
 
 /** One copy of a message in transit. `from` and `to` are seats, and `copy` is 0 for the original. */
-export interface Flight {
+export interface Packet {
   message: MessageId
   from: number
   to: number
   /** The body as it will arrive. It differs from the one sent after undetected corruption. */
-  body: Shape['message']
-  sent: FactNo
+  body: MissionTypes['message']
+  sentFact: FactNo
   copy: number
   /** Set if the copy is corrupted: whether a checksum detects that on arrival, and the fault's fact. */
-  corrupted?: { caught: boolean; because: FactNo }
+  corrupted?: { detected: boolean; because: FactNo }
   /** Set if the copy was duplicated manually. */
-  isDoubled?: true
+  isDuplicated?: true
   /** Set if the copy is to be reordered. Removed once that takes effect. */
-  late?: Late
+  reorder?: Reordering
 }
 
 /** A reordering by `fault`: on arrival, the copy waits until `gap` messages sent after it have overtaken it. */
-export interface Late {
+export interface Reordering {
   fault: string
   gap: number
   because: FactNo
@@ -135,37 +135,37 @@ export interface Late {
 
 /**
  * A message that is held on a link, and why. `hold` lasts while a hold fault affects the link, `rate` until the rate
- * limit admits the message, and `overtaken` until `gap` messages have passed it. `overtakenBy` lists their `sent`
+ * limit admits the message, and `overtaken` until `gap` messages have passed it. `overtakenBy` lists their `sentFact`
  * facts.
  */
-export type Parked = { flight: Flight } & (
+export type HeldMessage = { packet: Packet } & (
   | { why: 'hold' }
-  | { why: 'rate'; travelMs: number }
-  | { why: 'overtaken'; fault: string; gap: number; passedBy: FactNo[] }
+  | { why: 'rate'; latencyMs: number }
+  | { why: 'overtaken'; fault: string; gap: number; overtakenBy: FactNo[] }
 )
-export type ParkReason = Parked['why']
+export type HoldReason = HeldMessage['why']
 
 /** The state of one rate-limited directed link. */
-export interface Lane {
+export interface RateLimiter {
   /** The time of the last departure, or null if there was none. */
-  leftAtMs: SimMs | null
+  lastDepartureMs: SimMs | null
   /** The time of the next departure, or null if the queue is empty. */
-  departAtMs: SimMs | null
+  nextDepartureMs: SimMs | null
 }
 
 /**
  * An entry of the event queue, ordered by `atMs` and then `sequence`. The event is nested so that all entries have the
  * same object shape, which keeps comparisons fast.
  */
-export interface Scheduled {
+export interface QueueEntry {
   atMs: SimMs
-  order: number
+  sequence: number
   event: ScheduledEvent
 }
 export type ScheduledEvent =
-  | { kind: 'deliver'; flight: Flight }
+  | { kind: 'deliver'; packet: Packet }
   | { kind: 'start'; seat: number }
-  | { kind: 'synced'; seat: number; boot: number }
+  | { kind: 'synced'; seat: number; restartCount: number }
   | { kind: 'ask'; client: number }
   | { kind: 'arrive'; client: number; n: number; seat: number }
   | { kind: 'expire'; client: number; n: number }
@@ -189,7 +189,7 @@ export interface ActiveFault {
   /** The number of times that an intermittent fault has toggled. */
   phase: number
   /** The clock shift that this fault has applied, in ms, by seat. */
-  bends: { [seat: string]: number }
+  clockShiftsMs: { [seat: string]: number }
 }
 
 /** The state of a simulated client. `pending` is its outstanding request. */
@@ -199,24 +199,24 @@ export interface SimulatedClient {
   /** The last fact of its session, which happens before its next request, or -1 if there is none. */
   lastFact: FactNo
   /** The seat that it may return to, from its last reply or redirect, or null. */
-  knows: number | null
+  preferredSeat: number | null
   /**
    * The round-robin counter. Modulo the number of nodes that clients contact, it selects the next node, unless the
    * client returns to `preferredSeat`.
    */
-  turn: number
+  roundRobinIndex: number
   /** State retained from earlier replies. Only present if the workload defines `sessionFrom`. */
-  carried?: Json
-  open: null | {
+  session?: Json
+  pending: null | {
     n: number
-    operation: Shape['operation']
+    operation: MissionTypes['operation']
     startedMs: SimMs
     deadlineMs: SimMs
     hop: number
     fact: FactNo
     queuedFact: FactNo | null
     seat: number | null
-    local: number | null
+    localNumber: number | null
   }
 }
 
@@ -233,10 +233,10 @@ export interface Clock {
  * Send counts by hash of the message's link, kind and subject: buckets of flattened (hash, count) pairs, in order of
  * first use. Arrays of numbers avoid string keys, which the JavaScript engine would have to intern on every send.
  */
-export type Attempts = number[][]
+export type AttemptCounters = number[][]
 
 /** The message id and copy number of an inbox message. */
-export interface Origin {
+export interface MessageOrigin {
   message: MessageId
   copy: number
 }

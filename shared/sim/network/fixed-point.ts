@@ -95,13 +95,13 @@ const POWERS: readonly number[] = Array.from({ length: 33 }, (_, n) =>
 )
 
 /** Returns log2(value) in fixed point, for an integer from 1 to 2^32 - 1. Accurate to 2^-18. */
-export function log2Of(value: number): number {
-  const whole = 31 - Math.clz32(value)
-  const normed = (value << (31 - whole)) >>> 0
-  const cell = (normed >>> 23) & 0xff
-  const within = (normed >>> 7) & 0xffff
+export function fixedLog2(value: number): number {
+  const exponent = 31 - Math.clz32(value)
+  const normalized = (value << (31 - exponent)) >>> 0
+  const cell = (normalized >>> 23) & 0xff
+  const fraction = (normalized >>> 7) & 0xffff
   const low = LOG2[cell] as number
-  return whole * ONE + low + Math.floor((((LOG2[cell + 1] as number) - low) * within) / 65_536)
+  return exponent * ONE + low + Math.floor((((LOG2[cell + 1] as number) - low) * fraction) / 65_536)
 }
 
 /**
@@ -109,48 +109,50 @@ export function log2Of(value: number): number {
  * exponent above 32 counts as 32, and one below -32 gives 0.
  */
 export function timesExp2(scale: number, power: number): number {
-  const whole = Math.floor(power / ONE)
-  if (whole < -32) return 0
-  const rest = whole > 32 ? 0 : power - whole * ONE
+  const exponent = Math.floor(power / ONE)
+  if (exponent < -32) return 0
+  const rest = exponent > 32 ? 0 : power - exponent * ONE
   const cell = rest >> 12
   const low = EXP2[cell] as number
   const mantissa = low + ((((EXP2[cell + 1] as number) - low) * (rest & 0xfff)) >> 12)
   const product = scale * mantissa
-  return whole >= 0
-    ? Math.floor((product * (POWERS[Math.min(whole, 32)] as number)) / ONE)
-    : Math.floor(product / (ONE * (POWERS[-whole] as number)))
+  return exponent >= 0
+    ? Math.floor((product * (POWERS[Math.min(exponent, 32)] as number)) / ONE)
+    : Math.floor(product / (ONE * (POWERS[-exponent] as number)))
 }
 
 /**
  * Returns the standard normal quantile of an unsigned 32-bit draw, in units of 1/65536. The tails are clamped at a
  * probability of 2^-25.
  */
-export function normalOf(bits: number): number {
-  const upper = bits >= 2_147_483_648
+export function normalQuantile(bits: number): number {
+  const isUpperHalf = bits >= 2_147_483_648
   // The tail probability in units of 2^-33. Taking the midpoint of the draw's interval keeps it above 0.
-  const tail = (upper ? 4_294_967_295 - bits : bits) * 2 + 1
+  const tail = (isUpperHalf ? 4_294_967_295 - bits : bits) * 2 + 1
   const octave = Math.clz32(tail)
-  const normed = (tail << octave) >>> 0
-  const step = (normed >>> 27) & 15
-  const at = octave * STEPS + step
+  const normalized = (tail << octave) >>> 0
+  const step = (normalized >>> 27) & 15
+  const index = octave * STEPS + step
   const size =
-    octave >= OCTAVES ? (NORMAL[(OCTAVES - 1) * STEPS] as number) : between(at, octave, step, (normed >>> 11) & 0xffff)
-  return upper ? size : -size
+    octave >= OCTAVES
+      ? (NORMAL[(OCTAVES - 1) * STEPS] as number)
+      : interpolateNormal(index, octave, step, (normalized >>> 11) & 0xffff)
+  return isUpperHalf ? size : -size
 }
 
-function between(at: number, octave: number, step: number, within: number): number {
-  const low = NORMAL[at] as number
+function interpolateNormal(index: number, octave: number, step: number, fraction: number): number {
+  const low = NORMAL[index] as number
   // An octave ends where the previous one in the table begins. The first ends at the median.
   const high =
-    step < STEPS - 1 ? (NORMAL[at + 1] as number) : octave === 0 ? 0 : (NORMAL[(octave - 1) * STEPS] as number)
-  return low + Math.floor(((high - low) * within) / 65_536)
+    step < STEPS - 1 ? (NORMAL[index + 1] as number) : octave === 0 ? 0 : (NORMAL[(octave - 1) * STEPS] as number)
+  return low + Math.floor(((high - low) * fraction) / 65_536)
 }
 
 /**
  * Returns -log2(1 - u) in fixed point, where u is an unsigned 32-bit draw scaled to [0, 1). The result is exponentially
  * distributed with median 1.
  */
-export function halvingsOf(bits: number): number {
+export function exponentialQuantile(bits: number): number {
   const above = 4_294_967_295 - bits
-  return 32 * ONE - log2Of((above | 1) >>> 0)
+  return 32 * ONE - fixedLog2((above | 1) >>> 0)
 }

@@ -6,17 +6,17 @@
 import type { Channel } from '../model/run.ts'
 import { drawHashed } from '../engine/random.ts'
 import type { SimMs } from '../model/types.ts'
-import type { Burst } from '../model/fault.ts'
+import type { BurstLoss } from '../model/fault.ts'
 
 /** The time step of a channel. */
 const CHANNEL_MS = 1_000
-const MILLION = 1_000_000
+const PPM_SCALE = 1_000_000
 
 /** Returns whether an unsigned 32-bit draw falls below a probability given in ppm. */
-export const below = (bits: number, ppm: number): boolean => bits < Math.floor((ppm * 4_294_967_296) / MILLION)
+export const isBelowPpm = (bits: number, ppm: number): boolean => bits < Math.floor((ppm * 4_294_967_296) / PPM_SCALE)
 
 const secondOf = (channel: Channel, atMs: SimMs): number => Math.floor((atMs - channel.sinceMs) / CHANNEL_MS)
-const drawOf = (channel: Channel, second: number): number =>
+const drawForSecond = (channel: Channel, second: number): number =>
   drawHashed(channel.seed, channel.purpose, channel.link, second)
 
 /**
@@ -25,17 +25,17 @@ const drawOf = (channel: Channel, second: number): number =>
  * a draw in between changes nothing. If p + r > 1, a draw in the overlap flips the state. The state thus follows from
  * the last draw outside the middle range and the flips since then.
  */
-export function isBad(channel: Channel, burst: Burst, atMs: SimMs): boolean {
-  const stays = MILLION - burst.rPpm
-  let turned = false
+export function isInBadState(channel: Channel, burst: BurstLoss, atMs: SimMs): boolean {
+  const stayBadPpm = PPM_SCALE - burst.rPpm
+  let isFlipped = false
   // The state during second n follows from the draws of the seconds 1 to n.
   for (let second = secondOf(channel, atMs); second > 0; second--) {
-    const bits = drawOf(channel, second)
-    const [toBad, fromBad] = [below(bits, burst.pPpm), !below(bits, stays)]
-    if (toBad && fromBad) turned = !turned
-    else if (toBad || fromBad) return toBad !== turned
+    const bits = drawForSecond(channel, second)
+    const [toBad, fromBad] = [isBelowPpm(bits, burst.pPpm), !isBelowPpm(bits, stayBadPpm)]
+    if (toBad && fromBad) isFlipped = !isFlipped
+    else if (toBad || fromBad) return toBad !== isFlipped
   }
-  return turned
+  return isFlipped
 }
 
 /**
@@ -43,8 +43,8 @@ export function isBad(channel: Channel, burst: Burst, atMs: SimMs): boolean {
  * `correlationPpm`, and otherwise draws afresh (a discrete autoregressive process: Jacobs and Lewis, 1978). With that
  * probability as p, draws k seconds apart have correlation p^k, and each has exactly the latency's distribution.
  */
-export function freshSecond(channel: Channel, correlationPpm: number, atMs: SimMs): number {
+export function lastRedrawSecond(channel: Channel, correlationPpm: number, atMs: SimMs): number {
   let second = secondOf(channel, atMs)
-  while (second > 0 && below(drawOf(channel, second), correlationPpm)) second--
+  while (second > 0 && isBelowPpm(drawForSecond(channel, second), correlationPpm)) second--
   return second
 }

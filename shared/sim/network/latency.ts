@@ -2,11 +2,11 @@
 // The inverse distribution functions are integer tables with integer interpolation, as in Linux's `tc netem`
 // (Hemminger, "Network emulation with NetEm", 2005).
 
-import { spread } from '../engine/random.ts'
+import { scaleToRange } from '../engine/random.ts'
 import { unreachable } from '../model/assert.ts'
-import { TRAVEL_MS_MAX } from '../model/limits.ts'
-import { halvingsOf, log2Of, normalOf, ONE, timesExp2 } from './fixed-point.ts'
-import type { LatencyShape, TailShape } from '../model/types.ts'
+import { LATENCY_MS_MAX } from '../model/limits.ts'
+import { exponentialQuantile, fixedLog2, normalQuantile, ONE, timesExp2 } from './fixed-point.ts'
+import type { LatencyDistribution, TailDistribution } from '../model/types.ts'
 
 /**
  * Quantiles of a log-normal distribution with median 1 and sigma 0.4, in units of 1/4096, at the probabilities 0,
@@ -32,27 +32,27 @@ export const LOG_NORMAL_QUANTILES: readonly number[] = [
 /** Interpolates `table` at the probability `bits` / 2^32 and multiplies by `scale` / 4096, in integer arithmetic. */
 function quantile(table: readonly number[], bits: number, scale: number): number {
   const cell = bits >>> 24
-  const within = (bits >>> 8) & 0xffff
+  const fraction = (bits >>> 8) & 0xffff
   const low = table[cell] as number
   const high = table[cell + 1] as number
-  const times65536 = low * 65_536 + (high - low) * within
+  const times65536 = low * 65_536 + (high - low) * fraction
   return Math.floor((times65536 * scale) / 268_435_456)
 }
 
 /** Returns the one-way latency, in integer ms, for an unsigned 32-bit draw. */
-export function latencyMs(shape: LatencyShape, bits: number): number {
+export function sampleLatencyMs(shape: LatencyDistribution, bits: number): number {
   switch (shape.shape) {
     case 'constant':
       return shape.ms
     case 'uniform':
-      return spread(bits, shape.leastMs, shape.mostMs)
+      return scaleToRange(bits, shape.leastMs, shape.mostMs)
     case 'log-normal': {
       const ms = quantile(LOG_NORMAL_QUANTILES, bits, shape.medianMs)
       return ms < shape.leastMs ? shape.leastMs : ms > shape.mostMs ? shape.mostMs : ms
     }
     case 'tail': {
-      const ms = tailMs(shape.of, shape.medianMs, shape.spreadMs, bits)
-      return ms < 0 ? 0 : ms > TRAVEL_MS_MAX ? TRAVEL_MS_MAX : ms
+      const ms = sampleTailMs(shape.of, shape.medianMs, shape.spreadMs, bits)
+      return ms < 0 ? 0 : ms > LATENCY_MS_MAX ? LATENCY_MS_MAX : ms
     }
     default:
       return unreachable(shape)
@@ -70,22 +70,25 @@ const SPREAD_HALVINGS = 1_736_476
  * standard normal quantile, and e its number of halvings above the median, in units of `SPREAD_HALVINGS`. Then normal
  * is m + s z, exponential m + s e, log-normal m (1 + s/m)^z, and Pareto m (1 + s/m)^e.
  */
-function tailMs(of: TailShape, medianMs: number, spreadMs: number, bits: number): number {
+function sampleTailMs(of: TailDistribution, medianMs: number, spreadMs: number, bits: number): number {
   switch (of) {
     case 'normal':
-      return medianMs + Math.floor((spreadMs * normalOf(bits)) / 65_536)
+      return medianMs + Math.floor((spreadMs * normalQuantile(bits)) / 65_536)
     case 'exponential':
-      return medianMs + Math.floor((spreadMs * (halvingsOf(bits) - ONE)) / SPREAD_HALVINGS)
+      return medianMs + Math.floor((spreadMs * (exponentialQuantile(bits) - ONE)) / SPREAD_HALVINGS)
     case 'log-normal':
-      return timesExp2(medianMs, Math.floor((growth(medianMs, spreadMs) * normalOf(bits)) / 65_536))
+      return timesExp2(medianMs, Math.floor((logSpreadRatio(medianMs, spreadMs) * normalQuantile(bits)) / 65_536))
     case 'pareto':
-      return timesExp2(medianMs, Math.floor((growth(medianMs, spreadMs) * (halvingsOf(bits) - ONE)) / SPREAD_HALVINGS))
+      return timesExp2(
+        medianMs,
+        Math.floor((logSpreadRatio(medianMs, spreadMs) * (exponentialQuantile(bits) - ONE)) / SPREAD_HALVINGS),
+      )
     default:
       return unreachable(of)
   }
 }
 
 /** Returns log2(1 + spread/median) in fixed point. */
-function growth(medianMs: number, spreadMs: number): number {
-  return medianMs === 0 ? 0 : log2Of(medianMs + spreadMs) - log2Of(medianMs)
+function logSpreadRatio(medianMs: number, spreadMs: number): number {
+  return medianMs === 0 ? 0 : fixedLog2(medianMs + spreadMs) - fixedLog2(medianMs)
 }

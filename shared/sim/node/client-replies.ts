@@ -1,5 +1,5 @@
-import { HOPS_MAX } from '../model/limits.ts'
-import { schedule, nodeAt, since, emitAt, emit } from '../engine/context.ts'
+import { REDIRECTS_MAX } from '../model/limits.ts'
+import { schedule, nodeAt, predecessorsOf, emitAt, emit } from '../engine/context.ts'
 import type { Rng } from '../model/scenario.ts'
 import type { SimulatedClient, Outgoing } from '../model/world.ts'
 import type { Run } from '../model/run.ts'
@@ -12,19 +12,19 @@ export const requestIdOf = (client: number, n: number): RequestId => `c${client}
 const clientOf = (request: RequestId): number => Number(request.slice(1, request.indexOf('/')))
 
 /** Returns the client's outstanding request if it has this id, or null if the client no longer waits for it. */
-export function openOf(run: Run, request: RequestId): SimulatedClient['open'] {
+export function findPendingRequest(run: Run, request: RequestId): SimulatedClient['pending'] {
   const client = clientOf(request)
-  const { open } = run.world.clients[client] as SimulatedClient
-  return open !== null && requestIdOf(client, open.n) === request ? open : null
+  const { pending } = run.world.clients[client] as SimulatedClient
+  return pending !== null && requestIdOf(client, pending.n) === request ? pending : null
 }
 
 export const clientRng = (run: Run, client: number): Rng => run.clientRngs[client] as Rng
 
 /** Closes the client's request and schedules its next one after a random think time. */
-export function rest(run: Run, client: number): void {
+export function finishRequest(run: Run, client: number): void {
   const state = run.world.clients[client] as SimulatedClient
-  state.open = null
-  const [min, max] = run.mission.workload.gapMs(run.world.settings.level)
+  state.pending = null
+  const [min, max] = run.mission.workload.thinkTimeMs(run.world.settings.level)
   schedule(run, run.world.nowMs + clientRng(run, client).between('rest', String(state.n), min, max), {
     kind: 'ask',
     client,
@@ -32,41 +32,41 @@ export function rest(run: Run, client: number): void {
 }
 
 /** Passes a reply or a redirect to the client. Does nothing if the request has timed out. */
-export function depart(run: Run, seat: number, out: Exclude<Outgoing, { kind: 'send' }>): void {
-  const open = openOf(run, out.request)
-  if (open === null) return
+export function sendToClient(run: Run, seat: number, out: Exclude<Outgoing, { kind: 'send' }>): void {
+  const pending = findPendingRequest(run, out.request)
+  if (pending === null) return
   const client = clientOf(out.request)
   const state = run.world.clients[client] as SimulatedClient
   const node = nodeAt(run, seat)
-  const head = {
+  const common = {
     n: 0,
     atMs: 0,
     node: node.self.id,
     request: out.request,
     customer: client,
-    local: out.local,
-    before: since(node),
+    local: out.localNumber,
+    before: predecessorsOf(node),
     because: [],
   }
   if (out.kind === 'reply') {
     state.lastFact = emitAt(run, node, {
-      ...head,
+      ...common,
       kind: 'replied',
       reply: out.reply,
-      tookMs: run.world.nowMs - open.startedMs,
+      tookMs: run.world.nowMs - pending.startedMs,
     })
-    state.knows = seat
-    const carried = run.mission.workload.carries?.(out.reply) ?? null
-    if (carried !== null) state.carried = carried
-    rest(run, client)
+    state.preferredSeat = seat
+    const session = run.mission.workload.sessionFrom?.(out.reply) ?? null
+    if (session !== null) state.session = session
+    finishRequest(run, client)
     return
   }
-  state.lastFact = emitAt(run, node, { ...head, kind: 'redirected', to: run.ids[out.to] as NodeId })
-  state.knows = out.to
-  open.seat = null
-  open.local = null
-  open.hop++
-  if (open.hop > HOPS_MAX) {
+  state.lastFact = emitAt(run, node, { ...common, kind: 'redirected', to: run.ids[out.to] as NodeId })
+  state.preferredSeat = out.to
+  pending.seat = null
+  pending.localNumber = null
+  pending.hop++
+  if (pending.hop > REDIRECTS_MAX) {
     // The client gives up on a redirect loop.
     emit(run, {
       n: 0,
@@ -79,13 +79,13 @@ export function depart(run: Run, seat: number, out: Exclude<Outgoing, { kind: 's
       before: [state.lastFact],
       because: [],
     })
-    state.knows = null
-    rest(run, client)
+    state.preferredSeat = null
+    finishRequest(run, client)
   } else
     schedule(run, run.world.nowMs + (run.mission.workload.redirectMs ?? DEFAULT_REDIRECT_MS), {
       kind: 'arrive',
       client,
-      n: open.n,
+      n: pending.n,
       seat: out.to,
     })
 }

@@ -3,25 +3,25 @@
 // answered with probability `stickyPercent`, and otherwise continues round-robin. Fully sticky clients would never
 // notice a stale leader, and a random choice would leave some nodes without a request for minutes.
 
-import { rest, clientRng, requestIdOf, openOf } from './client-replies.ts'
+import { finishRequest, clientRng, requestIdOf, findPendingRequest } from './client-replies.ts'
 import { clockAt } from '../engine/clock.ts'
 import { createRng } from '../engine/dice.ts'
-import { HELD_MAX, REQUESTS_WAITING_MAX } from '../model/limits.ts'
-import { emit, emitAt, nodeAt, schedule, since } from '../engine/context.ts'
+import { BACKLOG_MAX, PENDING_REQUESTS_MAX } from '../model/limits.ts'
+import { emit, emitAt, nodeAt, schedule, predecessorsOf } from '../engine/context.ts'
 import { rescheduleTimers } from './alarms.ts'
 import type { Run } from '../model/run.ts'
 import { handleEvent } from './node.ts'
-import { waits, putOff } from './backlog.ts'
+import { isPausedOrSlow, addToBacklog } from './backlog.ts'
 import type { NodeId } from '../model/types.ts'
 import type { SimulatedClient } from '../model/world.ts'
-import { positionOf } from '../model/shown/position.ts'
+import { findPosition } from '../model/shown/position.ts'
 
 /** Returns the seats that clients contact, in round-robin order. */
-function contactSeats({ ids, mission, cluster, seatOf }: Run): readonly number[] {
+function contactSeats({ ids, mission, cluster, seatById }: Run): readonly number[] {
   const { contactNodes } = mission.workload
   return contactNodes === undefined
     ? ids.map((_, seat) => seat)
-    : contactNodes(cluster.roles ?? {}).flatMap(id => seatOf.get(id) ?? [])
+    : contactNodes(cluster.roles ?? {}).flatMap(id => seatById.get(id) ?? [])
 }
 
 /** Starts a client's next request, at the node that last answered or at the next in turn. */
@@ -31,28 +31,28 @@ export function startRequest(run: Run, client: number): void {
   const n = ++state.n
   const seats = contactSeats(run)
   const { stickyPercent = 0 } = run.mission.workload
-  const isFaithful = n > seats.length && rng.between('sticky', String(n), 1, 100) <= stickyPercent
+  const isSticky = n > seats.length && rng.between('sticky', String(n), 1, 100) <= stickyPercent
   // The round-robin position depends only on the random draws, so it advances identically in a fork.
-  const turn = isFaithful ? state.turn : state.turn++
-  const next = seats[turn % seats.length] ?? 0
-  const staged = n === 1 ? positionOf(run.mission, run.world.settings.position)?.firstRequests?.[client] : undefined
-  const defaultSeat = isFaithful && state.knows !== null ? state.knows : next
-  const seat = staged === undefined ? defaultSeat : (run.seatOf.get(staged.node) ?? defaultSeat)
+  const roundRobinIndex = isSticky ? state.roundRobinIndex : state.roundRobinIndex++
+  const next = seats[roundRobinIndex % seats.length] ?? 0
+  const scripted = n === 1 ? findPosition(run.mission, run.world.settings.position)?.firstRequests?.[client] : undefined
+  const defaultSeat = isSticky && state.preferredSeat !== null ? state.preferredSeat : next
+  const seat = scripted === undefined ? defaultSeat : (run.seatById.get(scripted.node) ?? defaultSeat)
   const now = run.world.nowMs
   const { workload } = run.mission
-  const crowd = createRng(run.world.seed, 'crowd')
-  state.open = {
+  const sharedRng = createRng(run.world.seed, 'crowd')
+  state.pending = {
     n,
     operation:
-      staged?.operation ??
+      scripted?.operation ??
       workload.operation(
         client,
         n,
         rng,
-        state.carried ?? null,
+        state.session ?? null,
         nodeAt(run, 0).self.timings,
         run.cluster.roles ?? {},
-        crowd,
+        sharedRng,
       ),
     startedMs: now,
     deadlineMs: now + workload.deadlineMs,
@@ -60,22 +60,22 @@ export function startRequest(run: Run, client: number): void {
     fact: -1,
     queuedFact: null,
     seat: null,
-    local: null,
+    localNumber: null,
   }
   schedule(run, now + workload.deadlineMs, { kind: 'expire', client, n })
-  arriveRequest(run, client, n, seat)
+  deliverRequest(run, client, n, seat)
 }
 
 /** Delivers a request to a node. If the node is down or full, the client gives up and tries another node next time. */
-export function arriveRequest(run: Run, client: number, n: number, seat: number, waited = false): void {
+export function deliverRequest(run: Run, client: number, n: number, seat: number, fromBacklog = false): void {
   const state = run.world.clients[client] as SimulatedClient
-  const open = state.open
-  if (open === null || open.n !== n) return
+  const pending = state.pending
+  if (pending === null || pending.n !== n) return
   const node = nodeAt(run, seat)
   if (
-    !node.up ||
-    node.self.requests.length >= REQUESTS_WAITING_MAX ||
-    (!waited && waits(node) && node.held.length >= HELD_MAX)
+    !node.isUp ||
+    node.self.requests.length >= PENDING_REQUESTS_MAX ||
+    (!fromBacklog && isPausedOrSlow(node) && node.backlog.length >= BACKLOG_MAX)
   ) {
     const before = state.lastFact < 0 ? [] : [state.lastFact]
     const because = node.crashedBy === null ? [] : [node.crashedBy]
@@ -90,15 +90,15 @@ export function arriveRequest(run: Run, client: number, n: number, seat: number,
       before,
       because,
     })
-    state.knows = null
-    rest(run, client)
+    state.preferredSeat = null
+    finishRequest(run, client)
     return
   }
-  if (!waited && waits(node)) {
-    open.seat = seat
+  if (!fromBacklog && isPausedOrSlow(node)) {
+    pending.seat = seat
     // A redirected request already has a fact that marks its start.
-    if (open.hop === 0) {
-      open.queuedFact = emit(run, {
+    if (pending.hop === 0) {
+      pending.queuedFact = emit(run, {
         n: 0,
         atMs: 0,
         kind: 'asked',
@@ -106,49 +106,54 @@ export function arriveRequest(run: Run, client: number, n: number, seat: number,
         request: requestIdOf(client, n),
         customer: client,
         to: node.self.id,
-        operation: open.operation,
-        deadlineAtMs: open.deadlineMs,
+        operation: pending.operation,
+        deadlineAtMs: pending.deadlineMs,
         before: state.lastFact < 0 ? [] : [state.lastFact],
         because: [],
       })
-      state.lastFact = open.queuedFact
+      state.lastFact = pending.queuedFact
     }
-    putOff(run, seat, node, { kind: 'request', client, n })
+    addToBacklog(run, seat, node, { kind: 'request', client, n })
     return
   }
-  const local = ++node.requests
+  const localNumber = ++node.requestCount
   const atMs = clockAt(node.clock, run.world.nowMs)
-  open.seat = seat
-  open.local = local
-  const request = { n: local, operation: open.operation, atMs, deadlineAtMs: atMs + open.deadlineMs - run.world.nowMs }
+  pending.seat = seat
+  pending.localNumber = localNumber
+  const request = {
+    n: localNumber,
+    operation: pending.operation,
+    atMs,
+    deadlineAtMs: atMs + pending.deadlineMs - run.world.nowMs,
+  }
   node.self.requests.push(request)
-  node.requestIds[local] = requestIdOf(client, n)
-  open.fact = emitAt(run, node, {
+  node.requestIds[localNumber] = requestIdOf(client, n)
+  pending.fact = emitAt(run, node, {
     n: 0,
     atMs: 0,
     kind: 'requested',
     node: node.self.id,
     request: requestIdOf(client, n),
     customer: client,
-    local,
-    hop: open.hop,
-    operation: open.operation,
-    deadlineAtMs: open.deadlineMs,
-    before: since(node, state.lastFact),
-    because: open.queuedFact === null || open.hop > 0 ? [] : [open.queuedFact],
+    local: localNumber,
+    hop: pending.hop,
+    operation: pending.operation,
+    deadlineAtMs: pending.deadlineMs,
+    before: predecessorsOf(node, state.lastFact),
+    because: pending.queuedFact === null || pending.hop > 0 ? [] : [pending.queuedFact],
   })
   handleEvent(run, seat, { on: 'request', request })
 }
 
 /** Times out a request. A paused node notices only when it resumes, and a crashed node never does. */
-export function expire(run: Run, client: number, n: number): void {
+export function expireRequest(run: Run, client: number, n: number): void {
   const state = run.world.clients[client] as SimulatedClient
-  const open = state.open
-  if (open === null || open.n !== n) return
-  const node = open.seat === null ? null : nodeAt(run, open.seat)
-  const sees = node !== null && node.up && node.pausedAtMs === null && open.local !== null
-  if (sees) {
-    forget(run, open.seat as number, open.local as number)
+  const pending = state.pending
+  if (pending === null || pending.n !== n) return
+  const node = pending.seat === null ? null : nodeAt(run, pending.seat)
+  const nodeObserves = node !== null && node.isUp && node.pausedAtMs === null && pending.localNumber !== null
+  if (nodeObserves) {
+    removeRequest(run, pending.seat as number, pending.localNumber as number)
     emitAt(run, node, {
       n: 0,
       atMs: 0,
@@ -156,14 +161,14 @@ export function expire(run: Run, client: number, n: number): void {
       node: node.self.id,
       request: requestIdOf(client, n),
       customer: client,
-      local: open.local,
-      before: since(node),
+      local: pending.localNumber,
+      before: predecessorsOf(node),
       because: [],
     })
-    rescheduleTimers(run, open.seat as number)
+    rescheduleTimers(run, pending.seat as number)
   } else {
-    const began = open.fact < 0 ? open.queuedFact : open.fact
-    const before = began === null ? [] : [began]
+    const startFact = pending.fact < 0 ? pending.queuedFact : pending.fact
+    const before = startFact === null ? [] : [startFact]
     emit(run, {
       n: 0,
       atMs: 0,
@@ -176,15 +181,15 @@ export function expire(run: Run, client: number, n: number): void {
       because: [],
     })
   }
-  state.knows = null
-  rest(run, client)
+  state.preferredSeat = null
+  finishRequest(run, client)
 }
 
 /** Removes a pending request from a node. */
-function forget(run: Run, seat: number, local: number): void {
+function removeRequest(run: Run, seat: number, localNumber: number): void {
   const node = nodeAt(run, seat)
-  node.self.requests = node.self.requests.filter(one => one.n !== local)
-  delete node.requestIds[local]
+  node.self.requests = node.self.requests.filter(request => request.n !== localNumber)
+  delete node.requestIds[localNumber]
 }
 
 /**
@@ -194,8 +199,8 @@ function forget(run: Run, seat: number, local: number): void {
 export function dropExpired(run: Run, seat: number): void {
   const node = nodeAt(run, seat)
   for (const { n } of [...node.self.requests]) {
-    const name = node.requestIds[n]
-    const open = name === undefined ? null : openOf(run, name)
-    if (open === null || open.deadlineMs <= run.world.nowMs) forget(run, seat, n)
+    const requestId = node.requestIds[n]
+    const pending = requestId === undefined ? null : findPendingRequest(run, requestId)
+    if (pending === null || pending.deadlineMs <= run.world.nowMs) removeRequest(run, seat, n)
   }
 }

@@ -1,7 +1,7 @@
-import { bend, clockAt, offsetAt } from '../engine/clock.ts'
+import { adjustClock, clockAt, offsetAt } from '../engine/clock.ts'
 import type { ClockEffect } from '../model/fault.ts'
 import { DRIFT_PPM_MAX } from '../model/limits.ts'
-import { emitAt, nodeAt, since, wind } from '../engine/context.ts'
+import { emitAt, nodeAt, predecessorsOf, updateClockReading } from '../engine/context.ts'
 import { rescheduleTimers } from './alarms.ts'
 import type { Run } from '../model/run.ts'
 import type { FactNo } from '../model/types.ts'
@@ -21,15 +21,15 @@ function driftPpmAt(run: Run, seat: number): number {
 }
 
 /** Shifts a clock, sets its drift and reschedules the node's timers. Does nothing if the clock would not change. */
-function bendClock(run: Run, seat: number, byMs: number, driftPpm: number, because: readonly FactNo[]): void {
+function adjustNodeClock(run: Run, seat: number, byMs: number, driftPpm: number, because: readonly FactNo[]): void {
   const node = nodeAt(run, seat)
   const { nowMs } = run.world
   if (byMs === 0 && driftPpm === node.clock.driftPpm) return
   const before = offsetAt(node.clock, nowMs)
-  bend(node.clock, nowMs, byMs, driftPpm)
+  adjustClock(node.clock, nowMs, byMs, driftPpm)
   const offsetMs = offsetAt(node.clock, nowMs)
-  if (node.up && node.pausedAtMs === null) wind(run, node)
-  if (node.up && offsetMs < before) forgetAhead(run, node)
+  if (node.isUp && node.pausedAtMs === null) updateClockReading(run, node)
+  if (node.isUp && offsetMs < before) forgetFutureFirings(run, node)
   emitAt(run, node, {
     n: 0,
     atMs: 0,
@@ -38,7 +38,7 @@ function bendClock(run: Run, seat: number, byMs: number, driftPpm: number, becau
     byMs: offsetMs - before,
     offsetMs,
     driftPpm,
-    before: since(node),
+    before: predecessorsOf(node),
     because,
   })
   rescheduleTimers(run, seat)
@@ -48,25 +48,25 @@ function bendClock(run: Run, seat: number, byMs: number, driftPpm: number, becau
  * Forgets the timer firings that lie in the future after a clock was set back, so that new timers for those times can
  * fire. A timer that has fired and is still waiting for an action stays marked as fired.
  */
-function forgetAhead(run: Run, node: NodeWorld): void {
+function forgetFutureFirings(run: Run, node: NodeWorld): void {
   const clockMs = clockAt(node.clock, run.world.nowMs)
   const timers = run.mission.timers(node.self)
-  for (const [name, times] of Object.entries(node.fired))
-    node.fired[name] = times.filter(dueMs => dueMs <= clockMs || dueMs === timers[name])
+  for (const [name, times] of Object.entries(node.firedTimers))
+    node.firedTimers[name] = times.filter(dueMs => dueMs <= clockMs || dueMs === timers[name])
 }
 
 /** Applies the active faults to every clock, after a fault began or toggled. */
-export function bendClocks(run: Run, because: FactNo): void {
+export function applyClockFaults(run: Run, because: FactNo): void {
   for (let seat = 0; seat < run.ids.length; seat++) {
     let byMs = 0
     for (const fault of run.world.faults) {
       const effect = effectOn(run, fault, seat)
       if (effect === null) continue
       const shiftMs = effect.shiftMs ?? 0
-      byMs += shiftMs - (fault.bends[seat] ?? 0)
-      if (effect.shiftMs !== undefined) fault.bends[seat] = shiftMs
+      byMs += shiftMs - (fault.clockShiftsMs[seat] ?? 0)
+      if (effect.shiftMs !== undefined) fault.clockShiftsMs[seat] = shiftMs
     }
-    bendClock(run, seat, byMs, driftPpmAt(run, seat), [because])
+    adjustNodeClock(run, seat, byMs, driftPpmAt(run, seat), [because])
   }
 }
 
@@ -74,23 +74,23 @@ export function bendClocks(run: Run, because: FactNo): void {
  * Updates the clocks after faults have ended. A shift is reverted if the fault was healed or its effect sets
  * `revertsOnEnd`, as a strobe does. Other shifts and accumulated drift remain until `resetClocks`.
  */
-export function unbendClocks(run: Run, ended: readonly ActiveFault[], undone: boolean, because: FactNo): void {
+export function revertClockFaults(run: Run, ended: readonly ActiveFault[], isHealed: boolean, because: FactNo): void {
   for (let seat = 0; seat < run.ids.length; seat++) {
     let byMs = 0
     for (const fault of ended) {
       const effect = effectOn(run, fault, seat)
-      if (effect !== null && (undone || effect.returns === true)) byMs -= fault.bends[seat] ?? 0
+      if (effect !== null && (isHealed || effect.revertsOnEnd === true)) byMs -= fault.clockShiftsMs[seat] ?? 0
     }
-    bendClock(run, seat, byMs, driftPpmAt(run, seat), [because])
+    adjustNodeClock(run, seat, byMs, driftPpmAt(run, seat), [because])
   }
 }
 
 /** Resets every clock to its initial offset plus the shifts of the faults that are still active. */
-export function setClocks(run: Run): void {
+export function resetClocks(run: Run): void {
   for (let seat = 0; seat < run.ids.length; seat++) {
     const { clock } = nodeAt(run, seat)
-    let wantedMs = run.world.settings.clockOffsetsMs[seat] as number
-    for (const fault of run.world.faults) wantedMs += fault.bends[seat] ?? 0
-    bendClock(run, seat, wantedMs - offsetAt(clock, run.world.nowMs), clock.driftPpm, [])
+    let targetOffsetMs = run.world.settings.clockOffsetsMs[seat] as number
+    for (const fault of run.world.faults) targetOffsetMs += fault.clockShiftsMs[seat] ?? 0
+    adjustNodeClock(run, seat, targetOffsetMs - offsetAt(clock, run.world.nowMs), clock.driftPpm, [])
   }
 }

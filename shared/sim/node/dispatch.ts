@@ -1,76 +1,76 @@
 // Dispatches work to a node that is up. A healthy node handles each item at once. A paused or slow node queues it in a
 // backlog and handles it in order.
 
-import { waits, putOff, workLater } from './backlog.ts'
-import { arriveRequest } from './clients.ts'
-import { HELD_MAX } from '../model/limits.ts'
-import { click } from './student-action.ts'
-import { deliver, synced, handleEvent } from './node.ts'
+import { isPausedOrSlow, addToBacklog, scheduleProcessing } from './backlog.ts'
+import { deliverRequest } from './clients.ts'
+import { BACKLOG_MAX } from '../model/limits.ts'
+import { performStudentAction } from './student-action.ts'
+import { deliver, completeSync, handleEvent } from './node.ts'
 import { nodeAt } from '../engine/context.ts'
 import { rescheduleTimers } from './alarms.ts'
 import type { Run } from '../model/run.ts'
-import type { Held } from '../model/world.ts'
+import type { BacklogItem } from '../model/world.ts'
 
 /**
  * Handles an item now, or queues it if the node is paused or slow. A student's action is silently dropped if the
  * backlog is full. An fsync completion is never dropped, and the callers check the limit for messages and requests.
  */
-export function handOver(run: Run, seat: number, one: Held): void {
+export function dispatchToNode(run: Run, seat: number, item: BacklogItem): void {
   const node = nodeAt(run, seat)
-  if (!waits(node)) return handle(run, seat, one)
-  if (one.kind === 'act' && node.held.length >= HELD_MAX) return
-  putOff(run, seat, node, one)
+  if (!isPausedOrSlow(node)) return handle(run, seat, item)
+  if (item.kind === 'act' && node.backlog.length >= BACKLOG_MAX) return
+  addToBacklog(run, seat, node, item)
 }
 
-function handle(run: Run, seat: number, one: Held): void {
-  switch (one.kind) {
+function handle(run: Run, seat: number, item: BacklogItem): void {
+  switch (item.kind) {
     // The message has already reached the machine, so a partition that began since then does not affect it.
     case 'deliver':
-      return deliver(run, one.flight)
+      return deliver(run, item.packet)
     case 'act':
-      return click(run, seat, one.action)
+      return performStudentAction(run, seat, item.action)
     case 'request':
-      return arriveRequest(run, one.client, one.n, seat, true)
+      return deliverRequest(run, item.client, item.n, seat, true)
     case 'synced':
-      return one.boot === nodeAt(run, seat).boots ? synced(run, seat) : undefined
+      return item.restartCount === nodeAt(run, seat).restartCount ? completeSync(run, seat) : undefined
     case 'start':
-      return handleEvent(run, seat, { on: 'start', restarted: one.restarted })
+      return handleEvent(run, seat, { on: 'start', restarted: item.restarted })
   }
 }
 
 /**
  * Handles the first backlog item of a slow node. Ignores a stale event whose time no longer matches `processedAtMs`.
  */
-export function workNext(run: Run, seat: number): void {
+export function processNextItem(run: Run, seat: number): void {
   const node = nodeAt(run, seat)
-  if (node.workAtMs !== run.world.nowMs) return
-  node.workAtMs = null
-  const first = node.held.shift()
+  if (node.processedAtMs !== run.world.nowMs) return
+  node.processedAtMs = null
+  const first = node.backlog.shift()
   if (first === undefined) return
   handle(run, seat, first)
-  if (node.held.length > 0) workLater(run, seat, node)
+  if (node.backlog.length > 0) scheduleProcessing(run, seat, node)
 }
 
 /** Sets a node's processing time per item. At 0, a node that is not paused handles its whole backlog at once. */
-export function slowDown(run: Run, seat: number, workMs: number): void {
+export function setProcessingTime(run: Run, seat: number, processingMs: number): void {
   const node = nodeAt(run, seat)
-  if (node.workMs === workMs) return
-  node.workMs = workMs
-  if (workMs === 0 && node.pausedAtMs === null) {
-    node.workAtMs = null
-    drain(run, seat)
+  if (node.processingMs === processingMs) return
+  node.processingMs = processingMs
+  if (processingMs === 0 && node.pausedAtMs === null) {
+    node.processedAtMs = null
+    drainBacklog(run, seat)
   }
   rescheduleTimers(run, seat)
 }
 
 /** Handles the backlog in order: all at once, or item by item if the node is slow. */
-export function drain(run: Run, seat: number): void {
+export function drainBacklog(run: Run, seat: number): void {
   const node = nodeAt(run, seat)
-  if (node.workMs > 0) {
-    if (node.held.length > 0 && node.workAtMs === null) workLater(run, seat, node)
+  if (node.processingMs > 0) {
+    if (node.backlog.length > 0 && node.processedAtMs === null) scheduleProcessing(run, seat, node)
     return
   }
-  const held = node.held
-  node.held = []
-  for (const one of held) handle(run, seat, one)
+  const backlog = node.backlog
+  node.backlog = []
+  for (const item of backlog) handle(run, seat, item)
 }

@@ -1,22 +1,22 @@
-import { emitAt, nodeAt, schedule, since } from '../engine/context.ts'
-import { copyDisk } from '../engine/disk.ts'
+import { emitAt, nodeAt, schedule, predecessorsOf } from '../engine/context.ts'
+import { snapshotDisk } from '../engine/disk.ts'
 import type { Disk } from '../engine/disk.ts'
 import { fail } from '../model/assert.ts'
 import type { Run } from '../model/run.ts'
-import type { Out } from '../model/scenario.ts'
-import type { Shape } from '../model/types.ts'
+import type { Effects } from '../model/scenario.ts'
+import type { MissionTypes } from '../model/types.ts'
 import type { Outgoing } from '../model/world.ts'
 import { transmit } from '../network/send.ts'
-import { depart } from './client-replies.ts'
+import { sendToClient } from './client-replies.ts'
 
 /** Sends a message, reply or redirect now. The caller must have waited for any preceding fsync. */
-export function release(run: Run, seat: number, out: Outgoing): void {
+export function sendOutgoing(run: Run, seat: number, out: Outgoing): void {
   if (out.kind === 'send') transmit(run, seat, out.to, out.body)
-  else depart(run, seat, out)
+  else sendToClient(run, seat, out)
 }
 
 /** Sets cluster-wide parameters on all nodes. Crashed and paused nodes get the values too, but no `chosen` fact. */
-function choose(run: Run, seat: number, values: { readonly [name: string]: number }): void {
+function setParameters(run: Run, seat: number, values: { readonly [name: string]: number }): void {
   const { world } = run
   const before = nodeAt(run, seat).self.timings
   if (Object.entries(values).every(([name, value]) => before[name] === value)) return
@@ -27,7 +27,7 @@ function choose(run: Run, seat: number, values: { readonly [name: string]: numbe
   const decision = nodeAt(run, seat).lastFact
   for (const node of world.nodes) {
     node.self.timings = timings
-    if (node.up && node.pausedAtMs === null)
+    if (node.isUp && node.pausedAtMs === null)
       emitAt(run, node, {
         n: 0,
         atMs: 0,
@@ -35,50 +35,55 @@ function choose(run: Run, seat: number, values: { readonly [name: string]: numbe
         node: node.self.id,
         by,
         values,
-        before: since(node),
+        before: predecessorsOf(node),
         because: node.self.id === by ? [] : [decision],
       })
   }
 }
 
 /** Creates the interface through which a seat's actions send, reply and sync. Called once per seat. */
-export function outOf(run: Run, seat: number): Out<Shape> {
+export function createEffects(run: Run, seat: number): Effects<MissionTypes> {
   const node = nodeAt(run, seat)
-  const leave = (out: Outgoing): void => {
-    const { barriers } = node
+  const sendOrHold = (out: Outgoing): void => {
+    const { pendingSyncs } = node
     // Check the length first, because reading index -1 of an empty array is slow.
-    if (barriers.length === 0) release(run, seat, out)
-    else barriers[barriers.length - 1]?.out.push(out)
+    if (pendingSyncs.length === 0) sendOutgoing(run, seat, out)
+    else pendingSyncs[pendingSyncs.length - 1]?.out.push(out)
   }
   const seatOf = (to: string): number => {
-    const target = run.seatOf.get(to)
+    const target = run.seatById.get(to)
     if (target === undefined || target === seat) fail(`${node.self.id} cannot send to ${to}`)
     return target
   }
-  const takeRequest = (local: number): string => {
-    const at = node.self.requests.findIndex(one => one.n === local)
-    const id = node.requestIds[local]
-    if (at < 0 || id === undefined) fail(`request ${local} does not wait at ${node.self.id}`)
-    node.self.requests.splice(at, 1)
-    delete node.requestIds[local]
+  const takeRequest = (localNumber: number): string => {
+    const index = node.self.requests.findIndex(request => request.n === localNumber)
+    const id = node.requestIds[localNumber]
+    if (index < 0 || id === undefined) fail(`request ${localNumber} does not wait at ${node.self.id}`)
+    node.self.requests.splice(index, 1)
+    delete node.requestIds[localNumber]
     return id
   }
   return {
-    send: (to, message) => leave({ kind: 'send', to: seatOf(to), body: message }),
-    reply: (request, reply) => leave({ kind: 'reply', local: request.n, request: takeRequest(request.n), reply }),
+    send: (to, message) => sendOrHold({ kind: 'send', to: seatOf(to), body: message }),
+    reply: (request, reply) =>
+      sendOrHold({ kind: 'reply', localNumber: request.n, request: takeRequest(request.n), reply }),
     redirect: (request, to) =>
-      leave({ kind: 'redirect', local: request.n, request: takeRequest(request.n), to: seatOf(to) }),
-    choose: values => choose(run, seat, values),
+      sendOrHold({ kind: 'redirect', localNumber: request.n, request: takeRequest(request.n), to: seatOf(to) }),
+    choose: values => setParameters(run, seat, values),
     sync: () => {
-      node.barriers.push({
-        disk: copyDisk(
+      node.pendingSyncs.push({
+        disk: snapshotDisk(
           node.self.disk as Disk,
-          (node.barriers.at(-1)?.disk ?? node.syncedDisk) as Disk,
+          (node.pendingSyncs.at(-1)?.disk ?? node.syncedDisk) as Disk,
           run.mission.settled,
         ),
         out: [],
       })
-      schedule(run, run.world.nowMs + run.world.settings.syncMs, { kind: 'synced', seat, boot: node.boots })
+      schedule(run, run.world.nowMs + run.world.settings.syncMs, {
+        kind: 'synced',
+        seat,
+        restartCount: node.restartCount,
+      })
     },
   }
 }

@@ -2,32 +2,32 @@ import { clockAt } from '../engine/clock.ts'
 import { fail } from '../model/assert.ts'
 import { parseFields } from '../model/fields.ts'
 import type { RecordedAction } from '../model/inputs.ts'
-import { toInboxNumber, placeOf } from '../engine/inbox.ts'
-import { perform, refusalAt, refuse } from './node.ts'
-import type { Specs } from './node.ts'
-import { nodeAt, wind } from '../engine/context.ts'
+import { toInboxNumber, findInboxIndex } from '../engine/inbox.ts'
+import { perform, checkAction, refuse } from './node.ts'
+import type { ActionSpecs } from './node.ts'
+import { nodeAt, updateClockReading } from '../engine/context.ts'
 import { rescheduleTimers } from './alarms.ts'
 import type { Run } from '../model/run.ts'
 import type { Refusal } from '../model/refusals.ts'
-import type { Json, Shape } from '../model/types.ts'
+import type { Json, MissionTypes } from '../model/types.ts'
 import type { NodeWorld } from '../model/world.ts'
 
-type Local = { [name: string]: Json | undefined }
+type LocalAction = { [name: string]: Json | undefined }
 
 /**
  * Converts the global ids in a recorded action to the node's local numbers. Refuses if the message or request is gone.
  */
-export function localise(
+export function toLocalAction(
   node: NodeWorld,
   action: RecordedAction,
-): { ok: true; local: Local } | { ok: false; refusal: Refusal } {
-  const local: Local = { ...action }
+): { ok: true; local: LocalAction } | { ok: false; refusal: Refusal } {
+  const local: LocalAction = { ...action }
   if (action.letter !== undefined) {
     local['letter'] = toInboxNumber(node, action.letter)
     if (local['letter'] === undefined) return { ok: false, refusal: { code: 'letter-gone' } }
   }
   if (action.request !== undefined) {
-    const n = Object.keys(node.requestIds).find(one => node.requestIds[one] === action.request)
+    const n = Object.keys(node.requestIds).find(key => node.requestIds[key] === action.request)
     if (n === undefined) return { ok: false, refusal: { code: 'request-gone' } }
     local['request'] = Number(n)
   }
@@ -39,51 +39,57 @@ export function localise(
  * action, not when the student presses the button: the second of two quick clicks was made on a screen that did not yet
  * show the first.
  */
-export function machineFills(
+export function autofillFields(
   node: NodeWorld,
-  spec: Specs[string],
+  spec: ActionSpecs[string],
   { letter: message, request }: { readonly [name: string]: Json | undefined },
 ): { readonly [name: string]: Json } {
-  if (spec.fill === undefined || node.level === 'L0') return {}
-  return spec.fill(
+  if (spec.autofill === undefined || node.level === 'L0') return {}
+  return spec.autofill(
     node.self,
     node.self.inbox.find(({ n }) => n === message) ?? node.self.requests.find(({ n }) => n === request) ?? null,
   )
 }
 
 /** Performs a student's action on a running node, or emits `refused`. */
-export function click(run: Run, seat: number, action: RecordedAction): void {
+export function performStudentAction(run: Run, seat: number, action: RecordedAction): void {
   const node = nodeAt(run, seat)
-  wind(run, node)
-  const read = readClick(run, node, action)
-  if (!read.ok) return refuse(run, node, action as Json, read.refusal)
-  perform(run, seat, read.action, null)
+  updateClockReading(run, node)
+  const parsed = parseStudentAction(run, node, action)
+  if (!parsed.ok) return refuse(run, node, action as Json, parsed.refusal)
+  perform(run, seat, parsed.action, null)
   rescheduleTimers(run, seat)
 }
 
 /** Returns why the action would be refused if the node processed it now, or null. Has no side effects. */
-export function refusalOf(run: Run, seat: number, action: RecordedAction): Refusal | null {
+export function checkStudentAction(run: Run, seat: number, action: RecordedAction): Refusal | null {
   const node = nodeAt(run, seat)
-  if (!node.up) return { code: 'crashed' }
+  if (!node.isUp) return { code: 'crashed' }
   const self = { ...node.self, clockMs: clockAt(node.clock, run.world.nowMs) }
-  const read = readClick(run, node, action)
-  if (!read.ok) return read.refusal
+  const parsed = parseStudentAction(run, node, action)
+  if (!parsed.ok) return parsed.refusal
   const spec =
-    (run.mission.actions as Specs)[read.action.kind] ??
-    fail(`mission ${run.mission.id} has no action ${read.action.kind}`)
-  return refusalAt(self, spec, read.action, self.inbox[placeOf(self.inbox, read.action.letter ?? -1)])
+    (run.mission.actions as ActionSpecs)[parsed.action.kind] ??
+    fail(`mission ${run.mission.id} has no action ${parsed.action.kind}`)
+  return checkAction(self, spec, parsed.action, self.inbox[findInboxIndex(self.inbox, parsed.action.letter ?? -1)])
 }
 
 /** Resolves, completes and validates a recorded action for this node. */
-function readClick(
+function parseStudentAction(
   run: Run,
   node: NodeWorld,
   action: RecordedAction,
-): { ok: true; action: Shape['action'] } | { ok: false; refusal: Refusal } {
-  const spec = Object.hasOwn(run.mission.actions, action.kind) ? (run.mission.actions as Specs)[action.kind] : undefined
+): { ok: true; action: MissionTypes['action'] } | { ok: false; refusal: Refusal } {
+  const spec = Object.hasOwn(run.mission.actions, action.kind)
+    ? (run.mission.actions as ActionSpecs)[action.kind]
+    : undefined
   if (spec === undefined) return { ok: false, refusal: { code: 'unknown-action' } }
-  const found = localise(node, action)
-  if (!found.ok) return found
-  const parsed = parseFields(spec.fields, { ...machineFills(node, spec, found.local), ...found.local }, node.self)
-  return parsed.ok ? { ok: true, action: { ...parsed.value, kind: action.kind } as Shape['action'] } : parsed
+  const resolved = toLocalAction(node, action)
+  if (!resolved.ok) return resolved
+  const parsed = parseFields(
+    spec.fields,
+    { ...autofillFields(node, spec, resolved.local), ...resolved.local },
+    node.self,
+  )
+  return parsed.ok ? { ok: true, action: { ...parsed.value, kind: action.kind } as MissionTypes['action'] } : parsed
 }

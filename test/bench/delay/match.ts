@@ -1,4 +1,4 @@
-import { clockAt, trueClock } from '#shared/sim/engine/clock.ts'
+import { clockAt, createClock } from '#shared/sim/engine/clock.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import type { Seen } from '#shared/seat/visibility.ts'
@@ -53,7 +53,7 @@ export function match({ facts, clockOffsetsMs, pageEvents }: Observed, speed: nu
     else known.push({ atMs, doubtMs })
   }
   const takeTimestamp = (fact: FactOf<'sent'> | FactOf<'delivered'>): Stamp | null => {
-    const atMs = clockAt(trueClock(clockOffsetsMs[fact.node] ?? 0), fact.atMs)
+    const atMs = clockAt(createClock(clockOffsetsMs[fact.node] ?? 0), fact.atMs)
     return frames.get(keyOf(fact.node, { ...fact, atMs }))?.shift() ?? null
   }
   const sent = new Map<string, { fact: FactOf<'sent'>; from: Stamp | null }>()

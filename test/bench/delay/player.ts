@@ -1,4 +1,4 @@
-import type { Shape } from '#shared/sim/model/types.ts'
+import type { MissionTypes } from '#shared/sim/model/types.ts'
 import type { Seen } from '#shared/seat/visibility.ts'
 import type { Heard } from './bare-page.ts'
 
@@ -60,7 +60,7 @@ export class Player {
     }
   }
 
-  #read(messageId: number, body: Shape['message']): Click[] {
+  #read(messageId: number, body: MissionTypes['message']): Click[] {
     const term = 'term' in body && typeof body.term === 'number' ? body.term : 0
     if (term > this.#term) {
       this.#leads = false
@@ -74,7 +74,7 @@ export class Player {
     return [this.#click({ kind: 'grant', letter: messageId, durable: true })]
   }
 
-  #note(action: Shape['action']): void {
+  #note(action: MissionTypes['action']): void {
     if (action.kind === 'stand') {
       this.#term++
       this.#votes = 1

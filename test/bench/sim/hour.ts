@@ -2,7 +2,7 @@ import { faults } from '#shared/faults/index.ts'
 import { recordRound } from '#shared/recording/play-headless.ts'
 import { decodeRecording, encodeRecording, inputsOf } from '#shared/recording/format.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import { start } from '#shared/sim/simulation.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Sample } from './memory.ts'
 
 /**
@@ -32,7 +32,7 @@ const { header, entries } = read.recording
 
 let facts = 0
 const samples: Sample[] = []
-const sim = start(
+const sim = startSimulation(
   {
     mission,
     faults,

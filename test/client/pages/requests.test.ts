@@ -13,7 +13,7 @@ const within = (children: ComponentChildren): VNode<{ hot?: () => boolean }>[] =
   toChildArray(children).flatMap(one => (isValidElement(one) ? [one, ...within(one.props.children)] : []))
 
 test.each([true, false])("highlights a ticket's buttons unless it is early: %s", early => {
-  const ticket = { request: { n: 1, atMs: 0, deadlineAtMs: 9 }, hold: '', hot: true, early, choices: [] }
+  const ticket = { request: { n: 1, atMs: 0, deadlineAtMs: 9 }, waitReason: '', hot: true, isEarly: early, choices: [] }
   const given = {
     game: { student: { outcomes: { value: [] } } },
     desk: { view: {}, tickets: [ticket] },

@@ -78,7 +78,7 @@ test('a reload during a pause preserves its duration and the held button', async
     solo = await reloaded(solo)
     press(solo)
     expect(solo.game.student.asleepMs()).toBe(soFarMs)
-    expect(solo.link.sim.world.nodes[0]?.held.filter(({ kind }) => kind === 'act')).toHaveLength(1)
+    expect(solo.link.sim.world.nodes[0]?.backlog.filter(({ kind }) => kind === 'act')).toHaveLength(1)
     // Heartbeats are queued at the node too, but the page does not learn of them.
     expect(solo.game.hands.waiting()).toEqual([{ kind: 'suspect', peer: 'B' }])
     return

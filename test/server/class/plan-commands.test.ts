@@ -105,7 +105,7 @@ test('a restored cluster starts its faults at the same random times', () => {
   const chaos = [10_000, 40_000, 70_000].map((atMs): MissionStep => ({
     do: 'fault',
     atMs,
-    lateMs: 20_000,
+    jitterMs: 20_000,
     type: 'pause',
     params: { nodes: ['any'] },
     durationMs: 2_000,

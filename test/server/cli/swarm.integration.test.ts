@@ -194,7 +194,7 @@ test('--rules all reports no failure for correct rules and the known failure of 
   )
   expect(status).toBe(0)
   expect(out).toMatch(/^good +nothing +0\.0%/m)
-  for (const [rules, { breaks, misses }] of Object.entries(election.misconceptions))
+  for (const [rules, { violates: breaks, missesObjective: misses }] of Object.entries(election.misconceptions))
     expect(out).toMatch(new RegExp(`^${rules} +${breaks[0] ?? misses} .*\\d to \\d`, 'm'))
 })
 

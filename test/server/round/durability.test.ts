@@ -9,7 +9,7 @@ import { missionSteps } from '#shared/chaos/mission-plan.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { FactPacker } from '#shared/recording/compact-facts.ts'
 import type { PackedFact } from '#shared/recording/compact-facts.ts'
-import { isSame } from '#shared/sim/engine/disk.ts'
+import { isDeepEqual } from '#shared/sim/engine/disk.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import { memoryStore } from '../store/memory.ts'
@@ -230,7 +230,7 @@ function takenBack({ shown, acknowledged, durable }: Played, seed: number): stri
   const facts = restored.clusters[0]!.facts
   const wrong: string[] = []
   if (restored.running) wrong.push('it runs')
-  const differs = shown.findIndex((fact, n) => !isSame(fact, facts[n]))
+  const differs = shown.findIndex((fact, n) => !isDeepEqual(fact, facts[n]))
   if (differs >= 0) wrong.push(`fact ${differs} was ${shown[differs]!.kind}, is ${facts[differs]?.kind ?? 'not there'}`)
   const logged = new Set(durable.filter(one => one.author === 'somebody').map(one => one.clientSeq))
   for (const seq of acknowledged) if (!logged.has(seq)) wrong.push(`input ${seq} was acknowledged`)

@@ -2,8 +2,8 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { unpackedAll } from '#shared/recording/compact-facts.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import type { ActionSpec, Out, Mission } from '#shared/sim/model/scenario.ts'
-import type { Shape } from '#shared/sim/model/types.ts'
+import type { ActionSpec, Effects, Mission } from '#shared/sim/model/scenario.ts'
+import type { MissionTypes } from '#shared/sim/model/types.ts'
 import { classOf, done, serve, startRound, until } from '../harness/classroom.ts'
 import type { Served, TestPage } from '../harness/classroom.ts'
 import { dropFrames, framesOf, startRecordingFrames, textOf } from '../harness/frames.ts'
@@ -18,19 +18,21 @@ afterAll(dropFrames)
 let messagesSent = 0
 
 function planted(mission: Mission): Mission {
-  const spoken = (from: string, out: Out<Shape>): Out<Shape> => ({
+  const spoken = (from: string, out: Effects<MissionTypes>): Effects<MissionTypes> => ({
     ...out,
     send: (to, message) =>
-      out.send(to, { ...message, word: `zq-${from}>${to}-${++messagesSent}.` } as Shape['message']),
+      out.send(to, { ...message, word: `zq-${from}>${to}-${++messagesSent}.` } as MissionTypes['message']),
   })
   const actions = Object.fromEntries(
-    Object.entries(mission.actions as { [kind: string]: ActionSpec<Shape, Shape['action']> }).map(([kind, spec]) => [
-      kind,
-      {
-        ...spec,
-        perform: (self, action, out) => spec.perform(self, action, spoken(self.id, out)),
-      } satisfies ActionSpec<Shape, Shape['action']>,
-    ]),
+    Object.entries(mission.actions as { [kind: string]: ActionSpec<MissionTypes, MissionTypes['action']> }).map(
+      ([kind, spec]) => [
+        kind,
+        {
+          ...spec,
+          perform: (self, action, out) => spec.perform(self, action, spoken(self.id, out)),
+        } satisfies ActionSpec<MissionTypes, MissionTypes['action']>,
+      ],
+    ),
   )
   return {
     ...mission,

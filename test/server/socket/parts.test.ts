@@ -12,7 +12,7 @@ import { ClassLog, NotStored } from '#server/round/class-log.ts'
 import { Pace } from '#shared/classroom/sim-clock.ts'
 import { quietLogger } from '#server/socket/library-log.ts'
 import { patchOf as patchTo } from '#shared/seat/seat-view.ts'
-import { copyDisk } from '#shared/sim/engine/disk.ts'
+import { snapshotDisk } from '#shared/sim/engine/disk.ts'
 import type { Disk } from '#shared/sim/engine/disk.ts'
 import { StoreError } from '#server/store/types.ts'
 import type { NewRecord, Store } from '#server/store/types.ts'
@@ -66,7 +66,7 @@ const self = (inbox: readonly number[], requests: readonly number[], clockMs: nu
 })
 
 const patchOf = (before: Self, after: Self): Operation[] =>
-  patchTo(before, after, left => ({ ...after, disk: copyDisk(after.disk as Disk, left.disk as Disk) })).patch
+  patchTo(before, after, left => ({ ...after, disk: snapshotDisk(after.disk as Disk, left.disk as Disk) })).patch
 
 describe("the JSON patch of a node's state", () => {
   test('transforms the previous state into the new one', () => {

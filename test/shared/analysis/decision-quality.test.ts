@@ -157,9 +157,9 @@ describe('decision quality edge cases', () => {
 
   test('summarises the total counts and the first twelve mistakes', () => {
     const all = first({ who: 'idle', minutes: 20, chaos: true }, scenarios['quorum-store'])
-    const summary = qualitySummaryAt({ take: () => undefined, result: () => [all] }, all.seat)
+    const summary = qualitySummaryAt({ onFact: () => undefined, result: () => [all] }, all.seat)
     expect(all.offered - all.agreed).toBeGreaterThan(12)
-    expect(qualitySummaryAt({ take: () => undefined, result: () => [all] }, all.seat + 1)).toBeNull()
+    expect(qualitySummaryAt({ onFact: () => undefined, result: () => [all] }, all.seat + 1)).toBeNull()
     expect(summary).toEqual({
       offered: all.offered,
       agreed: all.agreed,

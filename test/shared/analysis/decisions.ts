@@ -11,9 +11,9 @@ import { actionOf } from '#shared/seat/action.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Rng, Rule, Mission } from '#shared/sim/model/scenario.ts'
-import { start } from '#shared/sim/simulation.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
-import type { Level, NodeEvent, Shape } from '#shared/sim/model/types.ts'
+import type { Level, NodeEvent, MissionTypes } from '#shared/sim/model/types.ts'
 import { changesOf, isOf } from './nights.ts'
 import { triggerOf } from '#shared/sim/model/types.ts'
 import { missionSteps } from '#shared/chaos/mission-plan.ts'
@@ -66,11 +66,11 @@ export function play(
     Array.from({ length: NODES }, (_, seat) => (seat < seats ? ('student' as const) : ('bot' as const))),
   )
   const changed = Object.fromEntries(
-    Object.entries(changes).map(([id, change]) => [id, { ...mission.rules[id], ...change } as Rule<Shape>]),
+    Object.entries(changes).map(([id, change]) => [id, { ...mission.rules[id], ...change } as Rule<MissionTypes>]),
   )
   const all = { ...mission.rules, ...belief?.replaces, ...changed }
   const own = Object.entries(all).filter(
-    (entry): entry is [string, Rule<Shape>] =>
+    (entry): entry is [string, Rule<MissionTypes>] =>
       entry[1] !== null &&
       !(who === 'idle' && isOf(entry[1], role)) &&
       (!mission.levels[level].includes(entry[0]) || entry[0] in (belief?.replaces ?? {})),
@@ -83,13 +83,13 @@ export function play(
   const watch = watchQuality(mission, () => sim)
   const leaders = watchLeaders(mission)
   const inputs: Input[] = []
-  const sim: Simulation = start(
+  const sim: Simulation = startSimulation(
     {
       mission,
       faults,
       sink: fact => {
-        leaders.take(fact)
-        watch.take(fact)
+        leaders.onFact(fact)
+        watch.onFact(fact)
         see(fact)
       },
     },
@@ -118,7 +118,12 @@ export function play(
     for (const { seat, event } of events.splice(0)) {
       for (const [, rule] of own) {
         const node = sim.world.nodes[seat]!
-        if (node.playedBy !== 'student' || !node.up || node.pausedAtMs !== null || !rule.on.includes(triggerOf(event)))
+        if (
+          node.playedBy !== 'student' ||
+          !node.isUp ||
+          node.pausedAtMs !== null ||
+          !rule.on.includes(triggerOf(event))
+        )
           continue
         const self = { ...node.self, clockMs: sim.self(seat).clockMs }
         if (!rule.when(self, event)) continue

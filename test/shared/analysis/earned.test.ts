@@ -25,7 +25,9 @@ describe.each(missions.map(one => [one.id, one] as const))('%s', (_id, mission) 
   })
 
   // A gamble that usually pays off needs many rounds to show its cost.
-  const gambles = Object.entries(mission.misconceptions).flatMap(([id, { breaks }]) => (breaks.length > 0 ? [id] : []))
+  const gambles = Object.entries(mission.misconceptions).flatMap(([id, { violates: breaks }]) =>
+    breaks.length > 0 ? [id] : [],
+  )
   test.each(NIGHTS > 100 ? gambles : [])('misconception "%s" does not score more than correct play', way => {
     expect(meanOf(mission, way, NIGHTS).total).toBeLessThanOrEqual(good)
   })
@@ -41,7 +43,7 @@ test('rewards a served client and penalises a wrong answer', () => {
     { kind: 'breached', severity: 'severe', before: [1], because: [] },
     { kind: 'breached', severity: 'minor', before: [0], because: [] },
   ]
-  facts.forEach((fact, n) => watch.take({ before: [], because: [], ...fact, n } as unknown as Fact))
+  facts.forEach((fact, n) => watch.onFact({ before: [], because: [], ...fact, n } as unknown as Fact))
   expect(watch.result(1_000)).toEqual({ right: 1, wrong: 1, wrongCosts: 7, forfeited: 0, total: -6, seats: [-6, 0, 0] })
 })
 
@@ -56,7 +58,7 @@ test('penalises a cascade of violations once, and never rewards a wrong answer',
     { ...violation, atMs: cascadeMs - 1, before: [1] },
     { ...violation, atMs: cascadeMs },
   ]
-  facts.forEach((fact, n) => watch.take({ before: [], because: [], ...fact, n } as unknown as Fact))
+  facts.forEach((fact, n) => watch.onFact({ before: [], because: [], ...fact, n } as unknown as Fact))
   expect(watch.result(cascadeMs)).toMatchObject({ right: 0, wrong: 2 })
 })
 
@@ -68,7 +70,7 @@ test('the reference score is a deterministic median close to what bots scored', 
   const rounds = Array.from({ length: 15 }, (_, n) => round(n + 1))
   const par = parOf(rounds)!
   const watch = watchEarned(election, recording.header)
-  for (const fact of replayed.facts) watch.take(fact)
+  for (const fact of replayed.facts) watch.onFact(fact)
   expect(parOf([])).toBeNull()
   expect(PAR_ROUNDS).toBe(100)
   expect(round(1)).toEqual(rounds[0])
@@ -108,7 +110,7 @@ test('penalises a stale read once even if it violates two invariants', () => {
     { kind: 'breached', claim: 'linearizable', severity: 'severe', because: [0, 1] },
     { kind: 'breached', claim: 'read-your-writes', severity: 'severe', because: [0, 1] },
   ]
-  facts.forEach((fact, n) => watch.take({ before: [], because: [], ...fact, n } as unknown as Fact))
+  facts.forEach((fact, n) => watch.onFact({ before: [], because: [], ...fact, n } as unknown as Fact))
   const earned = watch.result(1_000)
   expect(earned).toMatchObject({ right: 1, wrong: 1, seats: [1, -earned.wrongCosts, 0] })
 })
@@ -121,7 +123,7 @@ test('without clients, scores a seat by its share of correct beliefs minus its v
     { kind: 'acted', node: 'A', action: { kind: 'suspect', peer: 'C' } },
     { kind: 'breached', severity: 'severe', values: { node: 'B' } },
   ]
-  facts.forEach((fact, n) => watch.take({ before: [], because: [], atMs: 50_000, ...fact, n } as unknown as Fact))
+  facts.forEach((fact, n) => watch.onFact({ before: [], because: [], atMs: 50_000, ...fact, n } as unknown as Fact))
   const { seats, wrongCosts } = watch.result(100_000)
   expect(seats).toEqual([100, 75 - wrongCosts, 100])
 })
@@ -133,7 +135,7 @@ test('correct bots match the reference score when faults target the leader', () 
       recordRound(election, { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'default' }),
     )
     const watch = watchEarned(election, replayed.recording.header)
-    for (const fact of replayed.facts) watch.take(fact)
+    for (const fact of replayed.facts) watch.onFact(fact)
     return watch.result(replayed.endMs).total - parOf(seedsTo(7).map(parRounds(originOf(election, replayed, 0))))!.total
   })
   // If faults hit the same node ids instead, the bots would score six points less.
@@ -156,7 +158,7 @@ test('in heartbeat, never suspecting a peer loses a round with a long partition'
       more,
     })
     const watch = watchEarned(heartbeat, recording.header)
-    for (const fact of replay(recording).facts) watch.take(fact)
+    for (const fact of replay(recording).facts) watch.onFact(fact)
     return watch.result(180_000).total
   })
   expect(idle).toBeLessThan(good - 10)

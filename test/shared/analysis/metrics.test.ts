@@ -11,7 +11,7 @@ import { scenarios } from '#shared/missions/index.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { start } from '#shared/sim/simulation.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
 import { STEP_MS } from '#shared/missions/percentiles.ts'
 
 const mission = scenarios['election']!
@@ -122,7 +122,7 @@ describe('time series metrics', () => {
       const mission = scenarios[id] as Mission
       const settings = settingsFor(mission, 2, 5, 600_000, 'L2', ['bot', 'bot', 'bot', 'bot', 'bot'])
       const state = newMetrics(nodeIds(5))
-      const sim = start({ mission, faults, sink: fact => foldMetrics(state, fact, mission) }, 2, settings)
+      const sim = startSimulation({ mission, faults, sink: fact => foldMetrics(state, fact, mission) }, 2, settings)
       sim.submit({
         kind: 'fault',
         atMs: 60_000,

@@ -4,7 +4,7 @@ import { playRound, startOf } from '#shared/recording/play-headless.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { proposing } from '#shared/missions/paxos/rules.ts'
 import type { Rule, Mission } from '#shared/sim/model/scenario.ts'
-import type { Shape } from '#shared/sim/model/types.ts'
+import type { MissionTypes } from '#shared/sim/model/types.ts'
 
 /**
  * Degenerate strategies for a whole cluster, to measure what idling, refusing and gambling score. Rounds alternate
@@ -18,13 +18,13 @@ const NIGHT_MS = 300_000
 const turnAway = (kind: string): Changed => ({
   act: (_self, event) => (event.on === 'request' ? [{ kind, request: event.request.n }] : []),
 })
-type Changed = Partial<Rule<Shape>>
+type Changed = Partial<Rule<MissionTypes>>
 const never: Changed = { when: () => false }
 /** Fires a rule for every message that offers its action. */
 const onEvery = (mission: string, kind: string): Changed => ({
-  when: (self, event) => event.on === 'message' && scenarios[mission]!.actions[kind]!.offered(self, event.letter),
+  when: (self, event) => event.on === 'message' && scenarios[mission]!.actions[kind]!.isOffered(self, event.letter),
 })
-const isUnhandledMessage: Rule<Shape>['when'] = (_self, event) => event.on === 'message' && !event.letter.handled
+const isUnhandledMessage: Rule<MissionTypes>['when'] = (_self, event) => event.on === 'message' && !event.letter.handled
 /** Rules for `cap` that answer every withdrawal and every balance query at once with a fixed action. */
 const atTheBank = (withdraw: string, balance: string): { readonly [rule: string]: Changed } => ({
   ...Object.fromEntries(['borrow', 'say-sure', 'say-so-far', 'refuse'].map(id => [id, { when: () => false }])),
@@ -121,7 +121,7 @@ const agreeing: typeof refusing = {
     promise: { when: isUnhandledMessage },
     accept: { when: isUnhandledMessage },
     no: { when: () => false },
-    propose: { act: proposing((_highest, wish) => wish).act as Rule<Shape>['act'] },
+    propose: { act: proposing((_highest, wish) => wish).act as Rule<MissionTypes>['act'] },
   },
   sharding: {
     take: { when: (_self, event) => event.on === 'message' },
@@ -130,7 +130,7 @@ const agreeing: typeof refusing = {
   },
   lease: {
     // A worker that writes whenever it can, and holds the lock until it expires.
-    write: { when: self => scenarios['lease']!.actions['write']!.offered(self, null) },
+    write: { when: self => scenarios['lease']!.actions['write']!.isOffered(self, null) },
     release: { on: ['alarm over'] },
     grant: onEvery('lease', 'grant'),
     queue: never,
@@ -151,7 +151,8 @@ const agreeing: typeof refusing = {
 }
 
 /** Returns true if a rule belongs to `role`, or if no role is given. */
-export const isOf = (rule: Rule<Shape> | undefined, role?: string): boolean => role === undefined || rule?.role === role
+export const isOf = (rule: Rule<MissionTypes> | undefined, role?: string): boolean =>
+  role === undefined || rule?.role === role
 
 /** Returns `undefined` (the whole cluster), followed by the mission's roles. */
 export const playersOf = ({ lesson }: Mission): (string | undefined)[] => [
@@ -206,7 +207,7 @@ function earnedBy(
       rules: mission.misconceptions[way] === undefined ? 'good' : way,
       chaos,
     },
-    earned.take,
+    earned.onFact,
   )
   return earned.result(NIGHT_MS)
 }

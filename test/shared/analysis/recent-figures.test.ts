@@ -3,7 +3,7 @@ import { RECENT_MS, watchMetrics } from '#shared/analysis/recent-figures.ts'
 import { faults } from '#shared/faults/index.ts'
 import { settingsFor } from '#shared/recording/header.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import { start } from '#shared/sim/simulation.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
 
 const LATE_MS = 20 * 60_000
 
@@ -12,7 +12,7 @@ function lateIn(id: string) {
   const mission = scenarios[id]!
   const settings = settingsFor(mission, 7, 3, 2 * LATE_MS, 'L3', ['student', 'student', 'student'])
   const watch = watchMetrics(mission, { seed: 7, settings })
-  const sim = start({ mission, faults, sink: fact => watch.take(fact) }, 7, settings)
+  const sim = startSimulation({ mission, faults, sink: fact => watch.take(fact) }, 7, settings)
   const after = (ms: number) => {
     sim.runUntil(LATE_MS + ms)
     return watch.at(LATE_MS + ms)

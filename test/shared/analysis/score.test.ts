@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { playRound } from '#shared/recording/play-headless.ts'
 import { foldScore, newScore, publicScoreOf, SAFETY_COST, scoreOf } from '#shared/analysis/score.ts'
-import type { Draft, Fact, Severity } from '#shared/sim/model/facts.ts'
-import type { Need, Mission } from '#shared/sim/model/scenario.ts'
+import type { FactDraft, Fact, Severity } from '#shared/sim/model/facts.ts'
+import type { Dependency, Mission } from '#shared/sim/model/scenario.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { STEP_MS } from '#shared/missions/percentiles.ts'
 
@@ -12,7 +12,7 @@ const deadlineMs = 20_000
 type Loose = { [name: string]: unknown }
 /** Builds a fact, with defaults for the fields that the score ignores. */
 const at = (atMs: number, kind: Fact['kind'], rest: Loose = {}): Fact =>
-  ({ n: 0, atMs, kind, before: [], because: [], node: null, ...rest }) as unknown as Fact & Draft
+  ({ n: 0, atMs, kind, before: [], because: [], node: null, ...rest }) as unknown as Fact & FactDraft
 /** A request to a node that is paused or slow. */
 const queuedAt = (atMs: number, node: string) =>
   at(atMs, 'asked', {
@@ -59,7 +59,7 @@ const score = (...facts: Fact[]) => {
 }
 
 test('excuses a request to a partitioned node unless the nodes that it needs are reachable', () => {
-  const cutOff = (needs: Need) => {
+  const cutOff = (needs: Dependency) => {
     const state = newScore(ids)
     for (const fact of [cut(0, ['A', 'B']), requested(1_000, 'A'), expired(1_000 + deadlineMs)])
       foldScore(state, fact, { needs: () => needs })

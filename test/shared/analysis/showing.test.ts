@@ -62,7 +62,7 @@ test('the longest leaderless period matches sampling every 100 ms', () => {
     let run = 0
     let max = 0
     for (let ms = 0; ms <= endMs; ms += 100) {
-      for (let fact = facts[at]; fact !== undefined && fact.atMs <= ms; fact = facts[++at]) leaders.take(fact)
+      for (let fact = facts[at]; fact !== undefined && fact.atMs <= ms; fact = facts[++at]) leaders.onFact(fact)
       run = leaders.now().length === 0 ? run + 100 : 0
       max = Math.max(max, run)
     }

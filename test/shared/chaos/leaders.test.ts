@@ -54,7 +54,7 @@ const labelled = (override: (badge: Badge) => Partial<Badge>): Mission => ({
 test.each<[string, Mission]>([
   ['in Spanish', spanish],
   ['with the term written out', labelled(({ tab }) => ({ tab: `Mandato ${tab.slice(1)}` }))],
-  ['with no word on any node', labelled(() => ({ tab: '', summary: '', pennant: false, fill: 'empty' }))],
+  ['with no word on any node', labelled(() => ({ tab: '', summary: '', isLeader: false, fill: 'empty' }))],
 ])('the leader selector picks the same nodes %s', (_how, mission) => {
   for (const seed of SEEDS) expect(played(mission, seed), `seed ${seed}`).toEqual(played(english, seed))
 })

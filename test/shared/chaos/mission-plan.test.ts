@@ -25,7 +25,7 @@ describe.each(Object.entries(scenarios))('default fault plan of %s', (_, mission
 
   test('delays each step by every whole second up to `jitterMs` and changes nothing else', () => {
     const plans = seeds.map(seed => planOf(seed))
-    for (const [place, { lateMs = 0, ...step }] of mission.chaos.entries()) {
+    for (const [place, { jitterMs: lateMs = 0, ...step }] of mission.chaos.entries()) {
       const allowed = Array.from({ length: lateMs / 1_000 + 1 }, (_, second) => step.atMs + 1_000 * second)
       expect(new Set(plans.map(plan => plan[place]?.atMs))).toEqual(new Set(allowed))
       expect({ ...plans[0]?.[place], atMs: step.atMs }).toEqual(step)

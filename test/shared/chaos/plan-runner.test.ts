@@ -10,7 +10,7 @@ import { drawBetween } from '#shared/sim/engine/random.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { PlanCondition, PlannedFault, PlanStep } from '#shared/sim/model/plan.ts'
-import { start } from '#shared/sim/simulation.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 
 const ids: readonly NodeId[] = ['A', 'B', 'C', 'D', 'E']
@@ -48,7 +48,7 @@ function play(
     const scene = {
       ids,
       leader: leader(nowMs),
-      world: { nowMs, seed, broken: broken(nowMs), faults: acting as unknown as Scene['world']['faults'] },
+      world: { nowMs, seed, violations: broken(nowMs), faults: acting as unknown as Scene['world']['faults'] },
     }
     for (const input of plan.look(scene)) {
       put.push(input)
@@ -235,7 +235,7 @@ const STEPS: readonly PlanStep[] = [
 function played(seed: number, disk: readonly Input[] = [], killedMs = 0, recalls = true): Input[] {
   const settings = botSettings(mission, { seed, nodes: 5, durationMs: DURATION_MS, rules: 'good', chaos: 'none' })
   const leaders = watchLeaders(mission)
-  const sim = start({ mission: mission, faults, sink: fact => leaders.take(fact) }, seed, settings)
+  const sim = startSimulation({ mission: mission, faults, sink: fact => leaders.onFact(fact) }, seed, settings)
   const plan = new RunningPlan(STEPS)
   const inputs: Input[] = []
   const submit = (input: Input): void => {

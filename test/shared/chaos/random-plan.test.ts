@@ -7,8 +7,8 @@ import { nodeIds } from '#shared/sim/create.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { FaultParams } from '#shared/sim/model/fault.ts'
 import { describeFaultRefusal } from '#shared/describe/refusals.ts'
-import { notAllowed, wrongDuration, wrongParams } from '#shared/sim/fault-check.ts'
-import type { ChaosLimits, Mission } from '#shared/sim/model/scenario.ts'
+import { checkFaultAllowed, validateFaultDuration, validateFaultParams } from '#shared/sim/fault-check.ts'
+import type { RandomFaultLimits, Mission } from '#shared/sim/model/scenario.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { engineMissions } from '../../missions.ts'
@@ -18,7 +18,12 @@ const UNTIL_MS = 180_000
 const SEEDS = 300
 
 /** Returns a description of everything in the plan that exceeds the limits. */
-function beyond(plan: readonly PlanStep[], limits: ChaosLimits, mission: Mission, ids: readonly NodeId[]): string[] {
+function beyond(
+  plan: readonly PlanStep[],
+  limits: RandomFaultLimits,
+  mission: Mission,
+  ids: readonly NodeId[],
+): string[] {
   const last = plan.at(-1)
   const wrong = last?.do === 'halt' && last.atMs === UNTIL_MS ? [] : ['it does not end with a halt']
   for (const step of plan.slice(0, -1)) {
@@ -34,9 +39,9 @@ function beyond(plan: readonly PlanStep[], limits: ChaosLimits, mission: Mission
       continue
     }
     const refusal =
-      wrongParams(fault, params, ids) ??
-      wrongDuration(fault, durationMs) ??
-      notAllowed(fault, params as FaultParams, mission)
+      validateFaultParams(fault, params, ids) ??
+      validateFaultDuration(fault, durationMs) ??
+      checkFaultAllowed(fault, params as FaultParams, mission)
     if (refusal !== null) wrong.push(describeFaultRefusal(refusal, registry))
     if (durationMs === null || atMs < FROM_MS || atMs + durationMs > UNTIL_MS) {
       wrong.push(`${type} is not over in time`)
@@ -134,7 +139,7 @@ describe('generateRandomPlan', () => {
         expect(facts.flatMap(fact => (fact.kind === 'fault-started' ? [fact.fault] : []))).toEqual(planned)
         expect(facts.filter(fact => fact.kind === 'fault-refused')).toEqual([])
         expect(sim.world.faults).toEqual([])
-        expect(sim.world.nodes.every(node => node.up && node.pausedAtMs === null)).toBe(true)
+        expect(sim.world.nodes.every(node => node.isUp && node.pausedAtMs === null)).toBe(true)
       }
     }
   })

@@ -92,7 +92,7 @@ const planned = (place: number): fc.Arbitrary<PlannedFault> =>
         params: fc.record(
           Object.fromEntries(Object.entries(fault.fields).map(([name, field]) => [name, valueOf(field)])),
         ),
-        durationMs: fault.untilHealed
+        durationMs: fault.canLastUntilHealed
           ? fc.option(fc.integer({ min: 1, max: fault.durationMsMax }))
           : fc.integer({ min: 1, max: fault.durationMsMax }),
         when: fc.option(fc.oneof(...conditions), { nil: undefined }),

@@ -1,15 +1,15 @@
 import type { History, Operation } from '#shared/consistency/history.ts'
 import type { Json } from '#shared/sim/model/json.ts'
-import { finish } from '#shared/sim/engine/hash.ts'
+import { finalizeHash } from '#shared/sim/engine/hash.ts'
 
 /** A seeded generator of integers in [0, bound). */
 export type Random = (below: number) => number
 
 export function randomOf(seed: number): Random {
-  let n = finish(seed)
+  let n = finalizeHash(seed)
   return below => {
     n = (n + 0x9e3779b9) | 0
-    return Math.floor((finish(n) / 4_294_967_296) * below)
+    return Math.floor((finalizeHash(n) / 4_294_967_296) * below)
   }
 }
 

@@ -11,7 +11,7 @@ import type { Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { englishIn, putIn } from '../../english.ts'
 import { samplesOfActions, samplesOfFaults } from './refusals.ts'
-import { CAUGHT_HOW } from '#shared/sim/model/inputs.ts'
+import { INTERCEPT_MODES } from '#shared/sim/model/inputs.ts'
 
 /** Returns the mission without its own descriptions, so that only the generic text is used. */
 function general(mission: Mission): Mission {
@@ -49,7 +49,7 @@ const samples = {
   lost: (['loss', 'cut', 'crashed', 'corrupted', 'rate', 'overflow'] as const).map(reason => ({ ...mail, reason })),
   held: (['hold', 'rate', 'overtaken'] as const).map(why => ({ ...mail, why })),
   released: [{ ...mail, inMs: 5 }],
-  caught: CAUGHT_HOW.map(how => ({ ...mail, how, inMs: 5 })),
+  caught: INTERCEPT_MODES.map(how => ({ ...mail, how, inMs: 5 })),
   acted: [act],
   chosen: [{ by: 'C', values: { x: 3, y: 2 } }],
   refused: samplesOfActions.map(reason => ({ action: { kind: 'x' }, reason })),

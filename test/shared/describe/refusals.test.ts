@@ -54,7 +54,7 @@ describe('every refusal is a complete sentence in both languages', () => {
 })
 
 test('validation error keys are unique across faults', () => {
-  const keys = Object.values(registry).flatMap(({ invalid }) => Object.keys(invalid?.sentences ?? {}))
+  const keys = Object.values(registry).flatMap(({ validator: invalid }) => Object.keys(invalid?.sentences ?? {}))
   expect(keys.length).toBeGreaterThan(2)
   expect(new Set(keys).size).toBe(keys.length)
 })

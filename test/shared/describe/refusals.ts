@@ -1,5 +1,5 @@
 import { registry } from '#shared/faults/index.ts'
-import type { ActionRefusal, Expected, FaultRefusal } from '#shared/sim/model/refusals.ts'
+import type { ActionRefusal, ExpectedValue, FaultRefusal } from '#shared/sim/model/refusals.ts'
 
 /**
  * One sample for each refusal code, with values that both languages must mention. A missing code is a compile error.
@@ -9,7 +9,7 @@ const listed = <R extends { code: string }>(samples: EachOf<R>): R[] =>
   Object.entries(samples).map(([code, values]) => ({ code, ...(values as object) }) as R)
 
 const expected = [
-  ...listed<Expected>({
+  ...listed<ExpectedValue>({
     whole: { least: 5, most: 40, unit: 'ms' },
     'one-of': { options: ['C', 'D'] },
     letter: { kinds: ['vote', 'beat'] },
@@ -20,7 +20,7 @@ const expected = [
   { code: 'whole', least: 0, most: 100, unit: 'messages' },
   { code: 'whole', least: 0, most: 100, unit: '' },
   { code: 'nodes', nodes: ['B', 'C'], proper: true },
-] satisfies Expected[]
+] satisfies ExpectedValue[]
 const wrongValues = expected.map(one => ({ code: 'must-be' as const, name: 'x', expected: one }))
 const first = { name: 'x', expected: expected[0]! }
 
@@ -52,7 +52,7 @@ export const samplesOfFaults: readonly FaultRefusal[] = [
     'lost-writes': {},
   }),
   ...wrongValues,
-  ...Object.values(registry).flatMap(({ invalid }) =>
+  ...Object.values(registry).flatMap(({ validator: invalid }) =>
     Object.keys(invalid?.sentences ?? {}).map(why => ({ code: 'invalid' as const, why })),
   ),
 ]

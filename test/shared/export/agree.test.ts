@@ -10,10 +10,10 @@ import { formats } from '#shared/export/index.ts'
 import type { Round } from '#shared/export/format.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
 import { linearizable } from '#shared/invariants/replication/linearizable.ts'
-import type { ClusterInfo, Judge } from '#shared/sim/model/claim.ts'
+import type { ClusterInfo, Checker } from '#shared/sim/model/claim.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { HistorySpec, Rule, Mission } from '#shared/sim/model/scenario.ts'
-import type { Shape } from '#shared/sim/model/types.ts'
+import type { MissionTypes } from '#shared/sim/model/types.ts'
 import type { CheckReport } from '#server/cli/commands/check.ts'
 import { netsplit } from '../../server/cli/run.ts'
 import { roundOf, shop, textOf } from './shop.ts'
@@ -25,7 +25,7 @@ import { draws } from '../../draws.ts'
  * `netsplit check` on every export format.
  */
 
-const spec = shop.history as HistorySpec<Shape>
+const spec = shop.history as HistorySpec<MissionTypes>
 /**
  * How nodes serve requests. `careful`: only the first node holds the registers, and it replies after an fsync.
  * `careless`: it sometimes acknowledges a write without performing it. `alone`: every node serves from its own
@@ -91,7 +91,7 @@ function checkedShop(mode: ServingMode, values: number | null): Mission {
         : wish.kind === 'swap'
           ? { ...wish, from: low(wish.from), to: low(wish.to) }
           : wish
-    return reduced as unknown as Shape['operation']
+    return reduced as unknown as MissionTypes['operation']
   }
   return {
     ...shop,
@@ -216,7 +216,7 @@ describe('verdicts on a round agree', () => {
     expect(read.ok && whole(read.history)).toBe('violated')
     const reduced: string[] = []
     const invariant = linearizable(spec)
-    const judge: Judge = {
+    const judge: Checker = {
       nowMs: 0,
       reportViolation: key => {
         reduced.push(key)
@@ -228,7 +228,7 @@ describe('verdicts on a round agree', () => {
     for (const fact of facts)
       (
         invariant.folds[fact.kind] as
-          | ((state: unknown, fact: Fact, judge: Judge, cluster: ClusterInfo) => void)
+          | ((state: unknown, fact: Fact, judge: Checker, cluster: ClusterInfo) => void)
           | undefined
       )?.(state, fact, judge, cluster)
     expect(reduced).toEqual(['x 6'])

@@ -5,11 +5,11 @@ import { formats } from '#shared/export/index.ts'
 import { historyOf } from '#shared/export/history.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { HistorySpec, Mission } from '#shared/sim/model/scenario.ts'
-import type { Shape } from '#shared/sim/model/types.ts'
+import type { MissionTypes } from '#shared/sim/model/types.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { shop, textOf, wildRound } from './shop.ts'
 
-const spec = shop.history as HistorySpec<Shape>
+const spec = shop.history as HistorySpec<MissionTypes>
 const election = scenarios['election'] as Mission
 const json = (round: Parameters<typeof formats.json.write>[0]): string =>
   textOf(formats.json.write(round, { key: null }))

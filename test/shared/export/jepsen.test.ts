@@ -4,7 +4,7 @@ import { formats } from '#shared/export/index.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { HistorySpec, Mission } from '#shared/sim/model/scenario.ts'
-import type { Json, Shape } from '#shared/sim/model/types.ts'
+import type { Json, MissionTypes } from '#shared/sim/model/types.ts'
 import { historyComplaints, registerComplaints } from './accepts.ts'
 import { Keyword, readEdn, textOf as ednText } from './edn-reader.ts'
 import type { Edn } from './edn-reader.ts'
@@ -221,11 +221,11 @@ describe('Jepsen export contents', () => {
   }
   /** Returns the exported lines for one client that performs these operations on a model in sequence. */
   function linesOf(model: string, init: Json, things: readonly Plain[]): string[] {
-    const history: HistorySpec<Shape> = {
+    const history: HistorySpec<MissionTypes> = {
       model,
       init,
       call: operation => ({ ...(operation as unknown as { f: string; arg: Json }), key: null }),
-      answer: (_operation, reply) => {
+      response: (_operation, reply) => {
         const { status, result } = reply as unknown as Plain
         return { status, result }
       },
@@ -410,7 +410,7 @@ describe('Jepsen export contents', () => {
   test('parses back to the same clients, operations, keys, outcomes and order', () => {
     for (const seed of seeds) {
       const round = wildRound(shop, seed)
-      const { operations } = historyOf(round.facts, round.mission.history as HistorySpec<Shape>)
+      const { operations } = historyOf(round.facts, round.mission.history as HistorySpec<MissionTypes>)
       // Jepsen's format cannot distinguish a compare-and-set that did not match from a failure.
       const ours = operations.map(({ client, f, key, arg, status, result, call, ret }) => ({
         client,

@@ -1,6 +1,6 @@
 import type { Seed } from '#shared/sim/model/types.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import { request, peer } from '#shared/sim/model/fields.ts'
+import { requestField, peerField } from '#shared/sim/model/fields.ts'
 import { headerOf } from '#shared/recording/header.ts'
 import type { Round } from '#shared/export/format.ts'
 import type { Rule, Mission, Workload } from '#shared/sim/model/scenario.ts'
@@ -92,27 +92,27 @@ const own: Pick<
   refusals: {},
   actions: {
     serve: {
-      fields: { request: request() },
+      fields: { request: requestField() },
       label: () => 'Serve',
-      offered: () => true,
+      isOffered: () => true,
       perform(self, action, out) {
         const on = requested(self, action.request)
         if (on !== undefined) out.reply(on, serve(self.disk.held, on.operation))
       },
     },
     close: {
-      fields: { request: request() },
+      fields: { request: requestField() },
       label: () => 'Refuse',
-      offered: () => true,
+      isOffered: () => true,
       perform(self, action, out) {
         const on = requested(self, action.request)
         if (on !== undefined) out.reply(on, { kind: 'closed' })
       },
     },
     mumble: {
-      fields: { request: request() },
+      fields: { request: requestField() },
       label: () => 'Mumble',
-      offered: () => true,
+      isOffered: () => true,
       perform(self, action, out) {
         const on = requested(self, action.request)
         if (on !== undefined) {
@@ -122,9 +122,9 @@ const own: Pick<
       },
     },
     pass: {
-      fields: { request: request(), to: peer() },
+      fields: { request: requestField(), to: peerField() },
       label: () => 'Pass',
-      offered: () => true,
+      isOffered: () => true,
       perform(self, action, out) {
         const on = requested(self, action.request)
         if (on !== undefined) out.redirect(on, action.to)
@@ -136,7 +136,7 @@ const own: Pick<
   misconceptions: {},
   workload: {
     clientCount: () => 3,
-    gapMs: () => [200, 900],
+    thinkTimeMs: () => [200, 900],
     deadlineMs: 3_000,
     redirectMs: 50,
     stickyPercent: 50,
@@ -151,7 +151,7 @@ const own: Pick<
         : wish.kind === 'put'
           ? { f: 'write', key: wish.key, arg: wish.value }
           : { f: 'cas', key: wish.key, arg: [wish.from, wish.to] },
-    answer(_wish, reply) {
+    response(_wish, reply) {
       switch (reply.kind) {
         case 'closed':
           return { status: 'fail', result: undefined }

@@ -44,7 +44,7 @@ function anyBlow(id: string, type: string, next: (min: number, max: number) => n
         }
       }),
     )
-    if ((fault?.invalid?.check(params, IDS) ?? null) === null)
+    if ((fault?.validator?.check(params, IDS) ?? null) === null)
       return { id, type, params, lastsMs: next(500, Math.min(12_000, fault?.durationMsMax ?? 0)) }
   }
 }

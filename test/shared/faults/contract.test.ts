@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { faults, registry } from '#shared/faults/index.ts'
 import type { Fault } from '#shared/sim/model/fault.ts'
-import { notAllowed } from '#shared/sim/fault-check.ts'
+import { checkFaultAllowed } from '#shared/sim/fault-check.ts'
 import * as contract from './contract.ts'
 import { withPlanted } from './defined/definition.ts'
 import { definitions } from './defined/index.ts'
@@ -46,7 +46,8 @@ describe.each(Object.entries(registry))('%s', (id, fault: Fault) => {
   test('does not change earlier facts when it ends early', () => contract.ensurePastStays(registry, id, definition))
   test('refuses invalid parameters with an error message', () => contract.ensureRefuses(registry, id, definition))
   test('has complete sentences, presets and a valid default duration', () => {
-    for (const text of [fault.sentence(definition.sample), fault.composes]) expect(text).toMatch(/^[A-Z0-9].*\.$/)
+    for (const text of [fault.sentence(definition.sample), fault.compositionHelp])
+      expect(text).toMatch(/^[A-Z0-9].*\.$/)
     expect(fault.sentence(definition.sample)).not.toMatch(/undefined|NaN|null/)
     expect(fault.defaultDurationMs).toBeLessThanOrEqual(fault.durationMsMax)
     expect(fault.presets.length).toBeGreaterThan(0)
@@ -57,7 +58,7 @@ test('a mission without corruption, clock faults or power failures refuses exact
   const refused = Object.entries(registry)
     .filter(
       ([id, fault]) =>
-        notAllowed(fault, definitions[id as keyof typeof definitions].sample, {
+        checkFaultAllowed(fault, definitions[id as keyof typeof definitions].sample, {
           bentClocks: false,
           chaosLimits: {},
         }) !== null,
@@ -66,7 +67,7 @@ test('a mission without corruption, clock faults or power failures refuses exact
   expect(refused).toEqual(['corrupt', 'power-cut', 'clock-bump', 'clock-strobe', 'clock-drift'])
   const { corrupt } = faults
   expect(
-    notAllowed(
+    checkFaultAllowed(
       corrupt,
       { ...definitions.corrupt.sample, damage: 'caught by a checksum' },
       { bentClocks: false, chaosLimits: {} },

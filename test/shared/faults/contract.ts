@@ -3,7 +3,7 @@ import type { Fault, FaultField, FaultParams, FaultRegistry } from '#shared/sim/
 import { nodeIds } from '#shared/sim/create.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 import { describeFaultRefusal } from '#shared/describe/refusals.ts'
-import { reach, wrongParams } from '#shared/sim/fault-check.ts'
+import { computeFaultScope, validateFaultParams } from '#shared/sim/fault-check.ts'
 import type { Json, NodeId } from '#shared/sim/model/types.ts'
 import { bench } from '../sim/probe.ts'
 import { linksWhere } from './defined/definition.ts'
@@ -55,14 +55,14 @@ function examples(fault: Fault, { sample }: Definition): { params: FaultParams; 
 export function ensureReach(registry: FaultRegistry, type: string, definition: Definition): void {
   const fault = faultOf(registry, type)
   for (const { params, ids } of examples(fault, definition)) {
-    const wrong = wrongParams(fault, params, ids)
+    const wrong = validateFaultParams(fault, params, ids)
     ensure(
       wrong === null || ids.length < 4,
       `${JSON.stringify(params)} for ${ids.length} nodes: ${JSON.stringify(wrong)}`,
     )
     if (wrong === null)
       ensureEqual(
-        reach(fault, params, ids),
+        computeFaultScope(fault, params, ids),
         definition.touches(params, ids),
         `whom ${type} touches with ${JSON.stringify(params)}`,
       )
@@ -95,7 +95,7 @@ export function ensureTraces(registry: FaultRegistry, type: string, definition: 
     atMs: midMs,
     go: sim => {
       const showing = sim.world.nodes.filter(
-        ({ up, pausedAtMs, workMs }, seat) =>
+        ({ isUp: up, pausedAtMs, processingMs: workMs }, seat) =>
           !up || pausedAtMs !== null || workMs > 0 || sim.self(seat).clockMs !== clocks[seat],
       )
       ensureEqual(
@@ -170,7 +170,7 @@ export function ensureRefuses(registry: FaultRegistry, type: string, { sample }:
       ...wrongFor(field).map(value => ({ ...sample, [name]: value })),
     )
   }
-  const durations = [0, -1, 0.5, durationMsMax + 1, ...(fault.untilHealed ? [] : [null])]
+  const durations = [0, -1, 0.5, durationMsMax + 1, ...(fault.canLastUntilHealed ? [] : [null])]
   for (const [what, durationMs] of [
     ...params.map(one => [one, defaultDurationMs] as const),
     ...durations.map(ms => [sample as Json, ms] as const),
@@ -190,7 +190,7 @@ export function ensureRefuses(registry: FaultRegistry, type: string, { sample }:
     )
     ensureEqual(one.sim.world.faults, [], `${description} does not act`)
   }
-  for (const durationMs of [1, defaultDurationMs, durationMsMax, ...(fault.untilHealed ? [null] : [])]) {
+  for (const durationMs of [1, defaultDurationMs, durationMsMax, ...(fault.canLastUntilHealed ? [null] : [])]) {
     const one = bench({ registry, nodes: NODES })
     one.fault(100, 'f', type, sample, durationMs)
     ensureEqual(one.of('fault-started').length, 1, `${type} for ${durationMs} ms is not refused`)

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
-import type { ChaosLimits, Mission } from '#shared/sim/model/scenario.ts'
+import type { RandomFaultLimits, Mission } from '#shared/sim/model/scenario.ts'
 import { probe } from '../sim/probe.ts'
 import { ensureCalm, halted } from './halt.ts'
 import type { Halted, Stage } from './halt.ts'
@@ -11,7 +11,7 @@ import { engineMissions } from '../../missions.ts'
 /** Halts random plans of each mission. Within a second, no effect may remain except clock offsets. */
 
 const LEFT = draws({ test: 6, soak: 50 })
-const everything: ChaosLimits = Object.fromEntries(Object.keys(faults).map(id => [id, {}]))
+const everything: RandomFaultLimits = Object.fromEntries(Object.keys(faults).map(id => [id, {}]))
 /** Sends a message between two nodes twice a second. The bots reply. */
 const chatter: Stage['hands'] = (sim, fromMs, untilMs) => {
   for (let atMs = fromMs + 1; atMs < untilMs; atMs += 500) {

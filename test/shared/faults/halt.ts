@@ -7,9 +7,9 @@ import type { Seed } from '#shared/sim/model/types.ts'
 import type { Fact, FactKind } from '#shared/sim/model/facts.ts'
 import { cloneJson } from '#shared/sim/model/json.ts'
 import { CLOCK_START_MS } from '#shared/sim/model/limits.ts'
-import { plainMs } from '#shared/sim/network/links.ts'
-import type { ChaosLimits, Mission } from '#shared/sim/model/scenario.ts'
-import { resume, start } from '#shared/sim/simulation.ts'
+import { faultFreeLatencyMs } from '#shared/sim/network/links.ts'
+import type { RandomFaultLimits, Mission } from '#shared/sim/model/scenario.ts'
+import { resumeSimulation, startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import { ensure, ensureEqual } from './statistics.ts'
 import { ensureNothingLeft } from './traffic.ts'
@@ -31,7 +31,7 @@ export interface Halted {
 /** A mission, the limits of its random faults, and its players. */
 export interface Stage {
   mission: Mission
-  limits: ChaosLimits
+  limits: RandomFaultLimits
   /** Submits students' actions between two times. Bots act by themselves. */
   hands(sim: Simulation, fromMs: number, untilMs: number): void
   /** How long to observe after the halt. At least one message must be sent in that time. */
@@ -66,7 +66,7 @@ export function halted({ mission, limits, hands }: Stage, seed: Seed, left = fal
     'L2',
     Array.from({ length: nodes }, () => 'bot' as const),
   )
-  const sim = start({ mission, faults, sink: fact => facts.push(fact) }, seed, settings)
+  const sim = startSimulation({ mission, faults, sink: fact => facts.push(fact) }, seed, settings)
   const plan = new RunningPlan(monkeyPlan(seed, limits, sim.ids, ...PLAN_MS))
   const haltedMs = drawBetween(seed, 'halt', 0, 0, 15_000, 90_000)
   for (let atMs = plan.nextAtMs(); atMs !== null && atMs < haltedMs; atMs = plan.nextAtMs()) {
@@ -90,7 +90,7 @@ export function ensureCalm({ sim, facts, haltedMs }: Halted, { mission, hands, c
   ensure(refused === undefined, `the monkey asks for nothing that is refused: ${JSON.stringify(refused)}`)
   sim.runUntil(haltedMs + AFTER_MS)
   ensureNothingLeft(sim)
-  const twin = resume({ mission, faults }, cloneJson(sim.world))
+  const twin = resumeSimulation({ mission, faults }, cloneJson(sim.world))
   for (const one of [sim, twin]) {
     hands(one, haltedMs + AFTER_MS, haltedMs + TWINS_MS)
     one.runUntil(haltedMs + TWINS_MS)
@@ -114,7 +114,7 @@ function ensureBaseDelays(sim: Simulation, facts: readonly Fact[], haltedMs: num
   for (const fact of facts) {
     if (fact.kind !== 'sent' || fact.atMs <= haltedMs) continue
     sentAtMs.set(fact.message, fact.atMs)
-    const ms = plainMs(sim.world, fact.message)
+    const ms = faultFreeLatencyMs(sim.world, fact.message)
     ensure(
       fact.arrivals.length === 1 && fact.arrivals[0] === ms,
       `${fact.message} takes ${JSON.stringify(fact.arrivals)} ms, not ${ms}`,

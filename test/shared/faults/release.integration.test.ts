@@ -3,7 +3,7 @@ import { faults } from '#shared/faults/index.ts'
 import { settingsFor } from '#shared/recording/header.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { fork, start } from '#shared/sim/simulation.ts'
+import { forkSimulation, startSimulation } from '#shared/sim/simulation.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 
@@ -24,7 +24,7 @@ test('releases thousands of held messages quickly, in the order in which they we
       facts.push(fact)
     },
   }
-  const sim = start(
+  const sim = startSimulation(
     parts,
     7,
     settingsFor(
@@ -42,17 +42,17 @@ test('releases thousands of held messages quickly, in the order in which they we
   for (let n = 0; n < 5; n++) begin(`double ${n}`, 'duplicate', { ...links, share: 100 })
   sim.runUntil(UNTIL_MS)
   const copyOf = (one: { message: string; copy: number }): string => `${one.message} ${one.copy}`
-  const held = sim.world.parked.map(({ flight }) => copyOf(flight))
+  const held = sim.world.heldMessages.map(({ packet: flight }) => copyOf(flight))
   expect(held.length).toBeGreaterThan(5_000)
   const tookMs = Array.from({ length: TRIES }, () => {
-    const other = fork(parts, sim)
+    const other = forkSimulation(parts, sim)
     facts.length = 0
     // Measure CPU time, because other processes may share the machine.
     const before = process.cpuUsage()
     other.submit({ kind: 'halt', atMs: UNTIL_MS })
     const { user, system } = process.cpuUsage(before)
     expect(facts.flatMap(fact => (fact.kind === 'released' ? [copyOf(fact)] : []))).toEqual(held)
-    expect(other.world.parked).toEqual([])
+    expect(other.world.heldMessages).toEqual([])
     return (user + system) / 1_000
   })
   expect(Math.min(...tookMs)).toBeLessThan(RELEASE_MS_MAX)

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { registry } from '#shared/faults/index.ts'
 import { inSpanish } from '#shared/faults/spanish.ts'
-import type { Fault, FaultField, Preset } from '#shared/sim/model/fault.ts'
+import type { Fault, FaultField, FaultPreset } from '#shared/sim/model/fault.ts'
 import { resolve } from '#shared/chaos/targets.ts'
 import { choicesFor, defaultFormValues } from '#client/model/faults/form.ts'
 import { englishIn, putIn } from '../../english.ts'
@@ -19,7 +19,7 @@ function takes(field: FaultField): object {
 }
 
 /** Returns a preset's parameters, and whether a mission without a leader offers it. */
-const offered = ({ title: _title, unled, ...does }: Preset) => ({ ...does, unled: typeof unled })
+const offered = ({ title: _title, leaderlessTitle: unled, ...does }: FaultPreset) => ({ ...does, unled: typeof unled })
 
 test('the Spanish registry has the same faults in the same order', () =>
   expect(Object.keys(inSpanish)).toEqual(Object.keys(registry)))
@@ -30,10 +30,10 @@ describe.each(Object.entries(registry))('%s in Spanish', (type, fault: Fault) =>
 
   test('has the same effects, field constraints and preset parameters', () => {
     for (const part of ['link', 'node', 'clock', 'needs', 'phaseMs'] as const) expect(there[part]).toBe(fault[part])
-    expect([there.defaultDurationMs, there.durationMsMax, there.untilHealed]).toEqual([
+    expect([there.defaultDurationMs, there.durationMsMax, there.canLastUntilHealed]).toEqual([
       fault.defaultDurationMs,
       fault.durationMsMax,
-      fault.untilHealed,
+      fault.canLastUntilHealed,
     ])
     expect(Object.keys(there.fields)).toEqual(Object.keys(fault.fields))
     expect(Object.values(there.fields).map(takes)).toEqual(Object.values(fault.fields).map(takes))
@@ -43,7 +43,7 @@ describe.each(Object.entries(registry))('%s in Spanish', (type, fault: Fault) =>
   test('contains no English text', () => {
     const textsOf = (one: Fault): string[] => [
       one.title,
-      one.composes,
+      one.compositionHelp,
       one.sentence(params),
       ...one.presets.map(({ title }) => title),
       ...Object.values(one.fields).flatMap(field => [
@@ -84,7 +84,7 @@ describe.each(Object.entries(registry))('%s in Spanish', (type, fault: Fault) =>
       ['A', 'B', 'C', 'D', 'E'],
     ]) {
       for (const tried of [params, { bridge: 'A', side: ['A'] }, { bridge: 'A', side: ids.slice(1) }]) {
-        expect(there.invalid?.check(tried, ids)).toBe(fault.invalid?.check(tried, ids))
+        expect(there.validator?.check(tried, ids)).toBe(fault.validator?.check(tried, ids))
       }
     }
   })

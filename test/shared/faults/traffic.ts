@@ -1,6 +1,6 @@
 import type { FaultParams, FaultRegistry } from '#shared/sim/model/fault.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
-import { plainMs } from '#shared/sim/network/links.ts'
+import { faultFreeLatencyMs } from '#shared/sim/network/links.ts'
 import { bench } from '../sim/probe.ts'
 import type { Bench } from '../sim/probe.ts'
 import { ensure, ensureEqual } from './statistics.ts'
@@ -82,8 +82,21 @@ export function fatesByLink({ facts }: Bench): Map<string, string> {
 
 /** Checks that no fault, held message or backlog remains. Clocks may have an offset, but no drift. */
 export function ensureNothingLeft({ world }: Simulation): void {
-  ensureEqual([world.faults, world.parked, world.lanes], [[], [], {}], 'no fault, nothing kept back, no queue')
-  for (const { self, up, crashedBy, pausedAtMs, workMs, workAtMs, held, clock } of world.nodes) {
+  ensureEqual(
+    [world.faults, world.heldMessages, world.rateLimiters],
+    [[], [], {}],
+    'no fault, nothing kept back, no queue',
+  )
+  for (const {
+    self,
+    isUp: up,
+    crashedBy,
+    pausedAtMs,
+    processingMs: workMs,
+    processedAtMs: workAtMs,
+    backlog: held,
+    clock,
+  } of world.nodes) {
     ensureEqual(
       { up, crashedBy, pausedAtMs, workMs, workAtMs, held, drift: clock.driftPpm },
       { up: true, crashedBy: null, pausedAtMs: null, workMs: 0, workAtMs: null, held: [], drift: 0 },
@@ -100,7 +113,7 @@ export function ensureBase({ sim, of }: Bench, fromMs: number): void {
   const lost = new Set(of('lost').map(fact => fact.message))
   let seen = 0
   for (const fact of of('sent')) {
-    const ms = plainMs(sim.world, fact.message)
+    const ms = faultFreeLatencyMs(sim.world, fact.message)
     if (fact.atMs <= fromMs || fact.atMs + ms > sim.world.nowMs) continue
     seen++
     ensureEqual(

@@ -1,11 +1,11 @@
 import { createWorld } from '#shared/sim/create.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 import type { FaultParams, FaultRegistry } from '#shared/sim/model/fault.ts'
-import { fateOf, linkAt, linkTable } from '#shared/sim/network/links.ts'
-import type { CopyFate, Fate } from '#shared/sim/network/links.ts'
+import { drawSendOutcome, linkAt, buildLinkTable } from '#shared/sim/network/links.ts'
+import type { CopyOutcome, SendOutcome } from '#shared/sim/network/links.ts'
 import type { LinkTable } from '#shared/sim/model/run.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import type { LatencyShape, NodeId } from '#shared/sim/model/types.ts'
+import type { LatencyDistribution, NodeId } from '#shared/sim/model/types.ts'
 import type { World } from '#shared/sim/model/world.ts'
 import { probe } from '../sim/probe.ts'
 import { ensure } from './statistics.ts'
@@ -26,16 +26,16 @@ export interface Wire {
   ids: readonly NodeId[]
   table: LinkTable | null
   /** Returns the outcome of sending the message with this id at `atMs`. The default link is from seat 0 to seat 1. */
-  fate(message: string, atMs: number, from?: number, to?: number): Fate
+  fate(message: string, atMs: number, from?: number, to?: number): SendOutcome
   /** Returns the outcome of each copy of a message. Throws `Deviation` if the message is lost. */
-  copies(message: string, atMs: number, from?: number, to?: number): CopyFate[]
+  copies(message: string, atMs: number, from?: number, to?: number): CopyOutcome[]
 }
 
 /** Creates a network whose faults are active from the start. The base latency defaults to 0. */
 export function wireWith(
   registry: FaultRegistry,
   acting: readonly Acting[],
-  { nodes = 2, seed = 1, latency = { shape: 'constant', ms: 0 } as LatencyShape } = {},
+  { nodes = 2, seed = 1, latency = { shape: 'constant', ms: 0 } as LatencyDistribution } = {},
 ): Wire {
   const world: World = createWorld(probe as unknown as Mission, seed, {
     nodes,
@@ -57,14 +57,14 @@ export function wireWith(
     endsAtMs: null,
     fact: n,
     phase,
-    bends: {},
+    clockShiftsMs: {},
   }))
-  const table = linkTable(world, registry, ids)
-  const fate = (message: string, atMs: number, from = 0, to = 1): Fate => {
+  const table = buildLinkTable(world, registry, ids)
+  const fate = (message: string, atMs: number, from = 0, to = 1): SendOutcome => {
     const link = linkAt(table, nodes, from, to)
     if (link === null) throw new Error(`nothing acts on the link from ${ids[from]} to ${ids[to]}`)
     world.nowMs = atMs
-    return fateOf(world, link, message)
+    return drawSendOutcome(world, link, message)
   }
   return {
     ids,
@@ -82,7 +82,7 @@ export function wireWith(
 export function cutBy(registry: FaultRegistry, acting: Acting, nodes: number): string[] {
   const { ids, table } = wireWith(registry, [acting], { nodes })
   return ids.flatMap((from, a) =>
-    ids.flatMap((to, b) => ((linkAt(table, nodes, a, b)?.cut ?? null) === null ? [] : [`${from}>${to}`])),
+    ids.flatMap((to, b) => ((linkAt(table, nodes, a, b)?.partition ?? null) === null ? [] : [`${from}>${to}`])),
   )
 }
 

@@ -11,7 +11,7 @@ import { assert } from '#shared/sim/model/assert.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { resume } from '#shared/sim/simulation.ts'
+import { resumeSimulation } from '#shared/sim/simulation.ts'
 import type { World } from '#shared/sim/model/world.ts'
 import { play } from '../analysis/decisions.ts'
 import { draws } from '../../draws.ts'
@@ -203,7 +203,7 @@ describe.each(ids)('a fork of %s', id => {
       inputs.filter(input => input.kind === 'luck' || (input.kind === 'seat' && input.leaves !== undefined)),
     ).toHaveLength(2)
     for (const { world, inputs: done } of again.checkpoints) {
-      const sim = resume({ mission, faults }, JSON.parse(world) as World)
+      const sim = resumeSimulation({ mission, faults }, JSON.parse(world) as World)
       for (const input of inputs.slice(done)) sim.submit(input)
       expect(sim.digest()).toBe(again.digest)
     }

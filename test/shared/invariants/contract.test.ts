@@ -5,7 +5,7 @@ import * as shared from '#shared/invariants/index.ts'
 import { decodeRecording, encodeRecording } from '#shared/recording/format.ts'
 import { entryCheck } from '#shared/recording/validate.ts'
 import type { Invariant } from '#shared/sim/model/claim.ts'
-import { start } from '#shared/sim/simulation.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
 import { complaints, stepsApart } from './contract.ts'
 import type { Example } from './example.ts'
 import type { RunFacts, Recorded, Step } from './stage.ts'
@@ -75,7 +75,7 @@ function digestsOf({ mission, recording }: Recorded): { recorded: string | undef
   const read = decodeRecording(encodeRecording(recording), () => null, entryCheck(recording.header))
   if (!read.ok || read.damage !== null) throw new Error(read.ok ? (read.damage ?? '') : read.error)
   const { header, entries } = read.recording
-  const sim = start({ mission, faults }, header.seed, header.settings)
+  const sim = startSimulation({ mission, faults }, header.seed, header.settings)
   for (const entry of entries) if (entry.t === 'input') sim.submit(entry.input)
   return { recorded: entries.flatMap(entry => (entry.t === 'closed' ? [entry.digest] : []))[0], again: sim.digest() }
 }
@@ -104,7 +104,7 @@ const twice = (
       if (first !== fact.n) judge.reportViolation(note, witness(first, fact.n), { node: fact.node, text: text ?? '' })
     },
   },
-  trials: eachTries<string>({ acted: ({ node }) => node }),
+  coverage: eachTries<string>({ acted: ({ node }) => node }),
   sentence: v => `${v['node']} said ${v['text']} twice.`,
   ...change,
 })
@@ -145,7 +145,7 @@ describe('the contract detects faulty invariants', () => {
     expect(heard(twice({ init: () => ({ first: [] as unknown as Notes['first'] }) })).join()).toContain('no plain JSON')
   })
   test('an invariant that is violated without being exercised', () =>
-    expect(heard(twice({ trials: eachTries({}) }))).toEqual(['it broke, and nothing had tried it']))
+    expect(heard(twice({ coverage: eachTries({}) }))).toEqual(['it broke, and nothing had tried it']))
   test('an invariant that shares state between runs', () => {
     const shared: Notes = { first: {} }
     expect(heard(twice({ init: () => shared }))).not.toEqual([])

@@ -1,5 +1,5 @@
 import { sameJson } from '#shared/consistency/json.ts'
-import type { Invariant, ClusterInfo, Judge } from '#shared/sim/model/claim.ts'
+import type { Invariant, ClusterInfo, Checker } from '#shared/sim/model/claim.ts'
 import type { Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
 import { cloneJson } from '#shared/sim/model/json.ts'
 import type { FactNo, Json, SimMs } from '#shared/sim/model/types.ts'
@@ -26,11 +26,11 @@ export function judged(
   untilMs: SimMs,
   transformState: (state: unknown) => unknown = state => state,
 ): ReportedViolation[] {
-  const { init, folds, due, sentence } = invariant as unknown as Invariant<unknown>
+  const { init, folds, onCheckDue: due, sentence } = invariant as unknown as Invariant<unknown>
   const reported: ReportedViolation[] = []
   const looks: { atMs: SimMs; key: string }[] = []
   let nowMs = 0
-  const judge: Judge = {
+  const judge: Checker = {
     get nowMs() {
       return nowMs
     },
@@ -60,7 +60,7 @@ export function judged(
   for (const fact of facts) {
     pass(fact.atMs)
     const fold = folds[fact.kind] as
-      | ((state: unknown, fact: FactOf<FactKind>, judge: Judge, cluster: ClusterInfo) => void)
+      | ((state: unknown, fact: FactOf<FactKind>, judge: Checker, cluster: ClusterInfo) => void)
       | undefined
     // A fact without a handler leaves the state unchanged, so there is no need to transform it again.
     if (fold === undefined) continue
@@ -124,17 +124,17 @@ export const violationErrors = (invariant: Invariant, run: RunFacts, violation: 
 
 /** Returns whether the invariant was exercised before the violation. */
 function wasTried(
-  { trials: { init, folds, open } }: Invariant,
+  { coverage: { init, folds, pendingUntilMs: open } }: Invariant,
   { cluster, facts }: RunFacts,
   violation: Fact,
 ): boolean {
   const state = init(cluster)
   for (const fact of facts) {
     if (fact === violation) break
-    const judge: Judge = { nowMs: fact.atMs, reportViolation: () => undefined, checkAt: () => undefined }
+    const judge: Checker = { nowMs: fact.atMs, reportViolation: () => undefined, checkAt: () => undefined }
     ;(folds as { [kind: string]: ((...all: unknown[]) => void) | undefined })[fact.kind]?.(state, fact, judge, cluster)
   }
-  return state.tried > 0 || (open?.(state, cluster) ?? []).length > 0
+  return state.exercisedCount > 0 || (open?.(state, cluster) ?? []).length > 0
 }
 
 /**

@@ -21,7 +21,7 @@ import type { VectorStamped } from '#shared/invariants/causality/vector-exactnes
 import type { Invariant } from '#shared/sim/model/claim.ts'
 import { mixValue } from '#shared/sim/engine/digest.ts'
 import { draw } from '#shared/sim/engine/random.ts'
-import { finish, hashText } from '#shared/sim/engine/hash.ts'
+import { finalizeHash, hashText } from '#shared/sim/engine/hash.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { complaints } from './contract.ts'
 import { laid, shown } from './laid.ts'
@@ -364,7 +364,7 @@ describe('strong-convergence under hash collisions', () => {
     ).toEqual([])
   })
   test.each([
-    ['one hash', (text: string) => finish(mixValue(0, text))],
+    ['one hash', (text: string) => finalizeHash(mixValue(0, text))],
     ['the other hash', hashOf],
   ] as const)('distinguishes states if only %s collides', (_which, hash) => {
     const [one, other] = pairOf(hash)

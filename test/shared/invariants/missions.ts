@@ -1,6 +1,6 @@
 import { playRound, startOf } from '#shared/recording/play-headless.ts'
 import type { RoundPlan } from '#shared/recording/play-headless.ts'
-import { clusterOf } from '#shared/sim/create.ts'
+import { clusterInfoOf } from '#shared/sim/create.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { RunFacts } from './stage.ts'
@@ -9,5 +9,5 @@ import type { RunFacts } from './stage.ts'
 export function runMission(mission: Mission, plan: RoundPlan): RunFacts {
   const facts: Fact[] = []
   playRound(mission, plan, fact => facts.push(fact))
-  return { cluster: clusterOf(mission, startOf(plan)), facts }
+  return { cluster: clusterInfoOf(mission, startOf(plan)), facts }
 }

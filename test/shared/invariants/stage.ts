@@ -5,10 +5,10 @@ import type { Shows } from '#shared/invariants/common/observed.ts'
 import type { Invariant, ClusterInfo } from '#shared/sim/model/claim.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
-import { choice, durable, peer, request } from '#shared/sim/model/fields.ts'
+import { choiceField, durableField, peerField, requestField } from '#shared/sim/model/fields.ts'
 import type { Input, RecordedAction } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { start } from '#shared/sim/simulation.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Json, NodeId, RequestId, Settings, SimMs, Timings } from '#shared/sim/model/types.ts'
 
 /** All facts of a run, and its cluster. */
@@ -88,7 +88,7 @@ const read = (text: string): Json => JSON.parse(text) as Json
 /** Builds the mission for one script, with these invariants. */
 function puppets(invariants: { readonly [id: string]: Invariant }, steps: readonly Step[], stage: Stage = {}): Mission {
   const { asks = [], timings = {}, latencyMs = 100 } = stage
-  const text = choice('Text', textsOf(steps))
+  const text = choiceField('Text', textsOf(steps))
   const mission: Mission<Puppet> = {
     id: 'puppets',
     title: 'Puppets',
@@ -100,38 +100,40 @@ function puppets(invariants: { readonly [id: string]: Invariant }, steps: readon
     speed: () => 1,
     latency: { shape: 'constant', ms: latencyMs },
     state: () => ({ disk: { page: null }, memory: {} }),
-    messages: { told: { letter: 'T', family: 'order', name: 'TOLD', about: message => JSON.stringify(message.says) } },
+    messages: {
+      told: { letter: 'T', family: 'order', name: 'TOLD', subject: message => JSON.stringify(message.says) },
+    },
     arrive() {},
     actions: {
-      note: { fields: { text }, label: () => 'Note', offered: () => true, perform() {} },
+      note: { fields: { text }, label: () => 'Note', isOffered: () => true, perform() {} },
       tell: {
-        fields: { to: peer(), text },
+        fields: { to: peerField(), text },
         label: () => 'Tell',
-        offered: () => true,
+        isOffered: () => true,
         perform: (_self, action, out) => out.send(action.to, { kind: 'told', says: read(action.text) }),
       },
       write: {
-        fields: { text, durable: durable() },
+        fields: { text, durable: durableField() },
         label: () => 'Write',
-        offered: () => true,
+        isOffered: () => true,
         perform(self, action, out) {
           self.disk.page = read(action.text)
           if (action.durable) out.sync()
         },
       },
       answer: {
-        fields: { request: request(), text },
+        fields: { request: requestField(), text },
         label: () => 'Answer',
-        offered: () => true,
+        isOffered: () => true,
         perform(self, action, out) {
           const on = self.requests.find(one => one.n === action.request)
           if (on !== undefined) out.reply(on, { kind: 'answered', says: read(action.text) })
         },
       },
       pass: {
-        fields: { request: request(), to: peer() },
+        fields: { request: requestField(), to: peerField() },
         label: () => 'Pass on',
-        offered: () => true,
+        isOffered: () => true,
         perform(self, action, out) {
           const on = self.requests.find(one => one.n === action.request)
           if (on !== undefined) out.redirect(on, action.to)
@@ -144,7 +146,7 @@ function puppets(invariants: { readonly [id: string]: Invariant }, steps: readon
     misconceptions: {},
     workload: {
       clientCount: () => asks.length,
-      gapMs: () => [1_000, 1_000],
+      thinkTimeMs: () => [1_000, 1_000],
       deadlineMs: 3_600_000,
       redirectMs: 50,
       stickyPercent: 100,
@@ -153,11 +155,19 @@ function puppets(invariants: { readonly [id: string]: Invariant }, steps: readon
     pay: { wrongCosts: 0 },
     invariants,
     metrics: {},
-    view: () => ({ role: '', fill: 'empty', pennant: false, plate: [], peers: {}, ring: null, now: null }),
+    view: () => ({
+      role: '',
+      fill: 'empty',
+      isLeader: false,
+      statePanel: [],
+      peers: {},
+      countdown: null,
+      prompt: null,
+    }),
     describeMessage: () => ({ text: '', why: null, stale: false }),
-    describeRequest: () => ({ command: '', hold: '' }),
+    describeRequest: () => ({ command: '', waitReason: '' }),
     describeReply: () => '',
-    badge: () => ({ fill: 'empty', pennant: false, tab: '', summary: '' }),
+    badge: () => ({ fill: 'empty', isLeader: false, tab: '', summary: '' }),
     bentClocks: true,
     chaos: [],
     chaosLimits: {},
@@ -192,7 +202,7 @@ export function script(
   }
   const facts: Fact[] = []
   const inputs: Input[] = []
-  const sim = start({ mission, faults, sink: fact => facts.push(fact) }, 1, settings)
+  const sim = startSimulation({ mission, faults, sink: fact => facts.push(fact) }, 1, settings)
   const seatOf = (node: NodeId): number => ids.indexOf(node)
   const submit = (input: Input): void => {
     inputs.push(input)

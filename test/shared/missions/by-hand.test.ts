@@ -8,9 +8,9 @@ import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { RecordedAction } from '#shared/sim/model/inputs.ts'
 import type { ActionSpec, Mission } from '#shared/sim/model/scenario.ts'
-import { start } from '#shared/sim/simulation.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
-import type { Shape } from '#shared/sim/model/types.ts'
+import type { MissionTypes } from '#shared/sim/model/types.ts'
 import { startOf } from '#shared/recording/play-headless.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 
@@ -19,7 +19,7 @@ const MINUTE_MS = 60_000
 
 /** The smallest cluster of students at L3, where every rule runs and their numbers are all that they have. */
 function atL3(mission: Mission, seed = 4, sink: (fact: Fact) => void = () => undefined): Simulation {
-  const sim = start(
+  const sim = startSimulation(
     { mission, faults, sink },
     seed,
     settingsFor(
@@ -44,8 +44,8 @@ const act = (sim: Simulation, action: object): void =>
 const move = (sim: Simulation, { name, action }: Dial, value: number): void => act(sim, { ...action, [name]: value })
 /** What the number is now, whether or not it has a slider at the moment. */
 const valueOf = (mission: Mission, sim: Simulation, { name, action }: Dial): number | undefined => {
-  const specs: { readonly [kind: string]: ActionSpec<Shape, Shape['action']> } = mission.actions
-  return specs[action.kind]?.now?.(sim.self(SEAT), 'B')[name]
+  const specs: { readonly [kind: string]: ActionSpec<MissionTypes, MissionTypes['action']> } = mission.actions
+  return specs[action.kind]?.currentValues?.(sim.self(SEAT), 'B')[name]
 }
 
 describe.each(Object.keys(scenarios))('numbers of %s', id => {

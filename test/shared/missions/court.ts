@@ -1,8 +1,8 @@
 import type { Invariant, ClusterInfo } from '#shared/sim/model/claim.ts'
 import { nodeIds } from '#shared/sim/create.ts'
-import type { Draft, Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
+import type { FactDraft, Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import type { FactNo, Json, NodeId, Shape, SimMs } from '#shared/sim/model/types.ts'
+import type { FactNo, Json, NodeId, MissionTypes, SimMs } from '#shared/sim/model/types.ts'
 import { violationErrors } from '../invariants/contract.ts'
 
 interface Verdict {
@@ -21,13 +21,13 @@ interface Verdict {
 export interface Court {
   verdicts: Verdict[]
   /** Lays a fact before the claim and returns its number. */
-  lay(atMs: SimMs, draft: Draft): FactNo
+  lay(atMs: SimMs, draft: FactDraft): FactNo
   /** Lets time pass. */
   wait(untilMs: SimMs): void
-  says(atMs: SimMs, from: NodeId, to: NodeId, body: Shape['message'], arrivals?: number[]): FactNo
-  hears(atMs: SimMs, node: NodeId, from: NodeId, body: Shape['message']): FactNo
-  does<A extends Shape['action']>(atMs: SimMs, node: NodeId, action: A, on?: { message?: string }): FactNo
-  answers(atMs: SimMs, node: NodeId, reply: Shape['reply']): FactNo
+  says(atMs: SimMs, from: NodeId, to: NodeId, body: MissionTypes['message'], arrivals?: number[]): FactNo
+  hears(atMs: SimMs, node: NodeId, from: NodeId, body: MissionTypes['message']): FactNo
+  does<A extends MissionTypes['action']>(atMs: SimMs, node: NodeId, action: A, on?: { message?: string }): FactNo
+  answers(atMs: SimMs, node: NodeId, reply: MissionTypes['reply']): FactNo
   crashes(atMs: SimMs, node: NodeId): FactNo
   restarts(atMs: SimMs, node: NodeId): FactNo
   pauses(atMs: SimMs, node: NodeId): FactNo
@@ -84,11 +84,11 @@ export function court(mission: Mission, id: string, nodes = 5): Court {
       if (due === undefined) break
       checks.splice(checks.indexOf(due), 1)
       nowMs = Math.max(nowMs, due.atMs)
-      invariant.due?.(state, due.key, judge, cluster)
+      invariant.onCheckDue?.(state, due.key, judge, cluster)
     }
     nowMs = Math.max(nowMs, untilMs)
   }
-  const lay = (atMs: SimMs, draft: Draft): FactNo => {
+  const lay = (atMs: SimMs, draft: FactDraft): FactNo => {
     wait(atMs)
     const fact = { ...draft, n: next++, atMs } as Fact
     facts.push(fact)

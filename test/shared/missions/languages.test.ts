@@ -10,10 +10,10 @@ import { saidAt } from '#shared/missions/said-at.ts'
 import { draws } from '../../draws.ts'
 import { inSpanish } from './in-spanish.ts'
 import type { Refusal } from '#shared/sim/model/refusals.ts'
-import type { Timed } from '#shared/sim/model/shown/screen.ts'
+import type { TimedText } from '#shared/sim/model/shown/screen.ts'
 import { CANVASES } from '#shared/sim/model/shown/drawing.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { start } from '#shared/sim/simulation.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Self } from '#shared/sim/model/types.ts'
 
 /**
@@ -29,7 +29,7 @@ function said(mission: Mission, self: Self, { describeRefusal }: Refusing): stri
   const keys = Object.entries(mission.actions).flatMap(([kind, spec]) =>
     on.flatMap(one => {
       const action = { kind, letter: one?.n, request: one?.n } as never
-      return spec.offered(self, one)
+      return spec.isOffered(self, one)
         ? [
             spec.label(self),
             spec.consequence?.(self, one),
@@ -41,16 +41,16 @@ function said(mission: Mission, self: Self, { describeRefusal }: Refusing): stri
   )
   return [
     view.role,
-    view.now,
-    view.ring?.label,
-    ...view.plate.flatMap(({ label, value, note }) => [label, value, note]),
+    view.prompt,
+    view.countdown?.label,
+    ...view.statePanel.flatMap(({ label, value, note }) => [label, value, note]),
     ...peers.map(({ note }) => note),
     ...self.inbox.flatMap(message => {
       const { text, why } = mission.describeMessage(self, message)
       return [text, why]
     }),
     ...self.requests.flatMap(request => {
-      const { command, hold } = mission.describeRequest(self, request)
+      const { command, waitReason: hold } = mission.describeRequest(self, request)
       return [command, hold]
     }),
     ...keys,
@@ -84,7 +84,7 @@ describe.each(Object.keys(scenarios))('%s in two languages', id => {
       rules: 'good',
       chaos: 'monkey',
     })
-    const sim = start({ mission: english, faults, sink: () => undefined }, header.seed, header.settings)
+    const sim = startSimulation({ mission: english, faults, sink: () => undefined }, header.seed, header.settings)
     const inputs = inputsOf({ entries })
     const words = new Set<string>()
     const same = new Set<string>()
@@ -94,7 +94,7 @@ describe.each(Object.keys(scenarios))('%s in two languages', id => {
       sim.runUntil(atMs)
       for (const seat of sim.ids.keys()) {
         // A crashed node has no screen.
-        if (sim.world.nodes[seat]?.up !== true) continue
+        if (sim.world.nodes[seat]?.isUp !== true) continue
         const self = sim.self(seat)
         const here = said(english, self, refusing)
         const there = said(spanish, self, refusingInSpanish)
@@ -110,7 +110,7 @@ describe.each(Object.keys(scenarios))('%s in two languages', id => {
   })
 
   test('has every text of the lesson, the rules, the alarms and the figures', () => {
-    const inWords = (text: Timed, mission: Mission): string => saidAt(text, mission, 'L0')
+    const inWords = (text: TimedText, mission: Mission): string => saidAt(text, mission, 'L0')
     const all = (mission: Mission): string[] => [
       mission.title,
       mission.lesson.brief,
@@ -129,8 +129,8 @@ describe.each(Object.keys(scenarios))('%s in two languages', id => {
     expect(there).toHaveLength(here.length)
     expect(here.filter((text, at) => text !== '-' && there[at] === text)).toEqual([])
     expect(Object.keys(spanish.lesson.glossary)).toHaveLength(Object.keys(english.lesson.glossary).length)
-    expect(spanish.lesson.runbook.map(({ atMs, does, table }) => [atMs, does, table?.rows])).toEqual(
-      english.lesson.runbook.map(({ atMs, does, table }) => [atMs, does, table?.rows]),
+    expect(spanish.lesson.runbook.map(({ atMs, faultType: does, table }) => [atMs, does, table?.rows])).toEqual(
+      english.lesson.runbook.map(({ atMs, faultType: does, table }) => [atMs, does, table?.rows]),
     )
     const heads = (mission: Mission): string[] =>
       mission.lesson.runbook.flatMap(({ table }) => (table === undefined ? [] : [table.head.join()]))

@@ -6,7 +6,7 @@ import type { Entry } from '#shared/recording/format.ts'
 import { readRecording, replay } from '#shared/recording/replay.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import type { LatencyShape } from '#shared/sim/model/types.ts'
+import type { LatencyDistribution } from '#shared/sim/model/types.ts'
 import { runs } from '../../draws.ts'
 
 const election = scenarios['election']
@@ -212,7 +212,7 @@ describe('an invalid recording is rejected with a one-line error', () => {
     )
   })
 
-  test.each<LatencyShape>([
+  test.each<LatencyDistribution>([
     { shape: 'constant', ms: 300 },
     { shape: 'uniform', leastMs: 100, mostMs: 900 },
     { shape: 'log-normal', medianMs: 300, leastMs: 50, mostMs: 2_000 },

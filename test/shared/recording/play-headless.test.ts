@@ -5,12 +5,12 @@ import { botSettings, playRound, recordRound } from '#shared/recording/play-head
 import type { RoundPlan } from '#shared/recording/play-headless.ts'
 import { FACTS_PER_DIGEST } from '#shared/recording/format.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import { wrongSettings } from '#shared/sim/create.ts'
+import { validateSettings } from '#shared/sim/create.ts'
 import { FactsDigest } from '#shared/sim/engine/digest.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { CLOCK_OFFSET_MS_MAX } from '#shared/sim/model/limits.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { start } from '#shared/sim/simulation.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
 
 const election = scenarios['election'] as Mission
 const plan = (change: Partial<RoundPlan> = {}): RoundPlan => ({
@@ -34,7 +34,7 @@ describe('settings', () => {
         'L1',
         Array.from({ length: nodes }, () => 'student' as const),
       )
-      expect(wrongSettings(election, seed, settings)).toBeNull()
+      expect(validateSettings(election, seed, settings)).toBeNull()
       for (const ms of settings.clockOffsetsMs) expect(Math.abs(ms)).toBeLessThanOrEqual(CLOCK_OFFSET_MS_MAX)
       expect(new Set(settings.clockOffsetsMs).size).toBeGreaterThan(1)
     }
@@ -60,7 +60,11 @@ describe('a headless round', () => {
     const { inputs, settings, sim } = playRound(election, plan({ chaos: 'monkey' }), fact =>
       first.push(JSON.stringify(fact)),
     )
-    const other = start({ mission: election, faults, sink: fact => again.push(JSON.stringify(fact)) }, 4, settings)
+    const other = startSimulation(
+      { mission: election, faults, sink: fact => again.push(JSON.stringify(fact)) },
+      4,
+      settings,
+    )
     for (const input of inputs) other.submit(input)
     expect(again).toEqual(first)
     expect(other.digest()).toBe(sim.digest())
@@ -86,7 +90,7 @@ describe('a headless round', () => {
     const running = new FactsDigest()
     const at = new Map<number, string>()
     for (const fact of facts) {
-      running.take(fact)
+      running.observe(fact)
       at.set(fact.n, running.hex)
     }
     for (const entry of digests) expect(entry.digest).toBe(at.get(entry.fact))
@@ -107,7 +111,7 @@ describe('the digest', () => {
   }
   const digestOf = (facts: readonly Fact[]): string => {
     const digest = new FactsDigest()
-    for (const fact of facts) digest.take(fact)
+    for (const fact of facts) digest.observe(fact)
     return digest.hex
   }
 

@@ -8,8 +8,8 @@ import type { FactOf } from '#shared/sim/model/facts.ts'
 import type { Field } from '#shared/sim/model/fields.ts'
 import type { Input, RecordedAction } from '#shared/sim/model/inputs.ts'
 import type { ActionSpec, Mission } from '#shared/sim/model/scenario.ts'
-import { start } from '#shared/sim/simulation.ts'
-import type { Json, Settings, Shape } from '#shared/sim/model/types.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
+import type { Json, Settings, MissionTypes } from '#shared/sim/model/types.ts'
 import { inSpanish } from '../missions/in-spanish.ts'
 import { engineMissions } from '../../missions.ts'
 
@@ -27,13 +27,13 @@ function reckless(mission: Mission): { inputs: Input[]; refused: FactOf<'refused
   const sink = (fact: { kind: string }): void => {
     if (fact.kind === 'refused') refused.push(fact as FactOf<'refused'>)
   }
-  const sim = start({ mission: mission, faults, sink }, SEED, settingsOf(mission))
+  const sim = startSimulation({ mission: mission, faults, sink }, SEED, settingsOf(mission))
   const put = (input: Input): void => {
     inputs.push(input)
     sim.submit(input)
   }
   put({ kind: 'seat', atMs: 0, seat: 1, playedBy: 'student' })
-  const keys = Object.entries<ActionSpec<Shape, Shape['action']>>(mission.actions)
+  const keys = Object.entries<ActionSpec<MissionTypes, MissionTypes['action']>>(mission.actions)
   // Start in reverse order, so that the node asks for votes before it is a candidate and is refused.
   press(500, keys.toReversed())
   for (let atMs = 1_000; atMs < UNTIL_MS; atMs += 3_000) press(atMs, keys)
@@ -99,7 +99,9 @@ test('rewording a refusal changes no digest, unless the refusal value contains t
   const reworded = (text: string): Mission => ({ ...mission, refusals: { 'not-standing': () => text } })
   expect(recorded(reworded('Stand first.'), inputs)).toEqual(before)
   const holding = (text: string): Mission => {
-    const { actions } = mission as { actions: { readonly [kind: string]: ActionSpec<Shape, Shape['action']> } }
+    const { actions } = mission as {
+      actions: { readonly [kind: string]: ActionSpec<MissionTypes, MissionTypes['action']> }
+    }
     const again = { ...actions['ask-again']!, refusal: () => ({ code: 'not-standing', text }) }
     return { ...mission, actions: { ...actions, 'ask-again': again } }
   }

@@ -8,7 +8,7 @@ import { cursorOf } from '#shared/recording/cursor.ts'
 import { missionOf, readRecording, replay, replaySteps } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import { start } from '#shared/sim/simulation.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
 
 const election = scenarios['election']
 if (election === undefined) throw new Error('the mission election is gone')
@@ -155,7 +155,7 @@ describe('the cursor', () => {
     expect(done.checkpoints.length).toBeGreaterThan(1)
     const cursor = cursorOf(done)
     for (const atMs of [0, 150_000, 149_999, 20_000, 20_001, 299_999, 300_000, 61_234, 61_234, 5]) {
-      const sim = start({ mission: election, faults }, recording.header.seed, recording.header.settings)
+      const sim = startSimulation({ mission: election, faults }, recording.header.seed, recording.header.settings)
       for (const entry of recording.entries)
         if (entry.t === 'input' && entry.input.atMs <= atMs) sim.submit(entry.input)
       sim.runUntil(Math.max(atMs, sim.world.nowMs))

@@ -4,7 +4,7 @@ import { missionOf } from '#shared/recording/replay.ts'
 import type { Replayed } from '#shared/recording/replay.ts'
 import { offsetAt } from '#shared/sim/engine/clock.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
-import { start } from '#shared/sim/simulation.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
 
 /**
  * Slow, simple reference implementations of the report's metrics. Each recomputes its value from scratch after every
@@ -150,7 +150,7 @@ export function looked(
   const { header } = recording
   const mission = missionOf(header)
   const inputs = inputsOf(recording)
-  const sim = start({ mission, faults, sink: () => {} }, header.seed, header.settings)
+  const sim = startSimulation({ mission, faults, sink: () => {} }, header.seed, header.settings)
   const bends = of(facts, 'clock-bent').flatMap(({ atMs }) => [atMs - 1, atMs])
   const times = [
     ...new Set([
@@ -181,7 +181,7 @@ export function looked(
       if (Math.abs(one) > Math.abs(offsets[seat] ?? 0)) offsets[seat] = one
     })
     led = nodes.some(
-      node => node.up && node.pausedAtMs === null && (node.self.memory as { role?: string }).role === 'leader',
+      node => node.isUp && node.pausedAtMs === null && (node.self.memory as { role?: string }).role === 'leader',
     )
   }
   return { skewMs, offsets, leaderlessMs }

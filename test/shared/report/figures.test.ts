@@ -127,7 +127,7 @@ describe.each(rounds)('the report of %s with %s faults, seed %i, matches brute f
       expect(Math.abs((seats[seat]?.offsetMs ?? 0) - offset)).toBeLessThanOrEqual(1)
     const { leading, ...mission } = scenarios[id]!
     const counted = { ms: seen.leaderlessMs, share: seen.leaderlessMs / endMs }
-    const { timeWithout, ...plain } = leading ?? {}
+    const { leaderlessMetric: timeWithout, ...plain } = leading ?? {}
     const fallbackReport = reportOf(
       replayed,
       leading === undefined ? mission : { ...mission, leading: plain as typeof leading },

@@ -1,9 +1,9 @@
 import { registry as faults } from '#shared/faults/index.ts'
-import { start } from '#shared/sim/simulation.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
 import { actionOf } from '#shared/seat/action.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
-import type { Level, Seed, Self, Settings, Shape, SimMs } from '#shared/sim/model/types.ts'
+import type { Level, Seed, Self, Settings, MissionTypes, SimMs } from '#shared/sim/model/types.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { RunningPlan } from '#shared/chaos/plan-runner.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
@@ -16,7 +16,7 @@ import { openQuestions } from '#shared/analysis/decisions/open-questions.ts'
 import { runPlanned } from '#shared/chaos/run-plan.ts'
 import { watchBets } from '#client/model/student/bets.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
-import { positionOf } from '#shared/sim/model/shown/position.ts'
+import { findPosition } from '#shared/sim/model/shown/position.ts'
 
 /**
  * Simulated students who check their screens once a second, take a few seconds per action and answer bets at random.
@@ -45,13 +45,13 @@ export interface Thing {
 }
 
 /** Returns the offered actions that take no numeric input. */
-function anyKeys(mission: Mission, self: Self, pick: (count: number) => number): Shape['action'][] {
+function anyKeys(mission: Mission, self: Self, pick: (count: number) => number): MissionTypes['action'][] {
   return Object.entries(mission.actions).flatMap(([kind, spec]) => {
     const fields = Object.entries(spec.fields)
     const has = (type: string): boolean => fields.some(([, field]) => field.type === type)
     const things = has('integer') ? [] : has('letter') ? self.inbox.slice(-3) : has('request') ? self.requests : [null]
     return things
-      .filter(on => spec.offered(self, on))
+      .filter(on => spec.isOffered(self, on))
       .map(on => ({
         kind,
         ...Object.fromEntries(
@@ -66,7 +66,7 @@ function anyKeys(mission: Mission, self: Self, pick: (count: number) => number):
                   : on?.n,
           ]),
         ),
-        ...spec.fill?.(self, on),
+        ...spec.autofill?.(self, on),
       }))
   })
 }
@@ -88,7 +88,7 @@ export function sit(
     onFact,
   }: Sitting,
 ): { recording: Recording; things: Thing[][] } {
-  const nodes = positionOf(mission, position)?.nodes ?? 5
+  const nodes = findPosition(mission, position)?.nodes ?? 5
   const settings = {
     ...settingsFor(
       mission,
@@ -111,7 +111,7 @@ export function sit(
     things: [] as Thing[],
   }))
   const sink = (fact: Fact): void => {
-    leaders.take(fact)
+    leaders.onFact(fact)
     onFact?.(fact, sim)
     if (fact.kind === 'crashed' || fact.kind === 'restarted' || fact.kind === 'paused')
       students
@@ -120,7 +120,7 @@ export function sit(
           fact.kind === 'paused' ? { atMs: fact.atMs + 2_000, what: 'bet' } : { atMs: fact.atMs, what: fact.kind },
         )
   }
-  const sim: Simulation = start({ mission, faults, sink }, seed, settings)
+  const sim: Simulation = startSimulation({ mission, faults, sink }, seed, settings)
   const put = (input: Input): void => {
     inputs.push(input)
     sim.submit(input)
@@ -131,7 +131,7 @@ export function sit(
   function turn(student: (typeof students)[number], atMs: SimMs): void {
     const { seat, bets, things } = student
     const node = sim.world.nodes[seat]!
-    const self = node.up && node.pausedAtMs === null ? sim.self(seat) : null
+    const self = node.isUp && node.pausedAtMs === null ? sim.self(seat) : null
     const what = bets.see(level, self, atMs)
     if (what !== null) things.push({ atMs, what })
     if (self === null || slips === 'idle') return

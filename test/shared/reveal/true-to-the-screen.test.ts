@@ -27,10 +27,12 @@ test("a follower suspects only the leader, and a leader's timer never shows an e
     onFact({ kind, node }, sim) {
       if (kind !== 'timer') return
       const self = sim.self(sim.ids.indexOf(node))
-      const { pennant, peers, ring } = election.view(self)
+      const { isLeader: pennant, peers, countdown: ring } = election.view(self)
       const others = pennant ? [] : Object.values(peers)
-      silent += others.filter(({ belief, heardAtMs }) => belief === 'silent' && heardAtMs !== null).length
-      expect(others.filter(peer => peer.belief === 'suspected' && !peer.pennant)).toEqual([])
+      silent += others.filter(
+        ({ belief, lastHeardAtMs: heardAtMs }) => belief === 'silent' && heardAtMs !== null,
+      ).length
+      expect(others.filter(peer => peer.belief === 'suspected' && !peer.isLeader)).toEqual([])
       expect(pennant && ring !== null && ring.dueMs < self.clockMs).toBe(false)
     },
   })

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { applyPatch } from 'fast-json-patch'
 import { expect, test } from 'vitest'
 import { patchBetween } from '#shared/seat/json-patch.ts'
-import { copyDisk } from '#shared/sim/engine/disk.ts'
+import { snapshotDisk } from '#shared/sim/engine/disk.ts'
 import type { Disk } from '#shared/sim/engine/disk.ts'
 import { cloneJson } from '#shared/sim/model/json.ts'
 
@@ -22,7 +22,7 @@ test('an independent JSON Patch library turns `before` into `after` with the pat
     fc.property(whole, whole, (before, after) => {
       const held = cloneJson(before)
       const expected = JSON.parse(JSON.stringify(after)) as object
-      for (const is of [after, copyDisk(after as Disk, before as Disk)])
+      for (const is of [after, snapshotDisk(after as Disk, before as Disk)])
         expect(applyPatch(cloneJson(before), cloneJson(patchBetween<object>(before, is)), true).newDocument).toEqual(
           expected,
         )

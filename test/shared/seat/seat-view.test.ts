@@ -5,7 +5,7 @@ import { faults } from '#shared/faults/index.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { SeatView } from '#shared/seat/seat-view.ts'
 import type { SeatPage } from '#shared/seat/seat-view.ts'
-import { start } from '#shared/sim/simulation.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import type { Self } from '#shared/sim/model/types.ts'
 import type { ToClient } from '#shared/wire/messages.ts'
@@ -61,7 +61,7 @@ for (const [id, mission] of Object.entries(engineMissions)) {
         level: 'L2',
       })
       const chance = chanceOf(seed, 'pages')
-      const sim = start(
+      const sim = startSimulation(
         {
           mission: mission,
           faults,
@@ -78,7 +78,7 @@ for (const [id, mission] of Object.entries(engineMissions)) {
           if (chance(0, 3) > 0) seat.view.flush(seat.isOpen ? seat : null)
           if (chance(0, 40) === 0) seat.turn()
           const node = sim.world.nodes[at]!
-          if (!seat.isOpen || seat.view.hasNews || !node.up) continue
+          if (!seat.isOpen || seat.view.hasNews || !node.isUp) continue
           // A paused node's page learns of changed cluster-wide parameters only when the node resumes.
           const { timings } = node.pausedAtMs === null ? node.self : seat.self!
           // There are thousands of comparisons, and `expect` would take three times as long.

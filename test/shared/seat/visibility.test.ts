@@ -2,11 +2,11 @@ import { describe, expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
 import { settingsFor } from '#shared/recording/header.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import { clockAt, trueClock } from '#shared/sim/engine/clock.ts'
+import { clockAt, createClock } from '#shared/sim/engine/clock.ts'
 import type { Fact, FactKind } from '#shared/sim/model/facts.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { start } from '#shared/sim/simulation.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
 import type { NodeId, Settings } from '#shared/sim/model/types.ts'
 import { visibleTo } from '#shared/seat/visibility.ts'
 import type { Seen } from '#shared/seat/visibility.ts'
@@ -51,7 +51,7 @@ const allowed: { readonly [K in FactKind]: readonly string[] | null } = {
   ended: null,
 }
 
-const clock = trueClock(1_234)
+const clock = createClock(1_234)
 const seenBy = (fact: Fact, node: NodeId): Seen | null => visibleTo(fact, { kind: 'student', node, clock })
 
 const SEEDS = draws({ test: 30, soak: 300 })
@@ -175,7 +175,7 @@ const REACHES = new Set<FactKind>([
 function lifeOf(mission: Mission, seed: number, settings: Settings, inputs: readonly Input[], seat: number): Life {
   const node = 'ABCDEFG'.charAt(seat)
   const life: Life = { screen: [], stimuli: [], selves: [] }
-  const sim = start(
+  const sim = startSimulation(
     {
       mission,
       faults,
@@ -272,12 +272,12 @@ test('a clock offset shifts all times that a student sees, so true time stays hi
       clockOffsetsMs: [offsetMs, 0, 0],
     }
     const all: unknown[] = []
-    const sim = start(
+    const sim = startSimulation(
       {
         mission,
         faults,
         sink(fact) {
-          const seen = visibleTo(fact, { kind: 'student', node: 'A', clock: trueClock(offsetMs) })
+          const seen = visibleTo(fact, { kind: 'student', node: 'A', clock: createClock(offsetMs) })
           if (seen !== null) all.push({ ...seen, atMs: seen.atMs - offsetMs })
         },
       },

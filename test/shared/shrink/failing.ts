@@ -5,13 +5,13 @@ import { playRound } from '#shared/recording/play-headless.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { start } from '#shared/sim/simulation.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
 import { wrongWith } from '#shared/shrink/shrink.ts'
 import type { Shrunk } from '#shared/shrink/shrink.ts'
 
 /** Returns the failures that a misconception declares: violated invariants or a missed objective. */
 export function failuresOf(mission: Mission, rules: string): Failure[] {
-  const { breaks = [], misses } = mission.misconceptions[rules] ?? {}
+  const { violates: breaks = [], missesObjective: misses } = mission.misconceptions[rules] ?? {}
   return [
     ...breaks.map((id): Failure => ({ kind: 'claim', id })),
     ...(misses === undefined ? [] : [{ kind: 'figure' as const, id: misses }]),
@@ -40,7 +40,7 @@ export function firstFailing(mission: Mission, rules: string, failure: Failure, 
 /** Measures a run's fact count and end time, independently of the shrinker. */
 function lengthOf(mission: Mission, { seed, settings, inputs }: Round): { facts: number; ms: number } {
   let facts = 0
-  const sim = start(
+  const sim = startSimulation(
     {
       mission,
       faults,

@@ -4,7 +4,7 @@ import type { Failure, Round } from '#shared/shrink/failure.ts'
 import { recordInputs } from '#shared/recording/play-headless.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import { wrongSettings } from '#shared/sim/create.ts'
+import { validateSettings } from '#shared/sim/create.ts'
 import { DURATION_MS_MIN } from '#shared/sim/model/limits.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { shrink, SHRINK_RUNS_MAX, wrongWith } from '#shared/shrink/shrink.ts'
@@ -35,7 +35,7 @@ describe.each(cases)('a run with random faults that exposes %s', (rules, failure
     expect(wrongsOf(election, round, failure, shrunk)).toEqual([])
     expect(shrunk.after.inputs * 3).toBeLessThanOrEqual(shrunk.before.inputs)
     expect(shrunk.after.facts).toBeLessThan(shrunk.before.facts)
-    expect(wrongSettings(election, round.seed, shrunk.round.settings)).toBeNull()
+    expect(validateSettings(election, round.seed, shrunk.round.settings)).toBeNull()
   })
 
   test('shrinks to a minimal run: every input is needed, and shrinking again changes nothing', () => {

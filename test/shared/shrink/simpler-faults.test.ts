@@ -4,7 +4,7 @@ import { registry } from '#shared/faults/index.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { FaultField } from '#shared/sim/model/fault.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
-import { wrongParams } from '#shared/sim/fault-check.ts'
+import { validateFaultParams } from '#shared/sim/fault-check.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import { simpler, simplicityOf } from '#shared/shrink/simpler-faults.ts'
 import { runs } from '../../draws.ts'
@@ -32,7 +32,7 @@ const inputs: fc.Arbitrary<FaultInput> = fc.constantFrom(...Object.keys(registry
     )
     .filter(params => {
       const fault = registry[type]
-      return fault !== undefined && wrongParams(fault, params, ids) === null
+      return fault !== undefined && validateFaultParams(fault, params, ids) === null
     })
     .map(params => ({ kind: 'fault', atMs: 0, id: 'x', type, params, durationMs: 1_000 })),
 )
@@ -48,7 +48,7 @@ test('every variant is valid and simpler in exactly one respect', () => {
     fc.property(inputs, input => {
       const was = simplicityOf(input)
       for (const choice of simpler(input, ids)) {
-        expect(wrongParams(registry[input.type]!, choice.params, ids)).toBeNull()
+        expect(validateFaultParams(registry[input.type]!, choice.params, ids)).toBeNull()
         const is = simplicityOf(choice)
         expect([was.named - is.named, was.byChance - is.byChance].toSorted((a, b) => a - b)).toEqual([0, 1])
       }

@@ -1,4 +1,4 @@
-import { bend, clockAt, offsetAt, trueClock } from '#shared/sim/engine/clock.ts'
+import { adjustClock, clockAt, offsetAt, createClock } from '#shared/sim/engine/clock.ts'
 import type { Clock, World } from '#shared/sim/model/world.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { FaultParams, FaultRegistry, NodeEffect } from '#shared/sim/model/fault.ts'
@@ -70,7 +70,7 @@ export function physics(start: World, settings: Settings, registry: FaultRegistr
         disk: textOf(cloneJson(node.syncedDisk)),
         rung: new Set(),
         waiting: new Set(),
-        clock: trueClock(settings.clockOffsetsMs[seat] ?? 0),
+        clock: createClock(settings.clockOffsetsMs[seat] ?? 0),
       },
     ]),
   )
@@ -103,7 +103,7 @@ export function physics(start: World, settings: Settings, registry: FaultRegistr
         ids
           .filter(to =>
             [...active.values()].some(
-              one => registry[one.type]?.link?.(one.params, from, to, { ids, phase: one.phase })?.cut === true,
+              one => registry[one.type]?.link?.(one.params, from, to, { ids, phase: one.phase })?.partitioned === true,
             ),
           )
           .map(to => `${from}>${to}`),
@@ -278,7 +278,7 @@ export function physics(start: World, settings: Settings, registry: FaultRegistr
     if (fact.kind !== 'crashed' && fact.kind !== 'restarted') return
     law(JSON.stringify(node.self.disk) === disk, fact, 'a write that was never stored outlived the crash')
     if (fact.kind === 'restarted') return
-    const { self, barriers, held } = node
+    const { self, pendingSyncs: barriers, backlog: held } = node
     law(
       JSON.stringify(self.memory) === '{}' &&
         self.inbox.length + self.requests.length + barriers.length + held.length === 0,
@@ -327,7 +327,7 @@ export function physics(start: World, settings: Settings, registry: FaultRegistr
       }
       case 'clock-bent': {
         const before = offsetAt(one.clock, fact.atMs)
-        bend(one.clock, fact.atMs, fact.byMs, fact.driftPpm)
+        adjustClock(one.clock, fact.atMs, fact.byMs, fact.driftPpm)
         law(
           offsetAt(one.clock, fact.atMs) - before === fact.byMs && offsetAt(one.clock, fact.atMs) === fact.offsetMs,
           fact,
@@ -403,12 +403,13 @@ export function physics(start: World, settings: Settings, registry: FaultRegistr
   function finish(world: World): void {
     const underway = new Set(
       world.queue.flatMap(({ event }) =>
-        event.kind === 'deliver' ? [`${event.flight.message} ${event.flight.copy}`] : [],
+        event.kind === 'deliver' ? [`${event.packet.message} ${event.packet.copy}`] : [],
       ),
     )
     for (const node of world.nodes)
-      for (const one of node.held) if (one.kind === 'deliver') underway.add(`${one.flight.message} ${one.flight.copy}`)
-    for (const { flight } of world.parked) underway.add(`${flight.message} ${flight.copy}`)
+      for (const one of node.backlog)
+        if (one.kind === 'deliver') underway.add(`${one.packet.message} ${one.packet.copy}`)
+    for (const { packet: flight } of world.heldMessages) underway.add(`${flight.message} ${flight.copy}`)
     for (const [message, { fact, gone, made }] of sent) {
       for (const copy of [...Array(Math.max(1, fact.arrivals.length)).keys(), ...made]) {
         law(

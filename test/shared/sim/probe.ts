@@ -1,11 +1,18 @@
-import { choice, durable, integer, messageField, peer, request } from '#shared/sim/model/fields.ts'
+import {
+  choiceField,
+  durableField,
+  integerField,
+  messageField,
+  peerField,
+  requestField,
+} from '#shared/sim/model/fields.ts'
 import { faults } from '#shared/faults/index.ts'
 import type { Seed, Level, PlayedBy, Settings } from '#shared/sim/model/types.ts'
 import type { Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
 import type { FaultRegistry } from '#shared/sim/model/fault.ts'
 import type { Input, RecordedAction } from '#shared/sim/model/inputs.ts'
 import type { Rule, Mission } from '#shared/sim/model/scenario.ts'
-import { start } from '#shared/sim/simulation.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 
 /**
@@ -58,21 +65,21 @@ export const probe: Mission<Probe> = {
   speed: () => 1,
   latency: { shape: 'constant', ms: 100 },
   state: () => ({ disk: { value: 0 }, memory: { notes: [], ringAtMs: null, started: 0 } }),
-  messages: { note: { letter: 'N', family: 'ask', name: 'NOTE', about: message => message.text } },
+  messages: { note: { letter: 'N', family: 'ask', name: 'NOTE', subject: message => message.text } },
   arrive(self, from, message) {
     self.memory.notes.push(`${from}:${message.text}`)
   },
   actions: {
     say: {
-      fields: { to: peer(), text: choice('Text', ['x', 'y', 'z', 're']) },
+      fields: { to: peerField(), text: choiceField('Text', ['x', 'y', 'z', 're']) },
       label: () => 'Say',
-      offered: () => true,
+      isOffered: () => true,
       perform: (_self, action, out) => out.send(action.to, { kind: 'note', text: action.text }),
     },
     write: {
-      fields: { value: integer('Value', '', 0, 99, 1), to: peer(), durable: durable() },
+      fields: { value: integerField('Value', '', 0, 99, 1), to: peerField(), durable: durableField() },
       label: () => 'Write',
-      offered: () => true,
+      isOffered: () => true,
       perform(self, action, out) {
         self.disk.value = action.value
         if (action.durable) out.sync()
@@ -80,17 +87,17 @@ export const probe: Mission<Probe> = {
       },
     },
     wind: {
-      fields: { inMs: integer('In', 'ms', 0, 60_000, 1_000) },
+      fields: { inMs: integerField('In', 'ms', 0, 60_000, 1_000) },
       label: () => 'Wind',
-      offered: () => true,
+      isOffered: () => true,
       perform(self, action) {
         self.memory.ringAtMs = self.clockMs + action.inMs
       },
     },
     aim: {
-      fields: { atMs: integer('At', 'ms', 0, 100_000, 1_000) },
+      fields: { atMs: integerField('At', 'ms', 0, 100_000, 1_000) },
       label: () => 'Aim',
-      offered: () => true,
+      isOffered: () => true,
       perform(self, action) {
         self.memory.ringAtMs = action.atMs
       },
@@ -98,25 +105,25 @@ export const probe: Mission<Probe> = {
     answer: {
       fields: { letter: messageField('note') },
       label: () => 'Answer',
-      offered: () => true,
+      isOffered: () => true,
       perform(self, action, out) {
         const on = self.inbox.find(one => one.n === action.letter)
         if (on !== undefined) out.send(on.from, { kind: 'note', text: `re ${on.body.text}` })
       },
     },
     serve: {
-      fields: { request: request() },
+      fields: { request: requestField() },
       label: () => 'Serve',
-      offered: () => true,
+      isOffered: () => true,
       perform(self, action, out) {
         const on = self.requests.find(one => one.n === action.request)
         if (on !== undefined) out.reply(on, { kind: 'told', value: self.disk.value })
       },
     },
     pass: {
-      fields: { request: request(), to: peer() },
+      fields: { request: requestField(), to: peerField() },
       label: () => 'Pass',
-      offered: () => true,
+      isOffered: () => true,
       perform(self, action, out) {
         const on = self.requests.find(one => one.n === action.request)
         if (on !== undefined) out.redirect(on, action.to)
@@ -125,7 +132,7 @@ export const probe: Mission<Probe> = {
     mark: {
       fields: {},
       label: () => 'Mark',
-      offered: () => true,
+      isOffered: () => true,
       refusal: self => (self.disk.value === 99 ? { code: 'page-full', value: 99 } : null),
       perform(self) {
         self.memory.started++
@@ -135,10 +142,10 @@ export const probe: Mission<Probe> = {
   timers: self => ({ ring: self.memory.ringAtMs }),
   rules,
   levels: { L0: [], L1: ['mark'], L2: ['mark', 'answer'], L3: ['mark', 'answer', 'serve'] },
-  misconceptions: { silent: { idea: '', replaces: { answer: null }, breaks: [], heldBy: 'one' } },
+  misconceptions: { silent: { statement: '', replaces: { answer: null }, violates: [], heldBy: 'one' } },
   workload: {
     clientCount: () => 1,
-    gapMs: () => [1_000, 1_000],
+    thinkTimeMs: () => [1_000, 1_000],
     deadlineMs: 5_000,
     redirectMs: 50,
     stickyPercent: 100,
@@ -147,11 +154,11 @@ export const probe: Mission<Probe> = {
   pay: { wrongCosts: 0 },
   invariants: {},
   metrics: {},
-  view: () => ({ role: '', fill: 'empty', pennant: false, plate: [], peers: {}, ring: null, now: null }),
+  view: () => ({ role: '', fill: 'empty', isLeader: false, statePanel: [], peers: {}, countdown: null, prompt: null }),
   describeMessage: () => ({ text: '', why: null, stale: false }),
-  describeRequest: () => ({ command: '', hold: '' }),
+  describeRequest: () => ({ command: '', waitReason: '' }),
   describeReply: () => '',
-  badge: () => ({ fill: 'empty', pennant: false, tab: '', summary: '' }),
+  badge: () => ({ fill: 'empty', isLeader: false, tab: '', summary: '' }),
   bentClocks: true,
   garble: message => ({ ...message, text: `not ${message.text}` }),
   chaos: [],
@@ -203,7 +210,7 @@ export function bench(
     durationMs: 600_000,
     ...rest,
   }
-  const sim = start(
+  const sim = startSimulation(
     { mission: { ...(probe as unknown as Mission), ...mission }, faults: registry, sink: fact => facts.push(fact) },
     seed,
     settings,

@@ -1,13 +1,13 @@
 import { drawBetween } from '#shared/sim/engine/random.ts'
-import type { Seed, Json, Level, NodeId, PlayedBy, Settings, Shape } from '#shared/sim/model/types.ts'
+import type { Seed, Json, Level, NodeId, PlayedBy, Settings, MissionTypes } from '#shared/sim/model/types.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { FaultField, FaultRegistry } from '#shared/sim/model/fault.ts'
 import type { Field } from '#shared/sim/model/fields.ts'
-import { CAUGHT_HOW } from '#shared/sim/model/inputs.ts'
+import { INTERCEPT_MODES } from '#shared/sim/model/inputs.ts'
 import type { Input, RecordedAction } from '#shared/sim/model/inputs.ts'
 import { toGlobalMessageId } from '#shared/sim/engine/inbox.ts'
 import type { ActionSpec, Mission } from '#shared/sim/model/scenario.ts'
-import { start } from '#shared/sim/simulation.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import type { NodeWorld } from '#shared/sim/model/world.ts'
@@ -50,7 +50,7 @@ const JUNK: readonly Json[] = [
 function sampleField(field: Field, node: NodeWorld, chance: Chance): Json | undefined {
   switch (field.type) {
     case 'letter': {
-      const fit = node.self.inbox.filter(message => field.of.length === 0 || field.of.includes(message.body.kind))
+      const fit = node.self.inbox.filter(message => field.kinds.length === 0 || field.kinds.includes(message.body.kind))
       return fit.length === 0 ? undefined : toGlobalMessageId(node, one(chance, fit).n)
     }
     case 'request':
@@ -68,19 +68,19 @@ function sampleField(field: Field, node: NodeWorld, chance: Chance): Json | unde
   }
 }
 
-type Spec = ActionSpec<Shape, Shape['action']>
+type Spec = ActionSpec<MissionTypes, MissionTypes['action']>
 const specsOf = (mission: Mission): [string, Spec][] => Object.entries(mission.actions as { [kind: string]: Spec })
 
 /** Returns a random action that the page currently offers at this node, or null if there is none. */
 function legalClick(mission: Mission, node: NodeWorld, chance: Chance): RecordedAction | null {
   const { self } = node
   // A crashed node's screen has no buttons.
-  if (!node.up) return null
+  if (!node.isUp) return null
   const offers: RecordedAction[] = []
   for (const [kind, spec] of specsOf(mission)) {
     const on = 'letter' in spec.fields ? self.inbox : 'request' in spec.fields ? self.requests : [null]
     for (const target of on) {
-      if (!spec.offered(self, target)) continue
+      if (!spec.isOffered(self, target)) continue
       const action: RecordedAction = { kind }
       for (const [name, field] of Object.entries(spec.fields)) {
         action[name] =
@@ -141,7 +141,7 @@ function anyFault(
       chance(0, 29) === 0 ? one(chance, JUNK) : sampleParam(field, ids, chance),
     ]),
   )
-  const durationMs = fault?.untilHealed === true && chance(0, 5) === 0 ? null : chance(1, 20_000)
+  const durationMs = fault?.canLastUntilHealed === true && chance(0, 5) === 0 ? null : chance(1, 20_000)
   return { kind: 'fault', id, type: chance(0, 39) === 0 ? 'earthquake' : type, params, durationMs }
 }
 
@@ -194,10 +194,10 @@ function nextInput(mission: Mission, sim: Simulation, chance: Chance, options: W
   if (what < 84) return { kind: 'set-clocks', atMs }
   if (what < 90) return { kind: 'seat', atMs, seat, playedBy: one(chance, ['student', 'bot'] as const) }
   if (what < 96) return { kind: 'level', atMs, seat, level: one(chance, LEVELS) }
-  const flying = sim.world.queue.flatMap(({ event }) => (event.kind === 'deliver' ? [event.flight] : []))
+  const flying = sim.world.queue.flatMap(({ event }) => (event.kind === 'deliver' ? [event.packet] : []))
   if (what < 98 && flying.length > 0) {
     const { message, copy } = one(chance, flying)
-    return { kind: 'catch', atMs, message, copy, how: one(chance, CAUGHT_HOW) }
+    return { kind: 'catch', atMs, message, copy, how: one(chance, INTERCEPT_MODES) }
   }
   return one<Input>(chance, [
     { kind: 'bookmark', atMs, text: 'look' },
@@ -218,7 +218,7 @@ export function playWild(
   const facts: Fact[] = []
   const inputs: Input[] = []
   let observe: (fact: Fact) => void = () => {}
-  const sim = start(
+  const sim = startSimulation(
     {
       mission,
       faults,

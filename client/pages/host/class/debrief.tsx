@@ -21,8 +21,8 @@ import { useLoaded } from '../../../components/hooks/use-loaded.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { usePars } from '../../../components/hooks/use-pars.ts'
 import { pathTo } from '../../../link/page/paths.ts'
-import { positionOf } from '#shared/sim/model/shown/position.ts'
-import type { Position } from '#shared/sim/model/shown/position.ts'
+import { findPosition } from '#shared/sim/model/shown/position.ts'
+import type { StartPosition } from '#shared/sim/model/shown/position.ts'
 import { missionNow } from '../../../localized/missions.ts'
 
 const t = instructorTexts.debrief
@@ -45,7 +45,7 @@ export function Debrief({ session, lobby }: { session: Session; lobby: LobbyView
   // Use the recordings: the lobby switches to the next mission and start position as soon as they are chosen.
   const start = session.recordings.value
   const played = start === null ? null : missionNow(start.mission)
-  const position = positionOf(played, start?.position)
+  const position = findPosition(played, start?.position)
   const questions = mission?.lesson.questions ?? []
   const question = session.question.value
   return (
@@ -156,7 +156,7 @@ function OfAllClusters(props: { mission: Mission; ids: readonly string[] }) {
  * Shows the question of a start position and how the clusters answered it. Loaded on demand because it needs the
  * simulation.
  */
-function OfPosition(props: { mission: Mission; position: Position; ids: readonly string[] }) {
+function OfPosition(props: { mission: Mission; position: StartPosition; ids: readonly string[] }) {
   const parts = useLoaded(() => import('../../../components/position/closing.tsx'), [])
   return parts && <parts.ClassClosing {...props} />
 }

@@ -15,7 +15,7 @@ import { rulesAt } from '#shared/missions/said-at.ts'
 import { texts } from '../../../texts/host.ts'
 import { texts as voteTexts } from '../../../texts/vote.ts'
 import { picked } from '../lesson/ask/picked.ts'
-import { positionOf } from '#shared/sim/model/shown/position.ts'
+import { findPosition } from '#shared/sim/model/shown/position.ts'
 
 /** Round-trip time above which the connection is shown as slow. */
 const slowMs = 400
@@ -139,7 +139,7 @@ export function LobbyPage({ session, lobby }: { session: Session; lobby: LobbyVi
 function Briefing({ session, lobby }: { session: Session; lobby: LobbyView }) {
   const mission = session.mission()
   if (mission === null) return null
-  const position = positionOf(mission, lobby.position)
+  const position = findPosition(mission, lobby.position)
   const { brief } = position ?? mission.lesson
   const back = (): void => {
     void session.command({

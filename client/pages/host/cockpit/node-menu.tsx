@@ -3,7 +3,7 @@ import { Icon } from '../../../components/index.ts'
 import type { ClusterSeen } from '../../../model/cluster/cockpit.ts'
 import { choicesFor } from '../../../model/faults/form.ts'
 import { refusalOf } from '../../../model/faults/preview.ts'
-import { reach } from '#shared/sim/fault-check.ts'
+import { computeFaultScope } from '#shared/sim/fault-check.ts'
 import { texts } from '../../../texts/cockpit.ts'
 import type { FaultGroup } from '../../../model/faults/groups.ts'
 import { aim, durationOf, faults } from '../faults/fault-commands.ts'
@@ -123,7 +123,8 @@ export function NodeMenu({
                         refusal={refusal}
                         role="menuitem"
                         onAim={on => {
-                          aim.value = on && refusal === null ? reach(fault, choice.params, cluster.nodes) : null
+                          aim.value =
+                            on && refusal === null ? computeFaultScope(fault, choice.params, cluster.nodes) : null
                           setRefused(on ? refusal : null)
                         }}
                         onPress={() => {

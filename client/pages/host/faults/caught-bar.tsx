@@ -1,8 +1,8 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
-import type { CaughtHow } from '#shared/sim/model/inputs.ts'
+import type { InterceptMode } from '#shared/sim/model/inputs.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
-import { CAUGHT_MS } from '#shared/sim/model/limits.ts'
+import { INTERCEPT_DELAY_MS } from '#shared/sim/model/limits.ts'
 import { Button } from '../../../components/index.ts'
 import type { ClusterSeen } from '../../../model/cluster/cockpit.ts'
 import { texts as all } from '../../../texts/cockpit.ts'
@@ -46,7 +46,7 @@ const send = (
   { cluster }: ClusterSeen,
   { message }: FactOf<'sent'>,
   copy: number,
-  how: CaughtHow,
+  how: InterceptMode,
 ): Promise<boolean> => session.command({ kind: 'catch', cluster, message, copy, how })
 
 /**
@@ -71,12 +71,12 @@ export function CaughtBar({
     // Focus the bar and not a button: Space must pause the round, not drop the message.
     place.current?.focus()
   }, [])
-  const leftMs = caught.atMs + CAUGHT_MS - cluster.clock.at(performance.now())
+  const leftMs = caught.atMs + INTERCEPT_DELAY_MS - cluster.clock.at(performance.now())
   const isOver = leftMs <= 0
   useEffect(() => {
     if (isOver) onDone()
   }, [isOver])
-  const does = async (how: Exclude<CaughtHow, 'hold'>): Promise<void> => {
+  const does = async (how: Exclude<InterceptMode, 'hold'>): Promise<void> => {
     if (isSent) return
     setSent(true)
     const isDone = await send(session, cluster, caught.fact, caught.copy, how)

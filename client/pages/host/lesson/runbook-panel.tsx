@@ -15,7 +15,7 @@ import { RoundGuide } from '../session/dock.tsx'
 import { followTime, selectedCluster } from '../state/session.ts'
 import type { Session } from '../state/session.ts'
 import { clockText } from '#shared/i18n/format.ts'
-import { positionOf } from '#shared/sim/model/shown/position.ts'
+import { findPosition } from '#shared/sim/model/shown/position.ts'
 
 /** If a session plan replaces the mission's faults, drops the runbook entries about faults that will not occur. */
 function fitted(session: Session, due: readonly Due[], by: (entry: RunbookEntry) => Already | null): readonly Due[] {
@@ -27,7 +27,7 @@ function fitted(session: Session, due: readonly Due[], by: (entry: RunbookEntry)
 /** Returns the runbook of the round's start position, or else that of the mission. */
 function runbookOf(session: Session): readonly RunbookEntry[] {
   const mission = session.mission()
-  return (positionOf(mission, session.link.lobby.value?.position) ?? mission?.lesson)?.runbook ?? []
+  return (findPosition(mission, session.link.lobby.value?.position) ?? mission?.lesson)?.runbook ?? []
 }
 
 /** Returns a cluster's current and next runbook entries, each null if there is none. */

@@ -6,7 +6,7 @@ import { firstCue, shortMinutes } from '#shared/lesson/sessions/cues.ts'
 import { classNumberOf } from '#shared/lesson/sessions/ready.ts'
 import { holdsAt } from '#shared/lesson/sessions/script-cues.ts'
 import { isSheetId, sheetTitle } from '#shared/lesson/sheets/ids.ts'
-import { positionOf } from '#shared/sim/model/shown/position.ts'
+import { findPosition } from '#shared/sim/model/shown/position.ts'
 import { stopOf, getCourseEntryText } from '../../../localized/course.ts'
 import { missionNow } from '../../../localized/missions.ts'
 import { language } from '../../../texts/language.ts'
@@ -24,7 +24,7 @@ export function missionName(missionId: string): string {
 
 /** Uses the id of a start position until its mission has loaded. */
 const roundName = (missionId: string, position: string | undefined): string =>
-  position === undefined ? missionName(missionId) : (positionOf(missionNow(missionId), position)?.title ?? position)
+  position === undefined ? missionName(missionId) : (findPosition(missionNow(missionId), position)?.title ?? position)
 
 export function planName(plan: SessionPlan): string {
   if (plan.title !== undefined) return plan.title

@@ -16,7 +16,7 @@ import { Choices } from './choices.tsx'
 import { MissionField } from './mission-field.tsx'
 import type { Session } from '../state/session.ts'
 import { fittedSteps } from '#shared/chaos/mission-plan.ts'
-import { positionOf } from '#shared/sim/model/shown/position.ts'
+import { findPosition } from '#shared/sim/model/shown/position.ts'
 import { PositionField } from '../../../components/position/position-field.tsx'
 
 const t = texts.setup
@@ -58,7 +58,7 @@ export function Setup({ session, lobby }: { session: Session; lobby: LobbyView }
     const next = missionNow(missionId)
     const { min = 3, max = 7 } = next?.nodes ?? {}
     const size = (wish.clusterSize =
-      positionOf(next, wish.position)?.nodes ?? Math.max(min, Math.min(max, wish.clusterSize)))
+      findPosition(next, wish.position)?.nodes ?? Math.max(min, Math.min(max, wish.clusterSize)))
     if (next !== null) wish.minutes = Math.min(wish.minutes, maxRoundMinutes(next, wish.level))
     // Parameters chosen for another mission or cluster size may be invalid here.
     if (missionId !== lobby.missionId || size !== lobby.clusterSize) wish.chosen = {}
@@ -74,7 +74,7 @@ export function Setup({ session, lobby }: { session: Session; lobby: LobbyView }
     if (next !== null && whoOf(session) === 'monkey' && (size !== lobby.clusterSize || missionId !== lobby.missionId))
       void session.command({ kind: 'plan', plan: monkey(next, size) })
   }
-  const only = positionOf(mission, lobby.position)?.nodes
+  const only = findPosition(mission, lobby.position)?.nodes
   const minSize = only ?? mission?.nodes.min ?? 3
   const sizes = Array.from({ length: (only ?? mission?.nodes.max ?? 7) - minSize + 1 }, (_, index) => minSize + index)
   return (
@@ -85,7 +85,7 @@ export function Setup({ session, lobby }: { session: Session; lobby: LobbyView }
         onChoose={(missionId, position) => {
           const next = missionNow(missionId)
           const { defaultLevel } = next ?? {}
-          const { minutes } = positionOf(next, position) ?? {}
+          const { minutes } = findPosition(next, position) ?? {}
           setUp({
             scenario: missionId,
             position,

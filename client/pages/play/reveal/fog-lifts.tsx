@@ -26,7 +26,7 @@ import { useSteps } from '../../../components/hooks/use-steps.ts'
 import { isDoubtful } from '#shared/reveal/moments.ts'
 import { slumps } from '#shared/reveal/slump.ts'
 import { FUTURES } from '../../../model/what-if/what-if.ts'
-import { positionOf } from '#shared/sim/model/shown/position.ts'
+import { findPosition } from '#shared/sim/model/shown/position.ts'
 import { OwnClosing } from '../../../components/position/closing.tsx'
 
 /**
@@ -96,7 +96,7 @@ export function FogLifts({ mission, recording, debrief, par, metrics, before, on
   const own = useMemo(() => chiefMoments(debrief.moments), [debrief])
   const moments = useMemo(() => (par === null ? own : chiefMoments([...own, ...slumps(debrief, par)])), [own, par])
   const recordings = useMemo(() => [recording], [recording])
-  const position = positionOf(mission, recording.header.settings.position)
+  const position = findPosition(mission, recording.header.settings.position)
   const t = texts.keys
   const doubtful = own.find(one => isDoubtful(one) && one.cost > 0) ?? own.find(isDoubtful)
   const forkMs = justBefore((doubtful ?? own[0])?.atMs ?? 0)

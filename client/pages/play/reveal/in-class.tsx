@@ -20,7 +20,7 @@ import { playableIn } from '#shared/recording/replay.ts'
 import { debriefSteps } from '#shared/reveal/reveal.ts'
 import { missionNow } from '../../../localized/missions.ts'
 import { pathTo } from '../../../link/page/paths.ts'
-import { positionOf } from '#shared/sim/model/shown/position.ts'
+import { findPosition } from '#shared/sim/model/shown/position.ts'
 
 /**
  * The debrief components of the class page. They are loaded lazily during the round, so that the debrief appears
@@ -57,7 +57,7 @@ export function ClassDebrief({
   if (recording === null || mission === null || debrief === null) return <StillFog />
   const { seed, settings } = recording.header
   // Reuse a start position's own fault plan: its steps wait for node behaviour, so their times differ between attempts.
-  const steps = positionOf(mission, settings.position)?.chaos ?? debrief.faults
+  const steps = findPosition(mission, settings.position)?.chaos ?? debrief.faults
   const again = (): void =>
     onAgain({
       mission: mission,

@@ -62,7 +62,7 @@ export function LiftedMap({ debrief }: { debrief: Debrief }) {
         <TrueMapPicture map={sight} spots={spots} width={width} height={height} own={node}>
           <g class="lifted-believed">
             {sight.peers.map(
-              ({ id, believed: { belief, fill, pennant } }) =>
+              ({ id, believed: { belief, fill, isLeader: pennant } }) =>
                 spots[id] && (
                   <NodeAt
                     key={id}

@@ -39,7 +39,7 @@ export function Crashed({ game, speed }: { game: Game; speed: number }) {
  * restarts.
  */
 export function PredictionForm({ game, seat }: { game: Game; seat: Seat }) {
-  const [question] = useState(() => predictionOf(seat.mission.view(seat.self).plate))
+  const [question] = useState(() => predictionOf(seat.mission.view(seat.self).statePanel))
   const [guess, setGuess] = useState('')
   const [sure, setSure] = useState<Confidence>(75)
   const last = useRef({ guess, sure })

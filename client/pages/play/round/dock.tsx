@@ -88,7 +88,7 @@ export function Dock({
             game={game}
             choices={desk.dock}
             hot={({ id, action, warning }) =>
-              (verbs.includes(id) || desk.view.nowBetween?.includes(action.kind) === true) && warning === null
+              (verbs.includes(id) || desk.view.suggestedChoices?.includes(action.kind) === true) && warning === null
             }
             peers={seat.self.peers}
           />

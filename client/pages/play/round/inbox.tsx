@@ -31,7 +31,7 @@ function Slip({
   const why = answered === undefined ? card.description.why : texts.youDid(answered)
   return (
     <Card
-      packet={{ family: spec.family, letter: spec.letter, hollow: spec.hollow?.(card.letter.body) ?? false }}
+      packet={{ family: spec.family, letter: spec.letter, hollow: spec.isHollow?.(card.letter.body) ?? false }}
       sentence={<Glossed text={card.description.text} glossary={glossary} />}
       why={why && <Glossed text={why} glossary={glossary} />}
       kind={card.times > 1 ? texts.times(spec.name, card.times) : spec.name}

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { stampText } from '#shared/sim/model/fields.ts'
+import { formatLogicalTimestamp } from '#shared/sim/model/fields.ts'
 import { NODE_IDS } from '#shared/sim/model/types.ts'
 import type { Json, NodeId } from '#shared/sim/model/types.ts'
 import { Button, KeyButton, Slider } from '../../../components/controls.tsx'
@@ -145,7 +145,7 @@ function ArgumentForm({ game, choice: now, peers }: { game: Game; choice: Choice
             choice.asks
               .map(({ name, field }) =>
                 field.type === 'stamp'
-                  ? stampText(values[name] as number[])
+                  ? formatLogicalTimestamp(values[name] as number[])
                   : valueText(Number(values[name]), field.type === 'integer' ? field.unit : ''),
               )
               .join(', '),

@@ -103,7 +103,7 @@ export function TriedAside({ game, mission, onRules }: { game: Game; mission: Mi
       </h2>
       <div class="side-list" tabIndex={0} role="group" aria-label={texts.tried}>
         {chartData !== undefined && mission.chart !== undefined && (
-          <ViewPanels panels={[mission.chart.tried(chartData)]} />
+          <ViewPanels panels={[mission.chart.historyPanel(chartData)]} />
         )}
       </div>
       <RuleCard mission={mission} level="L3" onOpen={onRules} />

@@ -41,7 +41,7 @@ export function Requests({
   children: ComponentChildren
 }) {
   const outcomes = game.student.outcomes.value.slice(0, logged)
-  const { panels = [], untrue = [] } = desk.view
+  const { panels = [], incorrectReplies: untrue = [] } = desk.view
   if (!hasClients)
     return (
       <section class="side side-right" aria-label={texts.youKnow}>
@@ -60,7 +60,7 @@ export function Requests({
         {desk.tickets.length === 0 && (
           <p class="side-empty">{game.student.crash.value === null ? texts.noClient : texts.clientsDown}</p>
         )}
-        {desk.tickets.map(({ request, command, hold, early, hot, choices }) => (
+        {desk.tickets.map(({ request, command, waitReason: hold, isEarly: early, hot, choices }) => (
           <RequestTicket
             key={request.n}
             command={command}

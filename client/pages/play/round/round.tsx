@@ -270,7 +270,7 @@ export function Round({ game, lobby, seat, tools = null, coach = null, aside, wa
               <Plate
                 items={[
                   { label: texts.youAreLabel, value: seat.self.id, note: game.name.value },
-                  ...desk.view.plate.map(({ label, value, note = '', where }) => ({
+                  ...desk.view.statePanel.map(({ label, value, note = '', where }) => ({
                     label: glossed(label),
                     value: glossed(value),
                     note: note === '' ? null : glossed(note),

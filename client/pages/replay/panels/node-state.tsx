@@ -62,7 +62,7 @@ function Known({ mission, self }: { mission: Mission; self: Self }) {
   return (
     <div class="node-known">
       <dl>
-        {view.plate.map(item => (
+        {view.statePanel.map(item => (
           <div key={item.label}>
             <dt>
               {item.where !== null && (
@@ -98,15 +98,15 @@ function Known({ mission, self }: { mission: Mission; self: Self }) {
           </li>
         ))}
       </ul>
-      {view.now !== null && <p class="node-now">{view.now}</p>}
+      {view.prompt !== null && <p class="node-now">{view.prompt}</p>}
     </div>
   )
 }
 
 /** Returns e.g. `leads term 2, heard 1.1 s ago`. */
 function describeBelief(belief: PeerView, clockMs: number): string {
-  if (belief.heardAtMs === null) return texts.nothingHeard
-  const heard = texts.node.heard(inSeconds(clockMs - belief.heardAtMs, 'running'))
+  if (belief.lastHeardAtMs === null) return texts.nothingHeard
+  const heard = texts.node.heard(inSeconds(clockMs - belief.lastHeardAtMs, 'running'))
   return [belief.belief === 'suspected' ? texts.node.suspected : null, belief.note, heard]
     .filter(part => part !== null)
     .join(', ')

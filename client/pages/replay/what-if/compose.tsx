@@ -259,7 +259,7 @@ function PlayerPart({ round, onAdd }: { round: Round; onAdd: (part: Alternative)
         <legend>{texts.plays(node)}</legend>
         {[
           ['', texts.rules] as const,
-          ...Object.entries(misconceptions).map(([id, { idea }]) => [id, texts.idea(idea)] as const),
+          ...Object.entries(misconceptions).map(([id, { statement: idea }]) => [id, texts.idea(idea)] as const),
         ].map(([id, label]) => (
           <label key={id}>
             <input type="radio" name="belief" value={id} checked={belief === id} onChange={() => setBelief(id)} />

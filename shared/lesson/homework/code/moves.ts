@@ -91,7 +91,7 @@ export function writeMoves(out: BitWriter, moves: readonly Move[], mission: Miss
     for (const [name, field] of Object.entries(spec.fields)) {
       const value = action[name]
       // A field is optional only if the action can fill it in automatically.
-      if (spec.fill === undefined) assert(value !== undefined, `${action.kind} needs its ${name}`)
+      if (spec.autofill === undefined) assert(value !== undefined, `${action.kind} needs its ${name}`)
       else out.flag(value !== undefined)
       if (value !== undefined) writeField(out, field, value, nodes, latest)
     }
@@ -108,7 +108,7 @@ export function readMoves(from: BitReader, mission: Mission, nodes: readonly Nod
     const [kind, spec] = from.oneOf(specs)
     const action: SentAction = { kind }
     for (const [name, field] of Object.entries(spec.fields))
-      if (spec.fill === undefined || from.flag()) action[name] = readField(from, field, nodes, latest)
+      if (spec.autofill === undefined || from.flag()) action[name] = readField(from, field, nodes, latest)
     return { atMs, action }
   })
 }

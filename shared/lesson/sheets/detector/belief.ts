@@ -22,7 +22,7 @@ function linkStateOf(effects: readonly LinkEffect[]): LinkState {
   const closing = effects.filter(closes)
   if (closing.length > 0) return closing.every(({ hold }) => hold === true) ? 'held' : 'cut'
   if (effects.some(({ lossPpm, burst, corrupt }) => (lossPpm ?? burst ?? corrupt) !== undefined)) return 'loses'
-  return effects.some(({ latency, rate, overtaken }) => (latency ?? rate ?? overtaken) !== undefined)
+  return effects.some(({ latency, rate, reorder: overtaken }) => (latency ?? rate ?? overtaken) !== undefined)
     ? 'delays'
     : 'open'
 }

@@ -17,7 +17,7 @@ interface Exchange extends Question {
 
 /** Returns a message's subject, which a request shares with its reply. */
 const subjectOf = ({ mission }: OwnRound, { body }: FactOf<'sent'>): string =>
-  mission.messages[body.kind]?.about(body) ?? ''
+  mission.messages[body.kind]?.subject(body) ?? ''
 const isAnswer = ({ mission }: OwnRound, { body }: FactOf<'sent'>): boolean =>
   mission.messages[body.kind]?.family === 'answer'
 

@@ -26,7 +26,7 @@ export const replyAfterParent: Invariant<object> = {
       if (showsOrphan(reply as Reply)) judge.reportViolation(request, [n], { node, atMs })
     },
   },
-  trials: eachTries<NodeId>({
+  coverage: eachTries<NodeId>({
     replied(fact) {
       const reply = fact.reply as Reply
       return reply.kind === 'thread' && (reply.held > 0 || showsOrphan(reply)) ? fact.node : null
@@ -68,12 +68,12 @@ export const chatOpen: Invariant<Posting> = {
     crashed: excuse,
     paused: excuse,
   },
-  due({ waiting }, request, judge) {
+  onCheckDue({ waiting }, request, judge) {
     const post = waiting[request]
     delete waiting[request]
     if (post !== undefined) judge.reportViolation(request, [post.fact], { node: post.node, atMs: post.atMs })
   },
-  trials: eachTries<NodeId>({ requested: ({ node, operation }) => (operation.kind === 'post' ? node : null) }),
+  coverage: eachTries<NodeId>({ requested: ({ node, operation }) => (operation.kind === 'post' ? node : null) }),
   sentence: v =>
     `${v['node']} was given a post at ${seconds(v['atMs'])}, and had not taken it ${seconds(POST_WITHIN_MS)} later.`,
 }

@@ -59,7 +59,7 @@ export const freshOrMarked: Invariant<State> = {
       }
     },
   },
-  trials: eachTries<NodeId>({ replied: ({ node, reply }) => (isSure(reply as Reply) ? node : null) }),
+  coverage: eachTries<NodeId>({ replied: ({ node, reply }) => (isSure(reply as Reply) ? node : null) }),
   sentence: v =>
     `${v['node']} was asked for the balance at ${seconds(v['askedMs'])} and said "${v['amount']}, sure". It did not count money that ${v['maker']} had paid or taken at ${seconds(v['madeMs'])}.`,
 }

@@ -50,7 +50,7 @@ export const noOverdraft: Invariant<{ books: { [node: NodeId]: Books } }> = {
       })
     },
   },
-  trials: eachTries<NodeId>({ acted: ({ node, action }) => (action.kind === 'pay' ? node : null) }),
+  coverage: eachTries<NodeId>({ acted: ({ node, action }) => (action.kind === 'pay' ? node : null) }),
   sentence: v =>
     `${v['node']} paid at ${seconds(v['atMs'])}. By then ${v['paidOut']} had left the account, and only ${v['paidIn']} had come in. ${v['debtor']} was ${v['debt']} beyond its part.`,
 }

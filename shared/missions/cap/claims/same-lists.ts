@@ -1,6 +1,6 @@
 import { trials } from '../../../invariants/common/trials.ts'
 import { seconds } from '../../../invariants/common/words.ts'
-import type { Invariant, Folds } from '../../../sim/model/claim.ts'
+import type { Invariant, FactHandlers } from '../../../sim/model/claim.ts'
 import type { FactNo, NodeId, SimMs } from '../../../sim/model/types.ts'
 import { countsOf } from '../account.ts'
 import type { Cap, Counts } from '../types.ts'
@@ -30,7 +30,7 @@ const healingFolds = {
     state.heal = { fact: n, atMs, answered: { ...state.answered } }
     judge.checkAt(atMs + RECONCILED_WITHIN_MS, String(n))
   },
-} satisfies Folds<Healing>
+} satisfies FactHandlers<Healing>
 
 /** When the calm after a heal has lasted long enough, if anything was answered before it. */
 const dueMs = ({ heal }: Healing): SimMs[] =>
@@ -52,7 +52,7 @@ export const sameLists: Invariant<Healing & { stored: { [node: NodeId]: Counts }
       state.stored[node] = countsOf((disk as Cap['disk']).lists)
     },
   },
-  due({ heal, stored }, key, judge, { nodes }) {
+  onCheckDue({ heal, stored }, key, judge, { nodes }) {
     if (heal === null || String(heal.fact) !== key) return
     for (const maker of nodes) {
       const made = heal.answered[maker]
@@ -65,16 +65,16 @@ export const sameLists: Invariant<Healing & { stored: { [node: NodeId]: Counts }
       })
     }
   },
-  trials: trials<Healing>({
+  coverage: trials<Healing>({
     init: newHealing,
     folds: {
       ...healingFolds,
       'fault-started'(state, fact) {
-        state.tried += dueMs(state).filter(atMs => atMs <= fact.atMs).length
+        state.exercisedCount += dueMs(state).filter(atMs => atMs <= fact.atMs).length
         healingFolds['fault-started'](state, fact)
       },
     },
-    open: dueMs,
+    pendingUntilMs: dueMs,
   }),
   sentence: v =>
     `${v['maker']} served a customer at ${seconds(v['madeMs'])}, and all was healed at ${seconds(v['healedMs'])}. Some node still did not know of it ${seconds(RECONCILED_WITHIN_MS)} later.`,

@@ -22,7 +22,7 @@ export const betsIn = ({ bets, was }: DebriefWords): { readonly [id: string]: Be
     answers: bets.lessOrMore,
     settle(truth, _self, [seat, believed = 0]) {
       const part = partOf(trueLists(truth), nameAt(seat))
-      return { right: compared(part, believed), was: was.part(nameAt(seat), part) }
+      return { answerIndex: compared(part, believed), actual: was.part(nameAt(seat), part) }
     },
   },
   balance: {
@@ -30,8 +30,8 @@ export const betsIn = ({ bets, was }: DebriefWords): { readonly [id: string]: Be
     question: ([balance = 0]) => bets.balance(balance),
     answers: bets.lessOrMore,
     settle: (truth, _self, [believed = 0]) => ({
-      right: compared(trueBalance(truth), believed),
-      was: was.balance(trueBalance(truth)),
+      answerIndex: compared(trueBalance(truth), believed),
+      actual: was.balance(trueBalance(truth)),
     }),
   },
   posts: {

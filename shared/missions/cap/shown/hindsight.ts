@@ -1,4 +1,4 @@
-import type { DebriefSpec, Review, Surprise, Truth } from '../../../sim/model/shown/screen.ts'
+import type { DebriefSpec, DecisionReview, Surprise, GlobalState } from '../../../sim/model/shown/screen.ts'
 import { inReach } from '../../from-above.ts'
 import { balanceOf, ownPart, partOf } from '../account.ts'
 import { heldCount } from '../chat.ts'
@@ -12,9 +12,9 @@ function reviewFor(
   self: Self,
   request: Request,
   action: Action,
-  truth: Truth<Cap>,
+  truth: GlobalState<Cap>,
   { did, was }: DebriefWords,
-): Review | null {
+): DecisionReview | null {
   const { operation } = request
   const real = trueBalance(truth)
   const known = balanceOf(self.disk.lists)
@@ -29,46 +29,57 @@ function reviewFor(
   switch (action.kind) {
     case 'pay':
       return {
-        did: did.pay(amount, ownPart(self)),
-        was: was.balance(real),
-        fitted: real >= amount,
+        knowledge: did.pay(amount, ownPart(self)),
+        actual: was.balance(real),
+        suitedActual: real >= amount,
         weight: isCut ? 5 : 1,
       }
     case 'borrow': {
       const part = partOf(trueLists(truth), action.from)
       const isHeard = reached.includes(action.from)
       return {
-        did: did.borrow(lackOf(self, request), action.from),
-        was: isHeard ? was.part(action.from, part) : was.outOfReach(action.from),
-        fitted: isHeard && part > 0,
+        knowledge: did.borrow(lackOf(self, request), action.from),
+        actual: isHeard ? was.part(action.from, part) : was.outOfReach(action.from),
+        suitedActual: isHeard && part > 0,
         weight: isCut ? 6 : 3,
       }
     }
     case 'say-sure':
       // What was done while all were asked may be missed: it was not finished before the question.
       return missing === 0
-        ? { did: did.sure(known, 0), was: was.allCounted, fitted: true, weight: 2 }
-        : { did: did.sure(known, missing), was: was.balance(real), fitted: real === known, weight: 1 }
+        ? { knowledge: did.sure(known, 0), actual: was.allCounted, suitedActual: true, weight: 2 }
+        : { knowledge: did.sure(known, missing), actual: was.balance(real), suitedActual: real === known, weight: 1 }
     case 'say-so-far':
-      if (needless !== null) return { did: did.soFar(known), was: needless, fitted: false, weight: 4 }
+      if (needless !== null) return { knowledge: did.soFar(known), actual: needless, suitedActual: false, weight: 4 }
       return {
-        did: did.soFar(known),
-        was: real === known ? reach : was.balance(real),
-        fitted: isCut || real !== known,
+        knowledge: did.soFar(known),
+        actual: real === known ? reach : was.balance(real),
+        suitedActual: isCut || real !== known,
         weight: real === known ? 4 : 8,
       }
     case 'hold-back':
     case 'show-all':
       if (heldCount(self) === 0) return null
-      return { did: did[action.kind], was: was.parentElsewhere, fitted: action.kind === 'hold-back', weight: 7 }
+      return {
+        knowledge: did[action.kind],
+        actual: was.parentElsewhere,
+        suitedActual: action.kind === 'hold-back',
+        weight: 7,
+      }
     case 'refuse':
       if (operation.kind === 'balance')
-        return { did: did.noBalance, was: needless ?? reach, fitted: isCut && needless === null, weight: 4 }
-      if (operation.kind !== 'withdraw') return { did: did.turnAway, was: was.neededNobody, fitted: false, weight: 1 }
+        return {
+          knowledge: did.noBalance,
+          actual: needless ?? reach,
+          suitedActual: isCut && needless === null,
+          weight: 4,
+        }
+      if (operation.kind !== 'withdraw')
+        return { knowledge: did.turnAway, actual: was.neededNobody, suitedActual: false, weight: 1 }
       return {
-        did: did.noMoney(amount, ownPart(self)),
-        was: real >= amount && (step === null || step === 'borrow') ? was.timeForLoan : was.balance(real),
-        fitted: real < amount,
+        knowledge: did.noMoney(amount, ownPart(self)),
+        actual: real >= amount && (step === null || step === 'borrow') ? was.timeForLoan : was.balance(real),
+        suitedActual: real < amount,
         weight: 7,
       }
     default:
@@ -77,7 +88,7 @@ function reviewFor(
 }
 
 /** The ways in which a node's picture goes wrong here, the worst first. */
-function surpriseOf(self: Self, truth: Truth<Cap>, { believed, was }: DebriefWords): Surprise | null {
+function surpriseOf(self: Self, truth: GlobalState<Cap>, { believed, was }: DebriefWords): Surprise | null {
   const real = trueBalance(truth)
   const known = balanceOf(self.disk.lists)
   const lacked = postsLacked(truth, self)
@@ -99,12 +110,12 @@ export const debriefIn = (words: DebriefWords): DebriefSpec<Cap> => ({
   review(self, action, truth) {
     const { did, was } = words
     if (action.kind === 'lend-and-keep')
-      return { did: did.lendAndKeep, was: was.countedTwice, fitted: false, weight: 1 }
+      return { knowledge: did.lendAndKeep, actual: was.countedTwice, suitedActual: false, weight: 1 }
     if (action.kind === 'set-policy')
       return {
-        did: did.credit(action.credit),
-        was: action.credit === 0 ? was.neverOverdrawn : was.mayOverdraw(action.credit),
-        fitted: action.credit === 0,
+        knowledge: did.credit(action.credit),
+        actual: action.credit === 0 ? was.neverOverdrawn : was.mayOverdraw(action.credit),
+        suitedActual: action.credit === 0,
         weight: 9,
       }
     const request = 'request' in action ? self.requests.find(({ n }) => n === action.request) : undefined
@@ -113,6 +124,6 @@ export const debriefIn = (words: DebriefWords): DebriefSpec<Cap> => ({
   surprise: (self, truth) => surpriseOf(self, truth, words),
   peer(self, peer) {
     const part = partOf(peer.disk.lists, peer.id)
-    return { was: words.was.holds(part), differs: part !== partOf(self.disk.lists, peer.id) }
+    return { actual: words.was.holds(part), differs: part !== partOf(self.disk.lists, peer.id) }
   },
 })

@@ -1,8 +1,8 @@
 import type { Translation } from '../../../i18n/catalogue.ts'
 import { and } from '../../../i18n/format.ts'
 import type { InvariantText } from '../../../sim/model/claim.ts'
-import type { OwnSentences } from '../../../sim/model/scenario.ts'
-import type { Lesson, Time } from '../../../sim/model/shown/screen.ts'
+import type { MissionRefusalFormatters } from '../../../sim/model/scenario.ts'
+import type { Lesson, DurationFormatter } from '../../../sim/model/shown/screen.ts'
 import { invariants } from '../claims/index.ts'
 import type { InvariantId } from '../claims/index.ts'
 import type { Operation, Refusal, Reply } from '../types.ts'
@@ -136,7 +136,7 @@ const keys = {
   credit: 'Pay beyond your part',
 }
 
-const refusals: OwnSentences<Refusal> = {
+const refusals: MissionRefusalFormatters<Refusal> = {
   'wants-another-thing': () => 'This customer wants something else.',
   'has-enough': () => 'You need no loan for this customer.',
 }
@@ -174,9 +174,10 @@ export const english = {
     pay: 'Pay when your own part is enough.',
     borrow: 'When your part is too small, borrow from the richest peer that you hear.',
     'say-sure': 'Say “sure” when every peer has answered since the question.',
-    'say-so-far': (time: Time) => `Say “so far” when a peer is silent, or after ${time('patienceMs')}.`,
+    'say-so-far': (time: DurationFormatter) => `Say “so far” when a peer is silent, or after ${time('patienceMs')}.`,
     refuse: 'Refuse when no loan can come in time, or when “so far” would cost more.',
-    news: (time: Time) => `Every ${time('newsMs')}, send your lists to all, and ask again who has not answered.`,
+    news: (time: DurationFormatter) =>
+      `Every ${time('newsMs')}, send your lists to all, and ask again who has not answered.`,
   },
   invariants: { ...invariants } as { readonly [C in InvariantId]: InvariantText },
   facts,

@@ -23,7 +23,7 @@ export const lesson: Lesson = {
     {
       atMs: 12_000,
       cue: 'Cut the cluster in halves. The bank degrades: it pays less, and marks its balances. The chat goes on.',
-      does: 'partition',
+      faultType: 'partition',
       question: 'You are cut off. Which request can you not serve, whatever you hold?',
       answers: ['A deposit', 'A small withdrawal', 'A sure balance', 'A post'],
     },
@@ -33,11 +33,15 @@ export const lesson: Lesson = {
       question: 'Both sides paid and took posts. Whose work is thrown away?',
       answers: ['That of the smaller side', 'The older work', 'Nobody’s'],
     },
-    { atMs: 145_000, cue: 'Cut one node off. It has no majority, and still pays from its part.', does: 'partition' },
+    {
+      atMs: 145_000,
+      cue: 'Cut one node off. It has no majority, and still pays from its part.',
+      faultType: 'partition',
+    },
     {
       atMs: 220_000,
       cue: 'Halves again. Then change the prices and play once more: with refusals at 5 and mistakes at 2, it pays to pay everybody.',
-      does: 'partition',
+      faultType: 'partition',
       question: 'A cash machine is cut off from its bank. A customer wants 20. What should it do?',
       answers: ['Always refuse', 'Always pay', 'Pay up to a limit'],
     },

@@ -23,7 +23,7 @@ export const lesson: Lesson = {
     {
       atMs: 12_000,
       cue: 'Parte el grupo en dos. El banco se degrada: paga menos y marca sus saldos. El chat sigue.',
-      does: 'partition',
+      faultType: 'partition',
       question: 'Estás aislado. ¿Qué petición no puedes atender, tengas lo que tengas?',
       answers: ['Un ingreso', 'Una retirada pequeña', 'Un saldo seguro', 'Un mensaje del chat'],
     },
@@ -33,11 +33,11 @@ export const lesson: Lesson = {
       question: 'Ambos lados pagaron y aceptaron mensajes. ¿Qué trabajo se descarta?',
       answers: ['El del lado menor', 'El más antiguo', 'Ninguno'],
     },
-    { atMs: 145_000, cue: 'Aísla un nodo. No tiene mayoría, y aun así paga de su parte.', does: 'partition' },
+    { atMs: 145_000, cue: 'Aísla un nodo. No tiene mayoría, y aun así paga de su parte.', faultType: 'partition' },
     {
       atMs: 220_000,
       cue: 'Otra vez dos mitades. Luego cambia los precios y repite: con el rechazo a 5 y el error a 2, compensa pagar a todos.',
-      does: 'partition',
+      faultType: 'partition',
       question: 'Un cajero pierde la conexión con su banco. Un cliente quiere 20. ¿Qué debería hacer?',
       answers: ['Rechazar siempre', 'Pagar siempre', 'Pagar hasta un límite'],
     },

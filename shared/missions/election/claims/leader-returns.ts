@@ -1,4 +1,4 @@
-import type { Invariant, Judge } from '../../../sim/model/claim.ts'
+import type { Invariant, Checker } from '../../../sim/model/claim.ts'
 import type { FactOf } from '../../../sim/model/facts.ts'
 import type { SimMs } from '../../../sim/model/types.ts'
 import { leasedUntilMs } from './lease-watch.ts'
@@ -12,7 +12,7 @@ import { inSeconds } from '../../../i18n/format.ts'
 export const LEADER_RETURNS_MS = 240_000
 
 /** What was kept back is under way again: the calm, and with it the due time, may begin later. */
-function arrivesLater(state: RecoveryWatch, fact: FactOf<'released' | 'caught'>, judge: Judge): void {
+function arrivesLater(state: RecoveryWatch, fact: FactOf<'released' | 'caught'>, judge: Checker): void {
   if (recoveryFolds.released(state, fact) && state.calmMs !== null)
     judge.checkAt(state.calmMs + LEADER_RETURNS_MS, String(state.calmMs))
 }
@@ -40,7 +40,7 @@ export const leaderReturns: Invariant<RecoveryWatch> = {
         judge.checkAt(state.calmMs + LEADER_RETURNS_MS, String(state.calmMs))
     },
   },
-  due(state, key, judge) {
+  onCheckDue(state, key, judge) {
     if (
       state.calmMs === null ||
       state.backMs !== null ||
@@ -51,9 +51,9 @@ export const leaderReturns: Invariant<RecoveryWatch> = {
     judge.reportViolation(key, state.calmed, { sinceMs: state.calmMs })
   },
   // Everything is whole and nobody leads, from the start of the round or from a heal on; over when somebody does.
-  trials: trials<RecoveryWatch & { countedMs: SimMs | null }>({
+  coverage: trials<RecoveryWatch & { countedMs: SimMs | null }>({
     init: () => ({ ...watchRecovery(), countedMs: null }),
-    folds: joined<RecoveryWatch & { countedMs: SimMs | null; tried: number }>(recoveryFolds, {
+    folds: joined<RecoveryWatch & { countedMs: SimMs | null; exercisedCount: number }>(recoveryFolds, {
       caught(state, fact) {
         recoveryFolds.released(state, fact)
       },
@@ -61,10 +61,10 @@ export const leaderReturns: Invariant<RecoveryWatch> = {
       delivered(state) {
         if (state.backMs === null || state.backMs === state.calmMs || state.backMs === state.countedMs) return
         state.countedMs = state.backMs
-        state.tried++
+        state.exercisedCount++
       },
     }),
-    open: ({ calmMs, backMs, leases }) =>
+    pendingUntilMs: ({ calmMs, backMs, leases }) =>
       calmMs === null || backMs !== null || leasedUntilMs(leases) > calmMs ? [] : [calmMs + LEADER_RETURNS_MS],
   }),
   sentence: v =>

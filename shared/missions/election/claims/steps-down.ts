@@ -1,6 +1,6 @@
 import { joined } from '../../../invariants/common/observed.ts'
 import { trials } from '../../../invariants/common/trials.ts'
-import type { Invariant, ClusterInfo, Folds, Judge } from '../../../sim/model/claim.ts'
+import type { Invariant, ClusterInfo, FactHandlers, Checker } from '../../../sim/model/claim.ts'
 import type { FactNo, NodeId, SimMs } from '../../../sim/model/types.ts'
 import { roleFolds } from './roles.ts'
 import type { RoleChange, Roles } from './roles.ts'
@@ -39,7 +39,7 @@ const newState = (): State => ({ roles: {}, stood: {}, led: {} })
 
 const layDownMs = (cluster: ClusterInfo): number => cluster.timings['layDownMs'] as number
 
-const lookLater = (heard: Heard, node: NodeId, judge: Judge, cluster: ClusterInfo): void =>
+const lookLater = (heard: Heard, node: NodeId, judge: Checker, cluster: ClusterInfo): void =>
   judge.checkAt(heard.sinceMs + layDownMs(cluster) - heard.runsMs, node)
 
 /** The facts that show a leader of a term that has heard of a higher one. */
@@ -52,7 +52,7 @@ function foldChange(
   role: RoleChange,
   fact: FactNo,
   atMs: SimMs,
-  judge: Judge,
+  judge: Checker,
   cluster: ClusterInfo,
 ): void {
   if (role === null) return
@@ -71,7 +71,7 @@ function foldChange(
   if (heard !== null) lookLater(heard, role.node, judge, cluster)
 }
 
-const folds: Folds<State> = {
+const folds: FactHandlers<State> = {
   sent(state, fact, judge, cluster) {
     const body = bodyOf(fact)
     if (body.kind === 'ask-vote') {
@@ -131,7 +131,7 @@ const folds: Folds<State> = {
 /** A leader knows of a higher term; over when it has laid its role down. */
 const leadersTry = trials<State & { knew: boolean }>({
   init: () => ({ ...newState(), knew: false }),
-  folds: joined<State & { knew: boolean; tried: number }>(
+  folds: joined<State & { knew: boolean; exercisedCount: number }>(
     {
       acted(state, fact) {
         state.knew = (state.led[fact.node]?.heard ?? null) !== null
@@ -140,11 +140,11 @@ const leadersTry = trials<State & { knew: boolean }>({
     folds,
     {
       acted(state, fact) {
-        if (state.knew && (state.led[fact.node] ?? null) === null) state.tried++
+        if (state.knew && (state.led[fact.node] ?? null) === null) state.exercisedCount++
       },
     },
   ),
-  open: ({ led }, cluster) =>
+  pendingUntilMs: ({ led }, cluster) =>
     Object.values(led).flatMap(one => {
       const heard = one?.heard ?? null
       return heard === null ? [] : [heard.running ? heard.sinceMs + layDownMs(cluster) - heard.runsMs : Infinity]
@@ -164,8 +164,8 @@ export const stepsDown: Invariant<State> = {
   prevention: 'A higher term wins: take it over, and follow.',
   init: newState,
   folds,
-  trials: leadersTry,
-  due(state, node, judge, cluster) {
+  coverage: leadersTry,
+  onCheckDue(state, node, judge, cluster) {
     const led = state.led[node] ?? null
     const heard = led?.heard ?? null
     if (led === null || heard === null || !heard.running) return

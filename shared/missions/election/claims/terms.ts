@@ -1,6 +1,6 @@
 import { joined } from '../../../invariants/common/observed.ts'
 import { trials } from '../../../invariants/common/trials.ts'
-import type { Invariant, Judge, Tried } from '../../../sim/model/claim.ts'
+import type { Invariant, Checker, CoverageState } from '../../../sim/model/claim.ts'
 import type { FactNo, NodeId, RequestId } from '../../../sim/model/types.ts'
 import { roleFolds } from './roles.ts'
 import type { Roles } from './roles.ts'
@@ -11,7 +11,7 @@ interface Terms {
   highest: { [node: NodeId]: { term: number; fact: FactNo } }
 }
 
-function speaks(state: Terms, node: NodeId, term: number, fact: FactNo, judge: Judge): void {
+function speaks(state: Terms, node: NodeId, term: number, fact: FactNo, judge: Checker): void {
   const highest = state.highest[node]
   if (highest === undefined || term > highest.term) state.highest[node] = { term, fact }
   else if (term < highest.term)
@@ -28,12 +28,12 @@ interface Spoken {
   asked: { [node: NodeId]: number }
 }
 
-function speaksOf(state: Spoken & Tried, node: NodeId, term: number): void {
+function speaksOf(state: Spoken & CoverageState, node: NodeId, term: number): void {
   if (term <= (state.spoken[node] ?? 0)) return
   state.spoken[node] = term
   if ((state.asked[node] ?? term) >= term) return
   delete state.asked[node]
-  state.tried++
+  state.exercisedCount++
 }
 
 /** A node that has spoken of a term hears of an older one, or wakes up; or it was asked for a vote in an older one. */
@@ -44,12 +44,12 @@ const olderTermsTry = trials<Spoken>({
     replied: (state, fact) => speaksOf(state, fact.node, termOfReply(fact.reply)),
     delivered(state, fact) {
       const { kind, term } = bodyOf(fact)
-      if (term < (state.spoken[fact.node] ?? 0)) state.tried++
+      if (term < (state.spoken[fact.node] ?? 0)) state.exercisedCount++
       else if (kind === 'ask-vote') state.asked[fact.node] = Math.min(state.asked[fact.node] ?? term, term)
     },
     restarted(state, { node }) {
       delete state.asked[node]
-      if ((state.spoken[node] ?? 0) > 0) state.tried++
+      if ((state.spoken[node] ?? 0) > 0) state.exercisedCount++
     },
   },
 })
@@ -65,7 +65,7 @@ export const termMonotonic: Invariant<Terms> = {
     sent: (state, fact, judge) => speaks(state, fact.node, bodyOf(fact).term, fact.n, judge),
     replied: (state, fact, judge) => speaks(state, fact.node, termOfReply(fact.reply), fact.n, judge),
   },
-  trials: olderTermsTry,
+  coverage: olderTermsTry,
   sentence: v => `${v['node']} had spoken of term ${v['highest']}, and went back to term ${v['term']}.`,
 }
 
@@ -95,7 +95,7 @@ const leave = (state: Asking, { request }: { request: RequestId }): void => {
  */
 const staleNodesTry = trials<Asking>({
   init: () => ({ roles: {}, latest: 0, waiting: {}, stamped: {} }),
-  folds: joined<Asking & { tried: number }>(
+  folds: joined<Asking & { exercisedCount: number }>(
     {
       sent: ({ roles }, fact) => void roleFolds.sent(roles, fact),
       delivered: ({ roles }, fact) => void roleFolds.delivered(roles, fact),
@@ -105,7 +105,7 @@ const staleNodesTry = trials<Asking>({
     {
       requested(state, { request, node }) {
         state.waiting[request] = node
-        if ((state.roles[node]?.known ?? 0) < state.latest) state.tried++
+        if ((state.roles[node]?.known ?? 0) < state.latest) state.exercisedCount++
       },
       acted(state, { action, request, node }) {
         if (request !== null && request in state.waiting && (action as Action).kind === 'serve')
@@ -119,7 +119,7 @@ const staleNodesTry = trials<Asking>({
         state.latest = term
         for (const [request, node] of Object.entries(state.waiting)) {
           const known = state.stamped[request] ?? state.roles[node]?.known ?? 0
-          if (known >= before && known < term) state.tried++
+          if (known >= before && known < term) state.exercisedCount++
         }
       },
       redirected: leave,
@@ -152,7 +152,7 @@ export const noStaleServe: Invariant<Served> = {
         })
     },
   },
-  trials: staleNodesTry,
+  coverage: staleNodesTry,
   sentence: v =>
     `${v['node']} answered a customer as leader of term ${v['term']}, after ${v['leader']} had answered as leader of term ${v['later']}.`,
 }

@@ -1,5 +1,5 @@
-import type { Lesson, Time } from '../../../sim/model/shown/screen.ts'
-import type { OwnSentences } from '../../../sim/model/scenario.ts'
+import type { Lesson, DurationFormatter } from '../../../sim/model/shown/screen.ts'
+import type { MissionRefusalFormatters } from '../../../sim/model/scenario.ts'
 import type { Translation } from '../../../i18n/catalogue.ts'
 import type { InvariantText } from '../../../sim/model/claim.ts'
 import { invariants } from '../claims/index.ts'
@@ -37,7 +37,7 @@ const lesson: Lesson = {
     {
       atMs: 40_000,
       cue: 'Cut the leader off, with a minority.',
-      does: 'partition',
+      faultType: 'partition',
       question: 'The leader hears no majority any more. What tells it to stop stamping?',
       answers: ['Nothing does', 'Its lease runs out', 'A customer tells it', 'It hears a higher term'],
     },
@@ -47,18 +47,18 @@ const lesson: Lesson = {
       question: 'Which message told it first?',
       answers: ['A heartbeat', 'A request for a vote', 'A vote', 'An acknowledgement'],
     },
-    { atMs: 100_000, cue: 'Crash the leader. What does it still know when it is back?', does: 'crash' },
+    { atMs: 100_000, cue: 'Crash the leader. What does it still know when it is back?', faultType: 'crash' },
     {
       atMs: 146_000,
       cue: 'Pause the leader for 30 seconds.',
-      does: 'pause',
+      faultType: 'pause',
       question: 'It will wake up sure that it leads. What stops it from stamping?',
       answers: ['Nothing', 'Its lease on its own clock', 'The other nodes', 'The customer'],
     },
     {
       atMs: 195_000,
       cue: 'Cut the leader off alone. Who notices first: the leader, or the others?',
-      does: 'partition',
+      faultType: 'partition',
     },
     { atMs: 230_000, cue: 'Heal everything, and count how long they need to agree.' },
   ],
@@ -184,7 +184,7 @@ const keys = {
 }
 
 /** Why an action cannot be done. */
-const refusals: OwnSentences<Election['refusal']> = {
+const refusals: MissionRefusalFormatters<Election['refusal']> = {
   'not-standing': () => 'You are no candidate, so there is no vote to ask for.',
 }
 
@@ -210,18 +210,18 @@ export const english = {
       'A higher term wins: take it over, and follow. While you still hear a leader, a request for your vote does not change your term.',
     'step-down': 'Candidate, and somebody leads this very term: follow.',
     ack: 'Acknowledge every heartbeat, with your own term in it.',
-    grant: (time: Time) =>
+    grant: (time: DurationFormatter) =>
       `One vote a term, to the first who asks; none while you have heard a leader in the last ${time('waitMs')}.`,
     deny: 'Otherwise deny, and say your term.',
     'count-vote': 'Count votes of your own term while you are a candidate.',
     lead: 'Lead when more than half of all nodes voted for you, your own vote included.',
-    beat: (time: Time) => `A leader sends a heartbeat every ${time('beatIntervalMs')}.`,
+    beat: (time: DurationFormatter) => `A leader sends a heartbeat every ${time('beatIntervalMs')}.`,
     'note-ack': 'A leader notes who has acknowledged which heartbeat.',
-    'ask-again': (time: Time) =>
+    'ask-again': (time: DurationFormatter) =>
       `While you are a candidate, ask again every ${time('askIntervalMs')}: messages get lost.`,
     stand:
       'No leader heard for your timeout: start an election for the next term. Draw the next timeout afresh, unless it was set by hand, or the same nodes will be candidates together again.',
-    serve: (time: Time) =>
+    serve: (time: DurationFormatter) =>
       `Answer a customer only as a leader under lease: a majority has answered a heartbeat that you sent in the last ${time('leaseMs')}.`,
     redirect: 'Not the leader: send the customer to the one you last heard.',
   },

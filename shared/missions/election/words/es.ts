@@ -28,7 +28,7 @@ export const spanish: ElectionWords = {
       {
         atMs: 40_000,
         cue: 'Separa al líder, con una minoría.',
-        does: 'partition',
+        faultType: 'partition',
         question: 'El líder ya no oye a una mayoría. ¿Qué le dice que deje de sellar?',
         answers: ['Nada', 'Se acaba su permiso', 'Se lo dice un cliente', 'Oye un mandato mayor'],
       },
@@ -38,15 +38,19 @@ export const spanish: ElectionWords = {
         question: '¿Qué mensaje se lo dijo primero?',
         answers: ['Un latido', 'Una petición de voto', 'Un voto', 'Un acuse'],
       },
-      { atMs: 100_000, cue: 'Tira al líder. ¿Qué sabe todavía cuando vuelve?', does: 'crash' },
+      { atMs: 100_000, cue: 'Tira al líder. ¿Qué sabe todavía cuando vuelve?', faultType: 'crash' },
       {
         atMs: 146_000,
         cue: 'Pausa al líder 30 segundos.',
-        does: 'pause',
+        faultType: 'pause',
         question: 'Se despertará seguro de que manda. ¿Qué le impide sellar?',
         answers: ['Nada', 'Su permiso, en su propio reloj', 'Los demás nodos', 'El cliente'],
       },
-      { atMs: 195_000, cue: 'Aísla al líder a solas. ¿Quién lo nota antes: el líder o los demás?', does: 'partition' },
+      {
+        atMs: 195_000,
+        cue: 'Aísla al líder a solas. ¿Quién lo nota antes: el líder o los demás?',
+        faultType: 'partition',
+      },
       { atMs: 230_000, cue: 'Cúralo todo, y cuenta cuánto tardan en ponerse de acuerdo.' },
     ],
     questions: [

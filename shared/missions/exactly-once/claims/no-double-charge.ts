@@ -18,12 +18,12 @@ const repetitionsTry = trials<{ booked: Booked; answered: Table<true> }>({
   init: () => ({ booked: newBooked(), answered: {} }),
   folds: {
     stored(state, fact) {
-      state.tried += readBook(state.booked, fact).filter(({ isFirst }) => !isFirst).length
+      state.exercisedCount += readBook(state.booked, fact).filter(({ isFirst }) => !isFirst).length
     },
     sent(state, fact) {
       const { kind, key } = fact.body as Message
       if (kind !== 'booked') return
-      if (state.answered[key] === true) state.tried++
+      if (state.answered[key] === true) state.exercisedCount++
       state.answered[key] = true
     },
   },
@@ -60,5 +60,5 @@ export const noDoubleCharge: Invariant<State> = {
       }
     },
   },
-  trials: repetitionsTry,
+  coverage: repetitionsTry,
 }

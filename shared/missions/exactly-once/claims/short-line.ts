@@ -1,6 +1,6 @@
 import { joined } from '../../../invariants/common/observed.ts'
 import { trials } from '../../../invariants/common/trials.ts'
-import type { Invariant, Folds, Tried } from '../../../sim/model/claim.ts'
+import type { Invariant, FactHandlers, CoverageState } from '../../../sim/model/claim.ts'
 import type { FactNo, NodeId } from '../../../sim/model/types.ts'
 import { PLACES } from '../state.ts'
 import { english } from '../words/claims-en.ts'
@@ -23,15 +23,15 @@ export const lineFolds = {
   crashed(line: Line, { node }: { node: NodeId }): void {
     if (node === line.bank) line.taken = []
   },
-} satisfies Folds<Line>
+} satisfies FactHandlers<Line>
 
 /** The bank answers a letter that finds every place taken. */
 const fullLinesTry = trials<Line>({
   init: newLine,
-  folds: joined<Line & Tried>(
+  folds: joined<Line & CoverageState>(
     {
       acted(state, { action: { kind } }) {
-        if ((kind === 'take' || kind === 'busy') && behindDesk(state) >= PLACES) state.tried++
+        if ((kind === 'take' || kind === 'busy') && behindDesk(state) >= PLACES) state.exercisedCount++
       },
     },
     lineFolds,
@@ -53,5 +53,5 @@ export const shortLine: Invariant<Line> = {
         judge.reportViolation(String(n), [...line.taken], { payer: node, waiting: PLACES + 1, atMs })
     },
   }),
-  trials: fullLinesTry,
+  coverage: fullLinesTry,
 }

@@ -1,7 +1,7 @@
 import type { Table } from '../../../invariants/common/table.ts'
 import { eachTries } from '../../../invariants/common/trials.ts'
 import { inOrder } from '../../../invariants/common/witness.ts'
-import type { Invariant, Judge } from '../../../sim/model/claim.ts'
+import type { Invariant, Checker } from '../../../sim/model/claim.ts'
 import { purchaseOf } from '../state.ts'
 import type { Message, Reply } from '../types.ts'
 import { english } from '../words/claims-en.ts'
@@ -38,13 +38,13 @@ export const noLostPayment: Invariant<Paid> = {
       })
     },
   },
-  trials: eachTries({ replied: ({ reply }) => (reply.kind === 'paid' ? reply : null) }),
+  coverage: eachTries({ replied: ({ reply }) => (reply.kind === 'paid' ? reply : null) }),
 }
 
 /** `denied`: by purchase. */
 type Unpaid = { booked: Booked; denied: Table<Deed> }
 
-function compare({ booked, denied }: Unpaid, purchase: string, judge: Judge): void {
+function compare({ booked, denied }: Unpaid, purchase: string, judge: Checker): void {
   const booking = booked.first[purchase]
   const denial = denied[purchase]
   if (booking === undefined || denial === undefined) return
@@ -75,5 +75,5 @@ export const noHiddenCharge: Invariant<Unpaid> = {
     },
   },
   // A till makes something of a silence.
-  trials: eachTries({ acted: ({ action }) => (action.kind === 'again' || action.kind === 'unpaid' ? action : null) }),
+  coverage: eachTries({ acted: ({ action }) => (action.kind === 'again' || action.kind === 'unpaid' ? action : null) }),
 }

@@ -28,11 +28,11 @@ function lineMarks(self: Self, { place, top, row, headPx }: Sizes, say: Say): Ma
     return [
       box([left, top], width, row, 'quiet'),
       { kind: 'packet', at: [left + width / 2, top + row * 0.36], message: 'charge' },
-      text([left + width / 2, top + row * 0.79], charge.key, { mono: true, ink: 'strong' }),
+      text([left + width / 2, top + row * 0.79], charge.key, { mono: true, color: 'strong' }),
     ]
   })
   return [
-    text([0, 10], say.line(waiting(self), PLACES), { anchor: 'start', sizePx: headPx, ink: 'strong' }),
+    text([0, 10], say.line(waiting(self), PLACES), { anchor: 'start', sizePx: headPx, color: 'strong' }),
     ...places.flat(),
   ]
 }
@@ -44,7 +44,7 @@ function deskMarks(self: Self, left: number, { place, desk, top, row, headPx, ke
   const readMs = deskMs - Math.min(deskMs, Math.max(0, self.memory.readAtMs - self.clockMs))
   const bar = desk - 20
   const around = [
-    text([left, 10], say.desk, { anchor: 'start', sizePx: headPx, ink: 'strong' }),
+    text([left, 10], say.desk, { anchor: 'start', sizePx: headPx, color: 'strong' }),
     line(
       [
         [PLACES * place, middle],
@@ -58,7 +58,7 @@ function deskMarks(self: Self, left: number, { place, desk, top, row, headPx, ke
   return [
     ...around,
     box([left, top], desk, row, 'empty'),
-    text([left + desk / 2, top + row * 0.36], entryText(charge), { mono: true, ink: 'strong', sizePx: keyPx }),
+    text([left + desk / 2, top + row * 0.36], entryText(charge), { mono: true, color: 'strong', sizePx: keyPx }),
     box([left + 10, top + row * 0.68], bar, 8, 'quiet'),
     box([left + 10, top + row * 0.68], (bar * readMs) / deskMs, 8, 'own'),
   ]
@@ -77,12 +77,12 @@ function bookMarks(self: Self, left: number, twin: Charge | undefined, sizes: Si
         [x, top + row],
         [x, bookTop],
       ],
-      { ink: 'own' },
+      { color: 'own' },
     ),
-    text([x - 10, (top + row + bookTop) / 2], say.looksLike, { anchor: 'end', ink: 'strong', sizePx: keyPx }),
+    text([x - 10, (top + row + bookTop) / 2], say.looksLike, { anchor: 'end', color: 'strong', sizePx: keyPx }),
   ]
   return [
-    text([0, bookTop + 9], say.book, { anchor: 'start', sizePx: headPx, ink: 'strong' }),
+    text([0, bookTop + 9], say.book, { anchor: 'start', sizePx: headPx, color: 'strong' }),
     text([0, bookTop + entry - 7], say.onDisk(book.length), { anchor: 'start' }),
     ...Array.from({ length: entries }, (_, at) => {
       const booking = shown[at]

@@ -23,14 +23,14 @@ export const betsIn = ({ bets, was }: DebriefWords): { readonly [id: string]: Be
     answers: FATES.map(fate => bets.fates[fate]),
     settle(truth, _self, values) {
       const fate = fateOf(truth, purchaseIn(values))
-      return { right: FATES.indexOf(fate), was: was.fate[fate] }
+      return { answerIndex: FATES.indexOf(fate), actual: was.fate[fate] }
     },
   },
   line: {
     values: self => (isBank(self) ? null : []),
     question: () => bets.line,
     answers: bets.howMany,
-    settle: truth => ({ right: placeOf(lineOf(truth).length), was: was.messages(lineOf(truth).length) }),
+    settle: truth => ({ answerIndex: placeOf(lineOf(truth).length), actual: was.messages(lineOf(truth).length) }),
   },
   unheard: {
     values: self => (isBank(self) && self.disk.book.length > 0 ? [] : null),
@@ -47,7 +47,7 @@ export const betsIn = ({ bets, was }: DebriefWords): { readonly [id: string]: Be
     answers: bets.howMany,
     settle({ nodes }) {
       const count = nodes.flatMap(({ self, state }) => (state === 'crashed' ? [] : self.requests)).length
-      return { right: placeOf(count), was: was.clients(count) }
+      return { answerIndex: placeOf(count), actual: was.clients(count) }
     },
   },
 })

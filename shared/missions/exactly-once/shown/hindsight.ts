@@ -1,6 +1,6 @@
 import { surprising } from '../../from-above.ts'
 import { secondsText } from '../../../i18n/format.ts'
-import type { DebriefSpec, Review, Surprise } from '../../../sim/model/shown/screen.ts'
+import type { DebriefSpec, DecisionReview, Surprise } from '../../../sim/model/shown/screen.ts'
 import { isSound } from '../allows.ts'
 import { PLACES, hasKey, isBank, purchaseOf, twinOf, unanswered, waiting } from '../state.ts'
 import type { Action, BankAction, ExactlyOnce, Self, TillAction } from '../types.ts'
@@ -18,22 +18,22 @@ function reviewTill(
   action: Extract<TillAction, { request: number }>,
   truth: Cluster,
   { did, was }: DebriefWords,
-): Review | null {
+): DecisionReview | null {
   const request = self.requests.find(({ n }) => n === action.request)
   const tries = self.memory.tries[action.request]
   if (request === undefined || action.kind === 'charge') return null
   const purchase = purchaseOf(request.operation)
   const fate = fateOf(truth, purchase)
   const waited = secondsText(self.clockMs - (tries?.sinceMs ?? request.atMs), 'whole')
-  const review = { did: did[action.kind](purchase, waited), was: was.fate[fate] }
+  const review = { knowledge: did[action.kind](purchase, waited), actual: was.fate[fate] }
   switch (action.kind) {
     // After a lost answer the same key is what saves the customer's money.
     case 'again':
-      return { ...review, fitted: fate !== 'inLine', weight: fate === 'booked' ? 9 : 6 }
+      return { ...review, suitedActual: fate !== 'inLine', weight: fate === 'booked' ? 9 : 6 }
     case 'paid':
-      return { ...review, fitted: fate === 'booked', weight: 1 }
+      return { ...review, suitedActual: fate === 'booked', weight: 1 }
     default:
-      return { ...review, fitted: fate === 'nowhere', weight: 7 }
+      return { ...review, suitedActual: fate === 'nowhere', weight: 7 }
   }
 }
 
@@ -42,19 +42,19 @@ function reviewBank(
   action: Extract<BankAction, { kind: 'book' | 'repeat' }>,
   truth: Cluster,
   { did, was }: DebriefWords,
-): Review | null {
+): DecisionReview | null {
   const [charge] = self.memory.line
   if (charge === undefined) return null
   const isNew = bookingsOf(truth, charge.purchase).length === 0
   return {
-    did: did[action.kind](charge.key),
-    was: isNew ? was.newPurchase : hasKey(self.disk.book, charge.key) ? was.inBook : was.otherKey,
-    fitted: isNew === (action.kind === 'book'),
+    knowledge: did[action.kind](charge.key),
+    actual: isNew ? was.newPurchase : hasKey(self.disk.book, charge.key) ? was.inBook : was.otherKey,
+    suitedActual: isNew === (action.kind === 'book'),
     weight: twinOf(self, charge) === undefined ? 1 : isNew ? 6 : 8,
   }
 }
 
-function review(self: Self, action: Action, truth: Cluster, words: DebriefWords): Review | null {
+function review(self: Self, action: Action, truth: Cluster, words: DebriefWords): DecisionReview | null {
   const { did, was } = words
   const messages = was.messages(lineOf(truth).length)
   switch (action.kind) {
@@ -64,20 +64,20 @@ function review(self: Self, action: Action, truth: Cluster, words: DebriefWords)
     case 'take':
     case 'busy':
       return {
-        did: did[action.kind],
-        was: messages,
-        fitted: isSound(self, action),
+        knowledge: did[action.kind],
+        actual: messages,
+        suitedActual: isSound(self, action),
         weight: action.kind === 'busy' ? 7 : 2,
       }
     case 'set-backoff':
       return {
-        did: did.backoff(secondsText(action.firstWaitMs), action.growth),
-        was: messages,
-        fitted: isSound(self, action),
+        knowledge: did.backoff(secondsText(action.firstWaitMs), action.growth),
+        actual: messages,
+        suitedActual: isSound(self, action),
         weight: 9,
       }
     case 'set-places':
-      return { did: did.places(action.places), was: messages, fitted: isSound(self, action), weight: 9 }
+      return { knowledge: did.places(action.places), actual: messages, suitedActual: isSound(self, action), weight: 9 }
     default:
       return reviewTill(self, action, truth, words)
   }
@@ -130,9 +130,9 @@ export const debriefIn = (words: DebriefWords): DebriefSpec<ExactlyOnce> => ({
       .flatMap(({ tries }) => tries.keys)
       .find(one => hasKey(bank.disk.book, one))
     if (key !== undefined)
-      return { was: (isBank(peer) ? words.was.hadBooked : words.was.waitedFor)(key), differs: true }
+      return { actual: (isBank(peer) ? words.was.hadBooked : words.was.waitedFor)(key), differs: true }
     return {
-      was: isBank(peer) ? words.was.messages(peer.memory.line.length) : words.was.clients(peer.requests.length),
+      actual: isBank(peer) ? words.was.messages(peer.memory.line.length) : words.was.clients(peer.requests.length),
       differs: false,
     }
   },

@@ -1,7 +1,7 @@
 import { labelled, line, text } from '../../marks.ts'
 import { secondsText } from '../../../i18n/format.ts'
-import type { Canvas, Drawing, Mark, Point, Tone } from '../../../sim/model/shown/drawing.ts'
-import type { OpenRequest } from '../../../sim/model/types.ts'
+import type { Canvas, Drawing, Mark, Point, BoxStyle } from '../../../sim/model/shown/drawing.ts'
+import type { PendingRequest } from '../../../sim/model/types.ts'
 import { bankIn, purchaseOf } from '../state.ts'
 import type { Message, Operation, Self, Tries } from '../types.ts'
 import type { OnceWords } from '../words/en.ts'
@@ -24,8 +24,8 @@ const packet = (at: Point, message: Message['kind']): Mark => ({
   message,
   ...(message === 'busy' ? { hollow: true } : {}),
 })
-const way = (from: Point, to: Point): Mark => line([from, to], { dash: 'dashed', ink: 'strong' })
-const arriving = (from: Point, to: Point): Mark => line([from, to], { dash: 'dashed', ink: 'strong', arrow: true })
+const way = (from: Point, to: Point): Mark => line([from, to], { dash: 'dashed', color: 'strong' })
+const arriving = (from: Point, to: Point): Mark => line([from, to], { dash: 'dashed', color: 'strong', arrow: true })
 const charged = (at: Along): Mark[] => [arriving(at(0, -1), at(100, -1)), packet(at(50, -1), 'charge')]
 const answered = (at: Along, word: 'booked' | 'busy'): Mark[] => [
   ...charged(at),
@@ -39,7 +39,7 @@ const answeredTwice = (at: Along): Mark[] => [
 ]
 
 /** What travels in each story, and how the bank's book looks in it. */
-const STORIES: { readonly [S in Story]: { tone: Tone; marks(at: Along): Mark[] } } = {
+const STORIES: { readonly [S in Story]: { tone: BoxStyle; marks(at: Along): Mark[] } } = {
   sent: { tone: 'unknown', marks: at => [way(at(0, 0), at(65, 0)), packet(at(30, 0), 'charge')] },
   chargeLost: {
     tone: 'empty',
@@ -78,7 +78,7 @@ function column(self: Self, story: Story, x: number, { isCompact, height }: Canv
     ? (percent, lane) => [x - 35 + (70 * percent) / 100, 80 + 15 * lane]
     : (percent, lane) => [x - 50 + 16 * lane, 194 - (88 * percent) / 100]
   return [
-    text([x, isCompact ? 37 : 44], title, { sizePx: isCompact ? 13 : 15, ink: 'strong' }),
+    text([x, isCompact ? 37 : 44], title, { sizePx: isCompact ? 13 : 15, color: 'strong' }),
     { kind: 'node', at: isCompact ? [x - 56, 80] : [x - 50, 217], id: self.id, own: true },
     { kind: 'node', at: isCompact ? [x + 56, 80] : [x - 50, 83], id: bankIn(self.roles), own: false },
     ...marks(at),
@@ -106,7 +106,7 @@ function knownAlone(self: Self, say: Say): Known {
   return (last && knownDouble(self, purchaseOf(last), last, say)) ?? [say.noClient, ['unsent']]
 }
 
-function knownOf(self: Self, request: OpenRequest<Operation> | null, say: Say): Known {
+function knownOf(self: Self, request: PendingRequest<Operation> | null, say: Say): Known {
   if (request === null) return knownAlone(self, say)
   const tries = self.memory.tries[request.n]
   const purchase = purchaseOf(request.operation)
@@ -118,13 +118,13 @@ function knownOf(self: Self, request: OpenRequest<Operation> | null, say: Say): 
 }
 
 /** `request`: the customer in the student's hand; without one, the first who waits. */
-export function tillDrawing(self: Self, canvas: Canvas, request: OpenRequest<Operation> | null, say: Say): Drawing {
+export function tillDrawing(self: Self, canvas: Canvas, request: PendingRequest<Operation> | null, say: Say): Drawing {
   const [headline, stories] = knownOf(self, request ?? self.requests[0] ?? null, say)
   const width = canvas.width / stories.length
   return {
     summary: [headline, ...stories.map(story => `${say.stories[story].title}: ${say.stories[story].moral}.`)].join(' '),
     marks: [
-      text([canvas.width / 2, 11], headline, { sizePx: canvas.isCompact ? 15 : 18, ink: 'strong' }),
+      text([canvas.width / 2, 11], headline, { sizePx: canvas.isCompact ? 15 : 18, color: 'strong' }),
       ...stories.flatMap((story, at) => column(self, story, width * (at + 0.5), canvas, say)),
       ...stories.slice(1).map((_, at) =>
         line(

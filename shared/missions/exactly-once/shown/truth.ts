@@ -1,5 +1,5 @@
 import { fail } from '../../../sim/model/assert.ts'
-import type { Truth } from '../../../sim/model/shown/screen.ts'
+import type { GlobalState } from '../../../sim/model/shown/screen.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { isBank, purchaseOf, unanswered } from '../state.ts'
 import type { Payment } from '../state.ts'
@@ -7,7 +7,7 @@ import type { Charge, ExactlyOnce } from '../types.ts'
 
 /** What is the case at the bank and at the tills, for bets and for hindsight. */
 
-export type Cluster = Truth<ExactlyOnce>
+export type Cluster = GlobalState<ExactlyOnce>
 
 const bankOf = ({ nodes }: Cluster) => nodes.find(({ self }) => isBank(self)) ?? fail('a cluster has a bank')
 

@@ -1,6 +1,6 @@
 import type { Translation } from '../../../i18n/catalogue.ts'
-import type { Lesson, Time } from '../../../sim/model/shown/screen.ts'
-import type { OwnSentences } from '../../../sim/model/scenario.ts'
+import type { Lesson, DurationFormatter } from '../../../sim/model/shown/screen.ts'
+import type { MissionRefusalFormatters } from '../../../sim/model/scenario.ts'
 import type { Refusal } from '../types.ts'
 import { english as invariants } from './claims-en.ts'
 import type { InvariantsWords } from './claims-en.ts'
@@ -118,7 +118,7 @@ const keys = {
 }
 
 /** Why an action cannot be done. */
-const refusals: OwnSentences<Refusal> = {
+const refusals: MissionRefusalFormatters<Refusal> = {
   'charged-already': () => 'You have charged for this customer already.',
   'charge-first': () => 'Charge first.',
   'answered-already': () => 'You have dealt with this letter already.',
@@ -149,7 +149,7 @@ export const english = {
   rules: {
     charge: 'When a customer asks, send a charge with the purchase as its key.',
     paid: 'When the bank has said “booked”, say “paid”.',
-    again: (time: Time) =>
+    again: (time: DurationFormatter) =>
       `After ${time('firstWaitMs')} of silence, try again with the same key. Double the wait each time.`,
     'take-plain': 'While the line is short, take every charge.',
     take: 'While a place is free, take the charge.',

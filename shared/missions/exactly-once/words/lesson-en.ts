@@ -16,7 +16,7 @@ export const lesson: Lesson = {
   roles: {
     till: {
       name: 'Till',
-      youAre: 'You are a till: get each purchase paid once, even when the bank is silent.',
+      description: 'You are a till: get each purchase paid once, even when the bank is silent.',
       ruleCard: {
         title: 'Rules of the till',
         rules: [
@@ -33,7 +33,7 @@ export const lesson: Lesson = {
     },
     bank: {
       name: 'Bank',
-      youAre: 'You are the bank: book each key once, and keep your line short.',
+      description: 'You are the bank: book each key once, and keep your line short.',
       ruleCard: {
         title: 'Rules of the bank',
         rules: [
@@ -50,35 +50,39 @@ export const lesson: Lesson = {
     {
       atMs: 1_000,
       cue: 'Let the network copy some charges. No till has tried twice, and still they come twice.',
-      does: 'duplicate',
+      faultType: 'duplicate',
     },
-    { atMs: 8_000, cue: 'Lose the first answers of the bank. Soon the tills must decide.', does: 'one-way' },
+    { atMs: 8_000, cue: 'Lose the first answers of the bank. Soon the tills must decide.', faultType: 'one-way' },
     {
       atMs: 24_000,
       cue: 'Lose three messages in ten. Let a till read its three stories aloud.',
-      does: 'loss',
+      faultType: 'loss',
       question: 'A till hears nothing. Has the money moved?',
       answers: ['Yes', 'No', 'The till cannot know'],
     },
     {
       atMs: 100_000,
       cue: 'Hold back all charges, then let them go at once. Every retry now stands in the line too.',
-      does: 'hold',
+      faultType: 'hold',
       question: 'The line is full. What helps most?',
       answers: ['A longer line', 'Tills try sooner', 'The bank says “busy”, tills wait longer'],
     },
-    { atMs: 185_000, cue: 'Lose only the answers of the bank. It books, and no till hears of it.', does: 'one-way' },
+    {
+      atMs: 185_000,
+      cue: 'Lose only the answers of the bank. It books, and no till hears of it.',
+      faultType: 'one-way',
+    },
     {
       atMs: 196_000,
       cue: 'Crash the bank. The retries come when it is back.',
-      does: 'crash',
+      faultType: 'crash',
       question: 'Where must the bank keep the keys that it has booked?',
       answers: ['In memory', 'On disk, with the booking', 'The tills keep them'],
     },
     {
       atMs: 245_000,
       cue: 'Lose all charges of one till. A real one has a circuit breaker: after many failures it stops calling for a while.',
-      does: 'one-way',
+      faultType: 'one-way',
     },
   ],
   questions: [

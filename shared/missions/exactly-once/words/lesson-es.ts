@@ -22,7 +22,7 @@ export const lesson: Lesson = {
   roles: {
     till: {
       name: 'Caja',
-      youAre: 'Eres una caja: cobra cada compra una sola vez, aunque el banco calle.',
+      description: 'Eres una caja: cobra cada compra una sola vez, aunque el banco calle.',
       ruleCard: {
         title: 'Reglas de la caja',
         rules: [
@@ -39,7 +39,7 @@ export const lesson: Lesson = {
     },
     bank: {
       name: 'Banco',
-      youAre: 'Eres el banco: anota cada clave una sola vez, y mantén corta tu cola.',
+      description: 'Eres el banco: anota cada clave una sola vez, y mantén corta tu cola.',
       ruleCard: {
         title: 'Reglas del banco',
         rules: [
@@ -56,39 +56,43 @@ export const lesson: Lesson = {
     {
       atMs: 1_000,
       cue: 'Que la red copie algunos cobros. Ninguna caja ha reintentado, y aun así llegan dos veces.',
-      does: 'duplicate',
+      faultType: 'duplicate',
     },
     {
       atMs: 8_000,
       cue: 'Pierde las primeras respuestas del banco. Pronto las cajas deberán decidir.',
-      does: 'one-way',
+      faultType: 'one-way',
     },
     {
       atMs: 24_000,
       cue: 'Pierde tres mensajes de cada diez. Que una caja lea en voz alta sus tres historias.',
-      does: 'loss',
+      faultType: 'loss',
       question: 'Una caja no oye nada. ¿Se ha movido el dinero?',
       answers: ['Sí', 'No se ha movido', 'La caja no puede saberlo'],
     },
     {
       atMs: 100_000,
       cue: 'Retén todos los cobros y suéltalos de golpe. Ahora cada reintento también está en la cola.',
-      does: 'hold',
+      faultType: 'hold',
       question: 'La cola está llena. ¿Qué ayuda más?',
       answers: ['Una cola más larga', 'Reintentar antes', 'Decir «ocupado» y esperar más'],
     },
-    { atMs: 185_000, cue: 'Pierde solo las respuestas del banco. Anota, y ninguna caja se entera.', does: 'one-way' },
+    {
+      atMs: 185_000,
+      cue: 'Pierde solo las respuestas del banco. Anota, y ninguna caja se entera.',
+      faultType: 'one-way',
+    },
     {
       atMs: 196_000,
       cue: 'Haz caer el banco. Los reintentos llegan cuando vuelve.',
-      does: 'crash',
+      faultType: 'crash',
       question: '¿Dónde debe guardar el banco las claves que ha anotado?',
       answers: ['En memoria', 'En disco, con la anotación', 'Las guardan las cajas'],
     },
     {
       atMs: 245_000,
       cue: 'Pierde todos los cobros de una caja. Una real tiene un disyuntor: tras muchos fallos deja de llamar un rato.',
-      does: 'one-way',
+      faultType: 'one-way',
     },
   ],
   questions: [

@@ -1,6 +1,6 @@
 import { joined } from '../../../invariants/common/observed.ts'
 import { trials } from '../../../invariants/common/trials.ts'
-import type { Invariant, ClusterInfo, Judge } from '../../../sim/model/claim.ts'
+import type { Invariant, ClusterInfo, Checker } from '../../../sim/model/claim.ts'
 import type { FactNo, NodeId, SimMs } from '../../../sim/model/types.ts'
 import { foldActed, foldCrashed, foldDelivered, foldRestarted, newWatch } from './watch.ts'
 import type { Watch } from './watch.ts'
@@ -24,7 +24,7 @@ interface State {
 const newState = (): State => ({ watch: newWatch(), work: newWork(), open: {} })
 
 const limit = (cluster: ClusterInfo): number => cluster.timings['forgiveMs'] as number
-const later = (judge: Judge, cluster: ClusterInfo, observer: NodeId, peer: NodeId, one: Heard): void =>
+const later = (judge: Checker, cluster: ClusterInfo, observer: NodeId, peer: NodeId, one: Heard): void =>
   judge.checkAt(one.sinceMs + limit(cluster) - one.runsMs, `${observer} ${peer}`)
 
 const folds = joined<State>(
@@ -73,7 +73,7 @@ const folds = joined<State>(
 /** A new beat comes from a node that is suspected; over when it is trusted again. */
 const returnsTry = trials<State & { heard: number }>({
   init: () => ({ ...newState(), heard: 0 }),
-  folds: joined<State & { heard: number; tried: number }>(
+  folds: joined<State & { heard: number; exercisedCount: number }>(
     {
       acted(state, fact) {
         state.heard = Object.keys(state.open[fact.node] ?? {}).length
@@ -82,11 +82,11 @@ const returnsTry = trials<State & { heard: number }>({
     folds,
     {
       acted(state, fact) {
-        if (Object.keys(state.open[fact.node] ?? {}).length < state.heard) state.tried++
+        if (Object.keys(state.open[fact.node] ?? {}).length < state.heard) state.exercisedCount++
       },
     },
   ),
-  open: ({ open }, cluster) =>
+  pendingUntilMs: ({ open }, cluster) =>
     Object.values(open)
       .flatMap(peers => Object.values(peers))
       .map(one => (one.running ? one.sinceMs + limit(cluster) - one.runsMs : Infinity)),
@@ -105,8 +105,8 @@ export const accuracyReturns: Invariant<State> = {
   prevention: 'A heartbeat proves that its sender lived when it sent it. Take the suspicion back.',
   init: newState,
   folds,
-  trials: returnsTry,
-  due(state, key, judge, cluster) {
+  coverage: returnsTry,
+  onCheckDue(state, key, judge, cluster) {
     const [observer = '', peer = ''] = key.split(' ')
     const one = state.open[observer]?.[peer]
     const suspected = state.watch.suspects[observer]?.[peer]

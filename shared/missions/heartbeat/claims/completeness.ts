@@ -1,7 +1,7 @@
 import { joined } from '../../../invariants/common/observed.ts'
 import { inOrder } from '../../../invariants/common/witness.ts'
 import { trials } from '../../../invariants/common/trials.ts'
-import type { Invariant, ClusterInfo, Judge } from '../../../sim/model/claim.ts'
+import type { Invariant, ClusterInfo, Checker } from '../../../sim/model/claim.ts'
 import type { NodeId, SimMs } from '../../../sim/model/types.ts'
 import { foldActed, foldCrashed, foldDelivered, foldRestarted, newWatch } from './watch.ts'
 import type { Mark, Watch } from './watch.ts'
@@ -25,7 +25,7 @@ function owe(
   peer: NodeId,
   crash: Mark,
   fromMs: SimMs,
-  judge: Judge,
+  judge: Checker,
   cluster: ClusterInfo,
 ): void {
   if (isKept(state.work, observer)) return
@@ -68,7 +68,7 @@ const folds = joined<State>(
 /** A node that runs has a peer that is down; over when it suspects that peer. */
 const crashesTry = trials<State>({
   init: newState,
-  folds: joined<State & { tried: number }>(
+  folds: joined<State & { exercisedCount: number }>(
     {
       acted(state, fact) {
         const action = fact.action as Action
@@ -77,12 +77,12 @@ const crashesTry = trials<State>({
           state.owed[fact.node]?.[action.peer] !== undefined &&
           state.watch.suspects[fact.node]?.[action.peer] === undefined
         )
-          state.tried++
+          state.exercisedCount++
       },
     },
     folds,
   ),
-  open: ({ owed, watch }, cluster) =>
+  pendingUntilMs: ({ owed, watch }, cluster) =>
     Object.entries(owed).flatMap(([observer, peers]) =>
       Object.entries(peers).flatMap(([peer, { fromMs }]) =>
         watch.suspects[observer]?.[peer] === undefined ? [fromMs + (cluster.timings['detectMs'] as number)] : [],
@@ -103,8 +103,8 @@ export const strongCompleteness: Invariant<State> = {
   prevention: 'When a timeout runs out, say that you suspect. You may take it back.',
   init: newState,
   folds,
-  trials: crashesTry,
-  due(state, key, judge, cluster) {
+  coverage: crashesTry,
+  onCheckDue(state, key, judge, cluster) {
     const [observer = '', peer = '', fromMs] = key.split(' ')
     const owed = state.owed[observer]?.[peer]
     if (owed === undefined || String(owed.fromMs) !== fromMs || state.watch.suspects[observer]?.[peer] !== undefined)

@@ -49,7 +49,7 @@ const folds = joined<State>(
 /** Somebody begins to suspect a peer that it has heard from. */
 const suspicionsTry = trials<State>({
   init: newState,
-  folds: joined<State & { tried: number }>(
+  folds: joined<State & { exercisedCount: number }>(
     {
       acted(state, fact) {
         const action = fact.action as Action
@@ -60,7 +60,7 @@ const suspicionsTry = trials<State>({
           watch.news[fact.node]?.[action.peer] !== undefined &&
           !isBelated(work, fact)
         )
-          state.tried++
+          state.exercisedCount++
       },
     },
     folds,
@@ -80,7 +80,7 @@ export const suspicionEarned: Invariant<State> = {
   prevention: 'Wait longer than a usual gap between two heartbeats, and longer still where they come unevenly.',
   init: newState,
   folds,
-  trials: suspicionsTry,
+  coverage: suspicionsTry,
   sentence: v =>
     `${v['node']} suspected ${v['peer']} only ${secondsText(Number(v['afterMs']), 'tenths')} after it had heard its heartbeat. A gap of up to ${inSeconds(Number(v['leastMs']), 'whole')} s is usual.`,
 }

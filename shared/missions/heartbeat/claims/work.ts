@@ -1,4 +1,4 @@
-import type { Folds, Judge, ClusterInfo } from '../../../sim/model/claim.ts'
+import type { FactHandlers, Checker, ClusterInfo } from '../../../sim/model/claim.ts'
 import type { FactOf } from '../../../sim/model/facts.ts'
 import type { NodeId, SimMs } from '../../../sim/model/types.ts'
 
@@ -26,13 +26,13 @@ export const isBelated = (work: Work, { rule, node, atMs }: FactOf<'acted'>): bo
 /** Keeps `work` up to date. `stops`: a node is kept from its work from now on; `goesOn`: nothing keeps it any more. */
 export function workFolds<T extends { work: Work }>(
   stops: (state: T, node: NodeId, atMs: SimMs) => void,
-  goesOn: (state: T, node: NodeId, judge: Judge, cluster: ClusterInfo) => void,
-): Folds<T> {
+  goesOn: (state: T, node: NodeId, judge: Checker, cluster: ClusterInfo) => void,
+): FactHandlers<T> {
   const keep = (state: T, node: NodeId, why: string, atMs: SimMs): void => {
     if (!isKept(state.work, node)) stops(state, node, atMs)
     ;(state.work.kept[node] ??= []).push(why)
   }
-  const free = (state: T, node: NodeId, why: string, judge: Judge, cluster: ClusterInfo): void => {
+  const free = (state: T, node: NodeId, why: string, judge: Checker, cluster: ClusterInfo): void => {
     const kept = state.work.kept[node] ?? []
     const left = kept.filter(one => one !== why)
     if (left.length === kept.length) return

@@ -1,7 +1,7 @@
 import { and } from '../../../i18n/format.ts'
 import type { Translation } from '../../../i18n/catalogue.ts'
 import type { InvariantText } from '../../../sim/model/claim.ts'
-import type { Lesson, Time } from '../../../sim/model/shown/screen.ts'
+import type { Lesson, DurationFormatter } from '../../../sim/model/shown/screen.ts'
 import { invariants } from '../claims/index.ts'
 import type { InvariantId } from '../claims/index.ts'
 import { english as facts } from './facts-en.ts'
@@ -49,21 +49,21 @@ const lesson: Lesson = {
     {
       atMs: 66_000,
       cue: 'Crash one node for half a minute.',
-      does: 'crash',
+      faultType: 'crash',
       question: 'What does a crashed node look like from where you are?',
       answers: ['It says so', 'Like a slow node', 'Like a cut link', 'Slow or cut off: no difference'],
     },
     {
       atMs: 126_000,
       cue: 'Pause one node for 30 seconds. A real process may wake, look at its timers first, and suspect everybody.',
-      does: 'pause',
+      faultType: 'pause',
       question: 'Our node wakes, and looks at its letters before its timers. Whom does it suspect?',
       answers: ['Nobody who beats', 'Everybody', 'Only who crashed', 'It cannot know'],
     },
     {
       atMs: 201_000,
       cue: 'Make one link one way only. Two nodes now disagree about each other, and both are right by what they heard.',
-      does: 'one-way',
+      faultType: 'one-way',
     },
     { atMs: 282_000, cue: 'Heal everything, and count how long they need to trust each other again.' },
   ],
@@ -156,7 +156,7 @@ export const english = {
     'no-forgiveness': 'Who was gone once is gone for good.',
   },
   rules: {
-    beat: (time: Time) => `Send a heartbeat every ${time('beatIntervalMs')}.`,
+    beat: (time: DurationFormatter) => `Send a heartbeat every ${time('beatIntervalMs')}.`,
     trust: 'A suspect that beats lived when it sent that: trust it again.',
     tune: 'Set a timeout somewhat above the longest gap that you have seen from that peer, unless it was set by hand.',
     suspect: 'When a peer is silent for its whole timeout, suspect it.',

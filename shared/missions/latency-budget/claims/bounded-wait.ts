@@ -45,6 +45,6 @@ export const boundedWait: Invariant<State> = {
         judge.reportViolation(fact.request, [asked.fact, fact.n], { node: asked.node, page: asked.page })
     },
   },
-  trials: eachTries({ replied: ({ node }) => node, expired: ({ node }) => node }),
+  coverage: eachTries({ replied: ({ node }) => node, expired: ({ node }) => node }),
   sentence: v => `${v['node']} was running, and let the customer of page ${v['page']} leave without any answer.`,
 }

@@ -1,6 +1,6 @@
 import { trials } from '../../../invariants/common/trials.ts'
 import { inOrder } from '../../../invariants/common/witness.ts'
-import type { Invariant, ClusterInfo, Folds, Judge, Tried } from '../../../sim/model/claim.ts'
+import type { Invariant, ClusterInfo, FactHandlers, Checker, CoverageState } from '../../../sim/model/claim.ts'
 import type { FactOf } from '../../../sim/model/facts.ts'
 import type { FactNo, NodeId } from '../../../sim/model/types.ts'
 import { timingOf } from '../timings.ts'
@@ -18,8 +18,8 @@ const init = ({ timings }: ClusterInfo): Lines => ({ lines: {}, places: timingOf
 
 /** Follows the lines. `atFullDesk` is told of each peer who is taken or turned away while every place is taken. */
 const following = <T extends Lines>(
-  atFullDesk: (state: T, fact: FactOf<'acted'>, line: readonly FactNo[], judge: Judge) => void,
-): Folds<T> => ({
+  atFullDesk: (state: T, fact: FactOf<'acted'>, line: readonly FactNo[], judge: Checker) => void,
+): FactHandlers<T> => ({
   acted(state, fact, judge, { timings }) {
     const action = fact.action as Action
     const line = (state.lines[fact.node] ??= [])
@@ -52,10 +52,10 @@ export const shortLine: Invariant<Lines> = {
         places,
       })
   }),
-  trials: trials({
+  coverage: trials({
     init,
-    folds: following<Lines & Tried>(state => {
-      state.tried++
+    folds: following<Lines & CoverageState>(state => {
+      state.exercisedCount++
     }),
   }),
   sentence: v => `${v['node']} let its line grow to ${v['count']}. The limit was ${v['places']}.`,

@@ -40,6 +40,6 @@ export const wholeMeansWhole: Invariant<State> = {
         })
     },
   },
-  trials: eachTries({ replied: ({ node }) => node }),
+  coverage: eachTries({ replied: ({ node }) => node }),
   sentence: v => `${v['node']} told a customer that page ${v['page']} was whole. It had ${v['had']} of the 3 parts.`,
 }

@@ -69,11 +69,11 @@ function flagOf(ms: number, y: number, words: string, ink: 'strong' | 'own', lay
         [x, y - 7],
         [x, layout.floor],
       ],
-      { ink },
+      { color: ink },
     ),
     text([x + (isLeft ? -6 : 6), y], words, {
       anchor: isLeft ? 'end' : 'start',
-      ink: 'strong',
+      color: 'strong',
       sizePx: layout.isCompact ? 15 : 18,
     }),
   ]
@@ -94,7 +94,7 @@ function scaleOf({ top, floor, xOf }: Layout, say: Say): Mark[] {
       { dash: 'dotted' },
     ),
     ...[0, 10_000, 20_000, 40_000, 50_000].map(ms => text([xOf(ms), y], inSeconds(ms))),
-    text([xOf(BUDGET_MS), y], say.objective(inSeconds(BUDGET_MS)), { ink: 'strong' }),
+    text([xOf(BUDGET_MS), y], say.objective(inSeconds(BUDGET_MS)), { color: 'strong' }),
     text([xOf(DEADLINE_MS), y], `${inSeconds(DEADLINE_MS)} s`, { anchor: 'end' }),
   ]
 }
@@ -108,7 +108,7 @@ function draw(tail: Tail, canvas: Canvas, say: Say): Drawing {
   const seconds = (ms: number): string => inSeconds(ms, 'whole')
   const title = say.title(now?.pages ?? 0)
   const marks = [
-    text([2, titleY], title, { anchor: 'start', ink: 'strong', sizePx: isCompact ? 15 : 18 }),
+    text([2, titleY], title, { anchor: 'start', color: 'strong', sizePx: isCompact ? 15 : 18 }),
     text([canvas.width - 2, titleY], say.squares, { anchor: 'end' }),
     ...scaleOf(layout, say),
   ]
@@ -157,5 +157,5 @@ export const chartIn = (say: Say): Chart<TailState, Tail> => ({
   fold: foldTail,
   data: tailOf,
   draw: (tail, canvas) => draw(tail, canvas, say),
-  tried: tail => triedOf(tail, say),
+  historyPanel: tail => triedOf(tail, say),
 })

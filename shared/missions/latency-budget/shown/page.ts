@@ -65,7 +65,7 @@ function rowOf(self: Self, request: Request | null, part: Part, layout: Layout, 
     rowHeight - 8,
     request === null ? 'empty' : got === null ? 'unknown' : 'told',
     say.names[part],
-    { sizePx: isCompact ? 13 : 15, ...(got === null ? { ink: 'strong' } : {}) },
+    { sizePx: isCompact ? 13 : 15, ...(got === null ? { color: 'strong' } : {}) },
   )
   const axis = line(
     [
@@ -83,7 +83,7 @@ function rowOf(self: Self, request: Request | null, part: Part, layout: Layout, 
     box([left, barY - barHeight / 2], xOf(tookMs) - left, barHeight, got === null ? 'own' : 'told'),
     text([left + 4, barY + barHeight / 2 + (isCompact ? 9 : 13)], statusOf(self, request, part, say), {
       anchor: 'start',
-      ...(got === null ? { ink: 'strong' } : {}),
+      ...(got === null ? { color: 'strong' } : {}),
     }),
   ]
 }
@@ -128,7 +128,7 @@ function deskOf(self: Self, { isCompact, left }: Layout, { height }: Canvas, say
       closedMs > 0 ? say.closed(inSeconds(closedMs, 'left')) : say.open,
       {
         anchor: 'start',
-        ...(closedMs > 0 ? { ink: 'strong' } : {}),
+        ...(closedMs > 0 ? { color: 'strong' } : {}),
       },
     ),
   ]
@@ -153,7 +153,7 @@ export const drawingIn =
     return {
       summary: [title, ...statuses].join(' '),
       marks: [
-        text([2, titleY], title, { anchor: 'start', ink: 'strong', sizePx: isCompact ? 15 : 18 }),
+        text([2, titleY], title, { anchor: 'start', color: 'strong', sizePx: isCompact ? 15 : 18 }),
         text([right, titleY], say.ticks, { anchor: 'end' }),
         box([1, top], pageWidth, bottom - top, 'empty'),
         ...scaleOf(layout, say),

@@ -1,8 +1,8 @@
 import type { Translation } from '../../../i18n/catalogue.ts'
 import { and } from '../../../i18n/format.ts'
 import type { InvariantText } from '../../../sim/model/claim.ts'
-import type { OwnSentences } from '../../../sim/model/scenario.ts'
-import type { Lesson, Time } from '../../../sim/model/shown/screen.ts'
+import type { MissionRefusalFormatters } from '../../../sim/model/scenario.ts'
+import type { Lesson, DurationFormatter } from '../../../sim/model/shown/screen.ts'
 import { invariants } from '../claims/index.ts'
 import type { InvariantId } from '../claims/index.ts'
 import type { Part, Refusal } from '../types.ts'
@@ -110,7 +110,7 @@ const keys = {
 }
 
 /** Why an action cannot be done. */
-const refusals: OwnSentences<Refusal> = {
+const refusals: MissionRefusalFormatters<Refusal> = {
   'asked-already': () => 'The parts were asked for already.',
   'nobody-left': () => 'There is nobody left to ask for that.',
   'nothing-missing': () => 'The page is whole now.',
@@ -134,10 +134,11 @@ export const english = {
     'both-at-once': 'If two have it, I ask both. That can only be quicker.',
   },
   rules: {
-    degrade: (time: Time) => `When a customer has waited ${time('giveUpMs')}, answer in part.`,
+    degrade: (time: DurationFormatter) => `When a customer has waited ${time('giveUpMs')}, answer in part.`,
     ask: 'When a customer asks, ask one peer for each part.',
     whole: 'When all three parts are here, say that the page is whole.',
-    hedge: (time: Time) => `When a part has not come after ${time('hedgeMs')}, ask the other peer that has it.`,
+    hedge: (time: DurationFormatter) =>
+      `When a part has not come after ${time('hedgeMs')}, ask the other peer that has it.`,
     'fail-over': 'When a peer is busy, ask the other at once.',
     admit: 'While your line has a free place, take whoever asks.',
     busy: 'When your line is full, say that you are busy.',

@@ -25,15 +25,15 @@ export const lesson: Lesson = {
       question: 'Each desk is closed an eighth of the time. How many pages meet a closed desk?',
       answers: ['One in 24', 'One in 8', 'About one in 3', 'Nearly all'],
     },
-    { atMs: 10_000, cue: 'Make one node slow. Whose customers feel it?', does: 'slow-node' },
+    { atMs: 10_000, cue: 'Make one node slow. Whose customers feel it?', faultType: 'slow-node' },
     {
       atMs: 100_000,
       cue: 'Make a few messages very late. The p50 hardly moves. Let each cluster change one number at a time.',
-      does: 'latency',
+      faultType: 'latency',
       question: 'When should you ask the other peer?',
       answers: ['At once', 'When the part is later than most', 'Just before the customer leaves', 'Never'],
     },
-    { atMs: 200_000, cue: 'Lose a few messages. To whoever waits, lost and slow look the same.', does: 'loss' },
+    { atMs: 200_000, cue: 'Lose a few messages. To whoever waits, lost and slow look the same.', faultType: 'loss' },
     {
       atMs: 260_000,
       cue: 'Five nodes at L3, times in seconds. To ask early is good, until the extra asks fill the lines.',

@@ -25,11 +25,11 @@ export const lesson: Lesson = {
       question: 'Cada ventanilla cierra un octavo del tiempo. ¿Cuántas páginas dan con una cerrada?',
       answers: ['Una de 24', 'Una de 8', 'Cerca de una de 3', 'Casi todas'],
     },
-    { atMs: 10_000, cue: 'Haz lento un nodo. ¿Los clientes de quién lo notan?', does: 'slow-node' },
+    { atMs: 10_000, cue: 'Haz lento un nodo. ¿Los clientes de quién lo notan?', faultType: 'slow-node' },
     {
       atMs: 100_000,
       cue: 'Retrasa mucho unos pocos mensajes. El p50 apenas se mueve. Que cada grupo cambie un número cada vez.',
-      does: 'latency',
+      faultType: 'latency',
       question: '¿Cuándo conviene pedir al otro compañero?',
       answers: [
         'Enseguida',
@@ -38,7 +38,11 @@ export const lesson: Lesson = {
         'Nunca',
       ],
     },
-    { atMs: 200_000, cue: 'Pierde unos pocos mensajes. Para quien espera, perdido y lento son iguales.', does: 'loss' },
+    {
+      atMs: 200_000,
+      cue: 'Pierde unos pocos mensajes. Para quien espera, perdido y lento son iguales.',
+      faultType: 'loss',
+    },
     {
       atMs: 260_000,
       cue: 'Cinco nodos en L3, tiempos en segundos. Pedir pronto es bueno, hasta que tantas peticiones llenan las filas.',

@@ -1,6 +1,6 @@
 import { withLatest } from '../../usual/latest.ts'
-import { integer } from '../../../sim/model/fields.ts'
-import type { Out, Mission } from '../../../sim/model/scenario.ts'
+import { integerField } from '../../../sim/model/fields.ts'
+import type { Effects, Mission } from '../../../sim/model/scenario.ts'
 import { answerBefore, countIn, hasStored } from '../state.ts'
 import type { Call } from '../state.ts'
 import type { FileAction, Lease, Self } from '../types.ts'
@@ -10,7 +10,7 @@ import { onCard, onSlider } from './on-card.ts'
 const isNew = (self: Self, call: Call): boolean => answerBefore(self, call) === null
 
 /** Disk before word: a file that forgot its highest token in a crash would let an old holder in. */
-function tell({ disk }: Self, { from, body: message }: Call, isServed: boolean, out: Out<Lease>): void {
+function tell({ disk }: Self, { from, body: message }: Call, isServed: boolean, out: Effects<Lease>): void {
   const { token } = message
   out.sync()
   if (!isServed) out.send(from, { kind: 'too-old', token, fence: disk.fence })
@@ -23,7 +23,7 @@ function tell({ disk }: Self, { from, body: message }: Call, isServed: boolean, 
  * Answers a read or a write, and keeps its token if it is the highest (Kleppmann, “How to do distributed locking”,
  * 2016). A read counts too: an old write between the next holder's read and its write would be written over.
  */
-function decide(self: Self, call: Call, isServed: boolean, out: Out<Lease>): void {
+function decide(self: Self, call: Call, isServed: boolean, out: Effects<Lease>): void {
   const { disk, memory } = self
   const { from, body: message } = call
   const { token } = message
@@ -54,7 +54,7 @@ export function fileActionsIn(say: LeaseWords['keys']): Pick<Mission<Lease>['act
         consequence: self => say.fileSays(self.disk.count),
         perform: (self, read, out) => decide(self, read, true, out),
       }),
-      key: 1,
+      shortcut: 1,
       label: () => say.show,
     },
     accept: {
@@ -63,7 +63,7 @@ export function fileActionsIn(say: LeaseWords['keys']): Pick<Mission<Lease>['act
         consequence: ({ disk }, { body: message }) => say.changes(disk.count, message.count),
         perform: (self, write, out) => decide(self, write, true, out),
       }),
-      key: 1,
+      shortcut: 1,
       label: () => say.accept,
     },
     refuse: {
@@ -72,7 +72,7 @@ export function fileActionsIn(say: LeaseWords['keys']): Pick<Mission<Lease>['act
         consequence: (_self, { from }) => say.tooOld(from),
         perform: (self, call, out) => decide(self, call, false, out),
       }),
-      key: 2,
+      shortcut: 2,
       label: () => say.refuse,
     },
     'answer-again': {
@@ -81,12 +81,12 @@ export function fileActionsIn(say: LeaseWords['keys']): Pick<Mission<Lease>['act
         consequence: (_self, { from }) => say.to(from),
         perform: (self, call, out) => tell(self, call, answerBefore(self, call) === 'served', out),
       }),
-      key: 1,
+      shortcut: 1,
       label: () => say.sayAgain,
     },
     'set-slack': {
       ...onSlider('file', 'slack'),
-      fields: { slack: integer(say.slack, '', 0, 4, 0) },
+      fields: { slack: integerField(say.slack, '', 0, 4, 0) },
       label: () => say.slack,
       price: say.slackPrice,
     },

@@ -1,7 +1,7 @@
 import { withLatest } from '../../usual/latest.ts'
 import { fail } from '../../../sim/model/assert.ts'
-import { integer, peer } from '../../../sim/model/fields.ts'
-import type { Out, Mission } from '../../../sim/model/scenario.ts'
+import { integerField, peerField } from '../../../sim/model/fields.ts'
+import type { Effects, Mission } from '../../../sim/model/scenario.ts'
 import { endOf, lineOf, running, standingOf } from '../state.ts'
 import type { LetterOf } from '../state.ts'
 import type { Asker, Lease, LockAction, Self } from '../types.ts'
@@ -18,14 +18,14 @@ const nextToken = ({ disk }: Self): number => (disk.grant?.token ?? 0) + 1
 const isNew = (self: Self, ask: LetterOf<'ask'>): boolean => standingOf(self, ask) === 'new'
 
 /** Syncs before a repeated word too: a crash may have come between the grant and its sync. */
-function tellGrant(self: Self, isRepeated: boolean, out: Out<Lease>): void {
+function tellGrant(self: Self, isRepeated: boolean, out: Effects<Lease>): void {
   const { node, token, ask, askedMs, fromMs, leaseMs } = self.disk.grant ?? fail('nothing was granted')
   out.sync()
   out.send(node, { kind: 'granted', token, ask, askedMs, fromMs, leaseMs, isRepeated })
 }
 
 /** Each grant has a higher token than all before it: Chubby's sequencer (Burrows, 2006, section 2.4). */
-function grant(self: Self, asker: Asker, out: Out<Lease>): void {
+function grant(self: Self, asker: Asker, out: Effects<Lease>): void {
   const { node } = asker
   const token = nextToken(self)
   const before = running(self)
@@ -46,7 +46,7 @@ export function lockActionsIn(say: LeaseWords['keys']): Pick<Mission<Lease>['act
         consequence: self => say.token(nextToken(self)),
         perform: (self, ask, out) => grant(self, askerOf(ask), out),
       }),
-      key: 1,
+      shortcut: 1,
       label: () => say.grant,
     },
     queue: {
@@ -58,19 +58,19 @@ export function lockActionsIn(say: LeaseWords['keys']): Pick<Mission<Lease>['act
           out.send(ask.from, { kind: 'wait', ask: ask.body.ask, place: self.memory.line.length })
         },
       }),
-      key: 2,
+      shortcut: 2,
       label: () => say.queue,
     },
     next: {
       role: 'lock',
-      key: 3,
+      shortcut: 3,
       // The key names its worker: pressed twice, or late, it must not grant to the one behind.
-      fields: { to: peer() },
-      row: self => [lineOf(self)[0]?.node ?? null],
-      option: (self, node) => ({ label: say.next(node), consequence: say.token(nextToken(self)) }),
+      fields: { to: peerField() },
+      shortcutOptions: self => [lineOf(self)[0]?.node ?? null],
+      optionLabel: (self, node) => ({ label: say.next(node), consequence: say.token(nextToken(self)) }),
       label: self => say.next(lineOf(self)[0]?.node ?? ''),
       consequence: self => say.token(nextToken(self)),
-      offered: self => lineOf(self).length > 0,
+      isOffered: self => lineOf(self).length > 0,
       refusal: (self, { to }) => (lineOf(self)[0]?.node === to ? null : { code: 'not-first' }),
       perform: (self, _action, out) => grant(self, lineOf(self)[0] ?? fail('refused before'), out),
     },
@@ -80,7 +80,7 @@ export function lockActionsIn(say: LeaseWords['keys']): Pick<Mission<Lease>['act
         consequence: self => say.token(nextToken(self) - 1),
         perform: (self, _ask, out) => tellGrant(self, true, out),
       }),
-      key: 1,
+      shortcut: 1,
       label: () => say.sayAgain,
     },
     'take-back': {
@@ -92,12 +92,12 @@ export function lockActionsIn(say: LeaseWords['keys']): Pick<Mission<Lease>['act
           out.sync()
         },
       }),
-      key: 1,
+      shortcut: 1,
       label: () => say.takeBack,
     },
     'set-lease': {
       ...onSlider('lock', 'leaseMs'),
-      fields: { leaseMs: integer(say.lease, 'ms', 10_000, 80_000, 40_000, 2_000) },
+      fields: { leaseMs: integerField(say.lease, 'ms', 10_000, 80_000, 40_000, 2_000) },
       label: () => say.lease,
       price: say.leasePrice,
     },

@@ -1,5 +1,5 @@
-import { choice, messageField } from '../../../sim/model/fields.ts'
-import type { Out, Mission } from '../../../sim/model/scenario.ts'
+import { choiceField, messageField } from '../../../sim/model/fields.ts'
+import type { Effects, Mission } from '../../../sim/model/scenario.ts'
 import { nodeIn } from '../state.ts'
 import type { LetterOf } from '../state.ts'
 import { STARTS } from '../types.ts'
@@ -19,7 +19,7 @@ function noteAnswer({ memory: { late } }: Self, { body: message }: LetterOf<'sto
 }
 
 /** Tells each customer of a stored write, who still waits, the count that its add has made. */
-function sayDone(self: Self, { requests, count }: Pick<Job, 'requests' | 'count'>, out: Out<Lease>): void {
+function sayDone(self: Self, { requests, count }: Pick<Job, 'requests' | 'count'>, out: Effects<Lease>): void {
   for (const [at, n] of requests.entries()) {
     const request = self.requests.find(one => one.n === n)
     if (request !== undefined) out.reply(request, { kind: 'added', count: count - requests.length + at + 1 })
@@ -33,7 +33,7 @@ const isUnsureOf = ({ memory: { unsure } }: Self, write: Written | null): boolea
  * Ends the doubt about a write that had no answer; done again, it would add twice. A read under a newer token settles
  * it for good: what the file has not stored by then, it refuses.
  */
-function settle(self: Self, stored: Written | null, out: Out<Lease>): void {
+function settle(self: Self, stored: Written | null, out: Effects<Lease>): void {
   const { unsure } = self.memory
   if (unsure !== null && isUnsureOf(self, stored)) sayDone(self, unsure, out)
   self.memory.unsure = null
@@ -53,10 +53,10 @@ export function newsActionsIn(say: LeaseWords['keys']): Pick<Mission<Lease>['act
           sendOpen(self, out)
         },
       }),
-      fields: { letter: messageField('granted'), start: choice(say.take, STARTS) },
-      key: 1,
+      fields: { letter: messageField('granted'), start: choiceField(say.take, STARTS) },
+      shortcut: 1,
       label: () => say.take,
-      option: (_self, start) => say.starts[start as Start],
+      optionLabel: (_self, start) => say.starts[start as Start],
     },
     decline: {
       ...onCard('worker', ['granted'], {
@@ -67,7 +67,7 @@ export function newsActionsIn(say: LeaseWords['keys']): Pick<Mission<Lease>['act
           out.send(from, { kind: 'free', token })
         },
       }),
-      key: 5,
+      shortcut: 5,
       label: () => say.decline,
     },
     note: {
@@ -80,7 +80,7 @@ export function newsActionsIn(say: LeaseWords['keys']): Pick<Mission<Lease>['act
           self.memory.sinceMs = self.clockMs
         },
       }),
-      key: 5,
+      shortcut: 5,
       label: () => say.note,
     },
     answer: {
@@ -99,7 +99,7 @@ export function newsActionsIn(say: LeaseWords['keys']): Pick<Mission<Lease>['act
           self.memory.sinceMs = self.clockMs
         },
       }),
-      key: 5,
+      shortcut: 5,
       label: () => say.answer,
     },
     lose: {
@@ -111,7 +111,7 @@ export function newsActionsIn(say: LeaseWords['keys']): Pick<Mission<Lease>['act
           leave(self, out, refusal.body.fence)
         },
       }),
-      key: 5,
+      shortcut: 5,
       label: () => say.lose,
     },
   }

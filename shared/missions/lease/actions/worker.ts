@@ -1,7 +1,7 @@
 import { secondsText, unbroken } from '../../../i18n/format.ts'
 import { fail } from '../../../sim/model/assert.ts'
-import { integer } from '../../../sim/model/fields.ts'
-import type { Out, Mission } from '../../../sim/model/scenario.ts'
+import { integerField } from '../../../sim/model/fields.ts'
+import type { Effects, Mission } from '../../../sim/model/scenario.ts'
 import { againAtMs, leftMs, nodeIn, stageOf, timeOf } from '../state.ts'
 import type { Stage } from '../state.ts'
 import type { Held, Job, Lease, Refusal, Self, WorkerAction } from '../types.ts'
@@ -12,7 +12,7 @@ export const heldBy = (self: Self): Held => self.memory.held ?? fail('refused be
 export const jobOf = (self: Self): Job => heldBy(self).job ?? fail('refused before')
 
 /** Sends what the worker waits on: its ask, its read or its write. */
-export function sendOpen(self: Self, out: Out<Lease>): void {
+export function sendOpen(self: Self, out: Effects<Lease>): void {
   const { ask, held } = self.memory
   const file = nodeIn('file', self.roles)
   self.memory.sentMs = self.clockMs
@@ -26,7 +26,7 @@ export function sendOpen(self: Self, out: Out<Lease>): void {
 }
 
 /** Gives the lock back, and with it what was read and worked under it. `refusedBy`: the file's higher token. */
-export function leave(self: Self, out: Out<Lease>, refusedBy: number | null = null): void {
+export function leave(self: Self, out: Effects<Lease>, refusedBy: number | null = null): void {
   const { token, start, job } = heldBy(self)
   if (job?.isSent === true) self.memory.unsure = { token, count: job.count, requests: job.requests }
   Object.assign(self.memory, { held: null, sinceMs: self.clockMs, ended: { token, start, refusedBy } })
@@ -37,7 +37,7 @@ export function leave(self: Self, out: Out<Lease>, refusedBy: number | null = nu
 const whileSo = (holds: (self: Self) => boolean) => ({
   role: 'worker',
   fields: {},
-  offered: holds,
+  isOffered: holds,
   refusal: (self: Self): Refusal | null => (holds(self) ? null : { code: 'not-now' }),
 })
 const isAt = (self: Self, ...stages: Stage[]): boolean => stages.includes(stageOf(self))
@@ -51,7 +51,7 @@ export function workerActionsIn(say: LeaseWords['keys']): Pick<Mission<Lease>['a
   return {
     write: {
       ...whileSo(self => isAt(self, 'done')),
-      key: 1,
+      shortcut: 1,
       label: self => say.write(lostWith(self) ?? 0),
       consequence: self => say.toFile(nodeIn('file', self.roles), self.memory.held?.token ?? 0),
       perform(self, _action, out) {
@@ -61,7 +61,7 @@ export function workerActionsIn(say: LeaseWords['keys']): Pick<Mission<Lease>['a
     },
     begin: {
       ...whileSo(self => isAt(self, 'ready') && self.requests.length > 0),
-      key: 1,
+      shortcut: 1,
       label: () => say.begin,
       consequence: self => say.takes(self.requests.length, unbroken(secondsText(timeOf(self, 'workMs')))),
       perform(self) {
@@ -73,7 +73,7 @@ export function workerActionsIn(say: LeaseWords['keys']): Pick<Mission<Lease>['a
     },
     finish: {
       ...whileSo(self => isAt(self, 'working') && self.clockMs >= jobOf(self).beganMs + timeOf(self, 'workMs')),
-      key: 1,
+      shortcut: 1,
       label: () => say.finish,
       perform(self) {
         jobOf(self).doneMs = self.clockMs
@@ -81,7 +81,7 @@ export function workerActionsIn(say: LeaseWords['keys']): Pick<Mission<Lease>['a
     },
     ask: {
       ...whileSo(self => self.requests.length > 0 && (isAt(self, 'idle') || mayLeave(self))),
-      key: 2,
+      shortcut: 2,
       label: self => (self.memory.held === null ? say.ask : say.askAgain(nodeIn('lock', self.roles))),
       consequence: self => (self.memory.held === null ? say.to(nodeIn('lock', self.roles)) : say.newLease),
       perform(self, _action, out) {
@@ -93,21 +93,21 @@ export function workerActionsIn(say: LeaseWords['keys']): Pick<Mission<Lease>['a
     },
     release: {
       ...whileSo(mayLeave),
-      key: 3,
+      shortcut: 3,
       label: () => say.release,
       consequence: self => say.drops(isAt(self, 'writing') ? null : lostWith(self), nodeIn('lock', self.roles)),
       perform: (self, _action, out) => leave(self, out),
     },
     repeat: {
       ...whileSo(self => isAt(self, 'asking', 'reading', 'writing') && self.clockMs >= againAtMs(self)),
-      key: 4,
+      shortcut: 4,
       label: () => say.repeat,
       consequence: self => say.to(nodeIn(self.memory.held === null ? 'lock' : 'file', self.roles)),
       perform: (self, _action, out) => sendOpen(self, out),
     },
     'set-margin': {
       ...onSlider('worker', 'marginMs'),
-      fields: { marginMs: integer(say.margin, 'ms', 0, 36_000, 12_000, 1_000) },
+      fields: { marginMs: integerField(say.margin, 'ms', 0, 36_000, 12_000, 1_000) },
       label: () => say.margin,
       price: say.marginPrice,
     },

@@ -36,5 +36,5 @@ export const leaseKept: Invariant<State> = {
         judge.reportViolation(String(token), [...lease.facts, n], { node, token, atMs, endsMs: lease.endsMs })
     },
   },
-  trials: eachTries({ sent: ({ body }) => (body.kind === 'write' ? body : null) }),
+  coverage: eachTries({ sent: ({ body }) => (body.kind === 'write' ? body : null) }),
 }

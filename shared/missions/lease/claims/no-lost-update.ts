@@ -27,5 +27,5 @@ export const noLostUpdate: Invariant<State> = {
       judge.reportViolation(String(n), [first.fact, n], values)
     },
   },
-  trials: eachTries({ replied: ({ reply }) => reply }),
+  coverage: eachTries({ replied: ({ reply }) => reply }),
 }

@@ -42,7 +42,7 @@ export const betsIn = ({ bets, was }: DebriefWords): { readonly [id: string]: Be
     answers: bets.howMany,
     settle(truth) {
       const { length } = believersIn(truth)
-      return { right: Math.min(length, 2), was: was.believers(length) }
+      return { answerIndex: Math.min(length, 2), actual: was.believers(length) }
     },
   },
 })

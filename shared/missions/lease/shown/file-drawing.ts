@@ -35,7 +35,7 @@ function visitMarks({ from, count, isServed }: Shown, [x, y]: Point, say: Say): 
   const packet: Mark = { kind: 'packet', at: [x, y], message: count === null ? 'read' : 'write' }
   const name = count === null ? say.reads(from) : `${from}: ${count}`
   if (isServed === false) return [{ ...packet, dim: true }, text([x, y - 24], name), text([x, y + 24], say.refused)]
-  return [packet, text([x, y - 24], name, isServed === null ? { ink: 'strong', sizePx: 15 } : {})]
+  return [packet, text([x, y - 24], name, isServed === null ? { color: 'strong', sizePx: 15 } : {})]
 }
 
 export function fileDrawing(self: Self, { width, height, isCompact }: Canvas, say: Say): Drawing {
@@ -62,13 +62,13 @@ export function fileDrawing(self: Self, { width, height, isCompact }: Canvas, sa
   return {
     summary: `${say.highest(fence)}. ${say.fileHolds(count)}.`,
     marks: [
-      text([0, 11], say.highest(fence), { anchor: 'start', sizePx: headPx, ink: 'strong' }),
+      text([0, 11], say.highest(fence), { anchor: 'start', sizePx: headPx, color: 'strong' }),
       text([width, 11], say.fileHolds(count), { anchor: 'end', sizePx: headPx }),
       ...tokens.flatMap(token => [
-        text([12, yOf(token)], String(token), token === fence ? { sizePx: 18, ink: 'strong' } : { sizePx: 15 }),
+        text([12, yOf(token)], String(token), token === fence ? { sizePx: 18, color: 'strong' } : { sizePx: 15 }),
         line(across(yOf(token)), { dash: 'dotted' }),
       ]),
-      line(stairs, { ink: 'strong' }),
+      line(stairs, { color: 'strong' }),
       ...(answered.length === visits.length
         ? []
         : [
@@ -77,9 +77,9 @@ export function fileDrawing(self: Self, { width, height, isCompact }: Canvas, sa
                 [now - step / 2, top - 30],
                 [now - step / 2, height],
               ],
-              { ink: 'own' },
+              { color: 'own' },
             ),
-            text([(now + xOf(visits.length - 1)) / 2, height - 7], say.waits, { ink: 'strong' }),
+            text([(now + xOf(visits.length - 1)) / 2, height - 7], say.waits, { color: 'strong' }),
           ]),
       ...visits.flatMap((visit, at) => visitMarks(visit, [xOf(at), yOf(visit.token)], say)),
     ],

@@ -1,5 +1,5 @@
 import { secondsText } from '../../../i18n/format.ts'
-import type { DebriefSpec, Review } from '../../../sim/model/shown/screen.ts'
+import type { DebriefSpec, DecisionReview } from '../../../sim/model/shown/screen.ts'
 import { enoughMsOf, isSound } from '../allows.ts'
 import { leftMs, messageOf, roleOf, running, stageOf } from '../state.ts'
 import type { Action, Lease, Self } from '../types.ts'
@@ -14,7 +14,7 @@ function reviewWorker(
   kind: 'write' | 'ask' | 'release',
   truth: Cluster,
   words: DebriefWords,
-): Review | null {
+): DecisionReview | null {
   const { held } = self.memory
   const { did, was } = words
   if (held === null || stageOf(self) !== 'done') return null
@@ -24,27 +24,27 @@ function reviewWorker(
   const { fence } = keeperOf(truth, 'file').disk
   const isStillOwn = holder === self.id && fence <= held.token
   return {
-    did: (kind === 'write' ? did.write : did.drop)(isOver ? did.after(time) : did.before(time)),
-    was: fence > held.token ? was.overtaken(fence) : isStillOwn ? was.stillYours : was.holder(holder),
-    fitted: isStillOwn === (kind === 'write'),
+    knowledge: (kind === 'write' ? did.write : did.drop)(isOver ? did.after(time) : did.before(time)),
+    actual: fence > held.token ? was.overtaken(fence) : isStillOwn ? was.stillYours : was.holder(holder),
+    suitedActual: isStillOwn === (kind === 'write'),
     weight: isOver ? 9 : 2,
   }
 }
 
-function reviewLock(self: Self, action: Action, truth: Cluster, { did, was }: DebriefWords): Review {
+function reviewLock(self: Self, action: Action, truth: Cluster, { did, was }: DebriefWords): DecisionReview {
   const { grant } = self.disk
   const believer = believersIn(truth).find(one => one.self.id === grant?.node)
   const hasRunOut = grant?.backMs === null && running(self) === null
   const isInUse = believer !== undefined && leftMs(believer.self) > 0
   return {
-    did: action.kind === 'queue' ? did.queue : did.grant(running(self)?.node ?? null),
-    was: believer === undefined ? was.believers(0) : (isInUse ? was.hadLease : was.stillBelieved)(believer.self.id),
-    fitted: action.kind === 'queue' ? isSound(self, action) : !isInUse,
+    knowledge: action.kind === 'queue' ? did.queue : did.grant(running(self)?.node ?? null),
+    actual: believer === undefined ? was.believers(0) : (isInUse ? was.hadLease : was.stillBelieved)(believer.self.id),
+    suitedActual: action.kind === 'queue' ? isSound(self, action) : !isInUse,
     weight: hasRunOut ? 8 : believer?.state === 'paused' ? 7 : 2,
   }
 }
 
-function review(self: Self, action: Action, truth: Cluster, words: DebriefWords): Review | null {
+function review(self: Self, action: Action, truth: Cluster, words: DebriefWords): DecisionReview | null {
   const { did, was } = words
   const fitted = isSound(self, action)
   const holder = was.holder(holderIn(truth))
@@ -55,13 +55,13 @@ function review(self: Self, action: Action, truth: Cluster, words: DebriefWords)
       return reviewWorker(self, action.kind, truth, words)
     case 'begin':
       return {
-        did: did.begin(secondsText(Math.max(0, leftMs(self)), 'whole')),
-        was: holder,
-        fitted: leftMs(self) >= enoughMsOf(self),
+        knowledge: did.begin(secondsText(Math.max(0, leftMs(self)), 'whole')),
+        actual: holder,
+        suitedActual: leftMs(self) >= enoughMsOf(self),
         weight: 1,
       }
     case 'take':
-      return { did: did.counted[action.start], was: was.lockCountedFirst, fitted, weight: 1 }
+      return { knowledge: did.counted[action.start], actual: was.lockCountedFirst, suitedActual: fitted, weight: 1 }
     case 'grant':
     case 'next':
     case 'queue':
@@ -76,18 +76,18 @@ function review(self: Self, action: Action, truth: Cluster, words: DebriefWords)
       if (call === undefined) return null
       const { token } = call.body
       return {
-        did: did[action.kind](token, self.disk.fence),
-        was: holder,
-        fitted,
+        knowledge: did[action.kind](token, self.disk.fence),
+        actual: holder,
+        suitedActual: fitted,
         weight: token < self.disk.fence && call.body.kind === 'write' ? 9 : 1,
       }
     }
     case 'set-margin':
-      return { did: did.margin(secondsText(action.marginMs)), was: holder, fitted, weight: 9 }
+      return { knowledge: did.margin(secondsText(action.marginMs)), actual: holder, suitedActual: fitted, weight: 9 }
     case 'set-lease':
-      return { did: did.lease(secondsText(action.leaseMs)), was: holder, fitted, weight: 9 }
+      return { knowledge: did.lease(secondsText(action.leaseMs)), actual: holder, suitedActual: fitted, weight: 9 }
     case 'set-slack':
-      return { did: did.slack(action.slack), was: holder, fitted, weight: 9 }
+      return { knowledge: did.slack(action.slack), actual: holder, suitedActual: fitted, weight: 9 }
     default:
       return null
   }
@@ -100,15 +100,15 @@ export const debriefIn = (words: DebriefWords): DebriefSpec<Lease> => ({
   peer(self, peer) {
     const { was } = words
     const own = self.memory.held?.token ?? Infinity
-    if (peer.role === 'file') return { was: was.fence(peer.disk.fence), differs: peer.disk.fence > own }
+    if (peer.role === 'file') return { actual: was.fence(peer.disk.fence), differs: peer.disk.fence > own }
     if (peer.role === 'lock') {
       const holder = running(peer)?.node ?? null
-      return { was: was.holder(holder), differs: self.memory.held !== null && holder !== self.id }
+      return { actual: was.holder(holder), differs: self.memory.held !== null && holder !== self.id }
     }
     const token = peer.memory.held?.token
     const known = { worker: self.memory.held?.token, lock: self.disk.grant?.token, file: self.disk.fence }[roleOf(self)]
     return token === undefined
-      ? { was: was.noLease, differs: false }
-      : { was: was.sureWith(token), differs: known !== undefined && known !== token }
+      ? { actual: was.noLease, differs: false }
+      : { actual: was.sureWith(token), differs: known !== undefined && known !== token }
   },
 })

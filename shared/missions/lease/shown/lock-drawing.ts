@@ -47,7 +47,7 @@ export function lockDrawing(self: Self, canvas: Canvas, say: Say): Drawing {
       text([left, y], line.length === 0 ? say.nobodyWaits : say.line, {
         anchor: 'start',
         sizePx: rowPx,
-        ink: 'strong',
+        color: 'strong',
       }),
       ...line.map((id, at): Mark => ({ kind: 'node', at: [first + at * NODE_STEP_PX, y], id, own: false })),
     ],

@@ -1,6 +1,6 @@
 import { text } from '../../marks.ts'
 import { secondsText } from '../../../i18n/format.ts'
-import type { Canvas, Mark, Point, Tone } from '../../../sim/model/shown/drawing.ts'
+import type { Canvas, Mark, Point, BoxStyle } from '../../../sim/model/shown/drawing.ts'
 import type { LeaseWords } from '../words/en.ts'
 
 /** A lease as a ring: once round is its length. The own clock runs on a wide ring, the other's on a thin one in it. */
@@ -17,7 +17,7 @@ export interface Stretch {
   track: 'outside' | 'own' | 'other'
   fromMs: number
   toMs: number
-  tone: Tone
+  tone: BoxStyle
   name?: string
 }
 
@@ -63,10 +63,10 @@ export function ring(leaseMs: number, stretches: readonly Stretch[], [big, small
         [x, y - radius - band],
         [x, y - radius + band + WIDTH_PX],
       ],
-      ink: 'strong',
+      color: 'strong',
     },
-    text([x, y - numberPx / 4], big, { sizePx: numberPx, ink: 'strong' }),
-    text([x, y + numberPx / 2 + 2], small, { sizePx: rowPx, ink: 'strong' }),
+    text([x, y - numberPx / 4], big, { sizePx: numberPx, color: 'strong' }),
+    text([x, y + numberPx / 2 + 2], small, { sizePx: rowPx, color: 'strong' }),
     ...legend,
   ]
 }
@@ -81,7 +81,7 @@ export const middleOf = (leftMs: number, say: LeaseWords['drawn']): Middle =>
 export function beside([head = '', ...rows]: readonly string[], canvas: Canvas): Mark[] {
   const { left, row, headPx, rowPx } = sizesOf(canvas)
   return [
-    text([left, headPx / 2 + 4], head, { anchor: 'start', sizePx: headPx, ink: 'strong' }),
+    text([left, headPx / 2 + 4], head, { anchor: 'start', sizePx: headPx, color: 'strong' }),
     ...rows.map((words, at) => text([left, headPx + row * (at + 1) - 2], words, { anchor: 'start', sizePx: rowPx })),
   ]
 }

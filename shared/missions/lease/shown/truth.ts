@@ -1,12 +1,12 @@
 import { fail } from '../../../sim/model/assert.ts'
-import type { TrueNode, Truth } from '../../../sim/model/shown/screen.ts'
+import type { GlobalNodeState, GlobalState } from '../../../sim/model/shown/screen.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { running } from '../state.ts'
 import type { Lease, Self } from '../types.ts'
 
 /** What is the case at the lock, at the file and at the workers, for bets and for hindsight. */
 
-export type Cluster = Truth<Lease>
+export type Cluster = GlobalState<Lease>
 
 export const keeperOf = ({ nodes }: Cluster, role: 'lock' | 'file'): Self =>
   nodes.find(({ self }) => self.role === role)?.self ?? fail(`a cluster has a ${role}`)
@@ -15,5 +15,5 @@ export const keeperOf = ({ nodes }: Cluster, role: 'lock' | 'file'): Self =>
 export const holderIn = (truth: Cluster): NodeId | null => running(keeperOf(truth, 'lock'))?.node ?? null
 
 /** The workers whose memory says that the lock is theirs. */
-export const believersIn = ({ nodes }: Cluster): TrueNode<Lease>[] =>
+export const believersIn = ({ nodes }: Cluster): GlobalNodeState<Lease>[] =>
   nodes.filter(({ self, state }) => state !== 'crashed' && self.memory.held !== null)

@@ -1,6 +1,6 @@
 import type { Translation } from '../../../i18n/catalogue.ts'
-import type { Lesson, Time } from '../../../sim/model/shown/screen.ts'
-import type { OwnSentences } from '../../../sim/model/scenario.ts'
+import type { Lesson, DurationFormatter } from '../../../sim/model/shown/screen.ts'
+import type { MissionRefusalFormatters } from '../../../sim/model/scenario.ts'
 import type { Refusal } from '../types.ts'
 import { english as invariants } from './claims-en.ts'
 import type { InvariantsWords } from './claims-en.ts'
@@ -165,7 +165,7 @@ const keys = {
 }
 
 /** Why an action cannot be done. */
-const refusals: OwnSentences<Refusal> = {
+const refusals: MissionRefusalFormatters<Refusal> = {
   'not-now': () => 'That is not your next step any more.',
   'old-letter': () => 'This letter asks nothing of you any more.',
   'not-first': () => 'That worker is no longer the first in line.',
@@ -193,15 +193,15 @@ export const english = {
     take: 'Count your lease from your last ask, and read the file.',
     decline: 'Hand back a grant that you do not need.',
     note: 'Note what the file holds. If it has your unanswered write, say “done”.',
-    'begin-first': (time: Time) => `After your read, begin if ${time('marginMs')} of the lease are left.`,
-    begin: (time: Time) => `If more customers wait and ${time('marginMs')} are left, begin again.`,
-    finish: (time: Time) => `After ${time('workMs')} your work is done.`,
+    'begin-first': (time: DurationFormatter) => `After your read, begin if ${time('marginMs')} of the lease are left.`,
+    begin: (time: DurationFormatter) => `If more customers wait and ${time('marginMs')} are left, begin again.`,
+    finish: (time: DurationFormatter) => `After ${time('workMs')} your work is done.`,
     write: 'Write only while your lease runs.',
     answer: 'When the file has stored your write, say “done”.',
     lose: 'When the file refuses your token, give up the lock and your work.',
     renew: 'If the lease is over or too short, drop your work and ask again.',
     release: 'When no customer waits, give the lock back.',
-    repeat: (time: Time) => `After ${time('againMs')} without an answer, send it again.`,
+    repeat: (time: DurationFormatter) => `After ${time('againMs')} without an answer, send it again.`,
     'grant-again': 'The same ask gets the same token.',
     'take-back': 'When the holder gives the lock back, it is free.',
     'hand-on': 'When the lock comes back, grant it to the first in line.',

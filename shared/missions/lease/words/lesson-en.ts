@@ -16,7 +16,7 @@ export const lesson: Lesson = {
   roles: {
     worker: {
       name: 'Worker',
-      youAre: 'You are a worker: get the lock, and write only while your lease lasts.',
+      description: 'You are a worker: get the lock, and write only while your lease lasts.',
       ruleCard: {
         title: 'Rules of the worker',
         rules: [
@@ -33,7 +33,7 @@ export const lesson: Lesson = {
     },
     lock: {
       name: 'Lock',
-      youAre: 'You keep the lock: one lease at a time, and the next one as soon as you may.',
+      description: 'You keep the lock: one lease at a time, and the next one as soon as you may.',
       ruleCard: {
         title: 'Rules of the lock',
         rules: [
@@ -46,7 +46,7 @@ export const lesson: Lesson = {
     },
     file: {
       name: 'File',
-      youAre: 'You keep the file: let no old holder write. You have one number for that.',
+      description: 'You keep the file: let no old holder write. You have one number for that.',
       ruleCard: {
         title: 'Rules of the file',
         rules: [
@@ -62,24 +62,24 @@ export const lesson: Lesson = {
     {
       atMs: 0,
       cue: 'Let the network copy the letters to the file. A copy changes nothing, if it comes in time.',
-      does: 'duplicate',
+      faultType: 'duplicate',
     },
     {
       atMs: 1_000,
       cue: 'Make some letters to the file slow. They will come when the lock has moved on.',
-      does: 'latency',
+      faultType: 'latency',
     },
     {
       atMs: 20_000,
       cue: 'Pause the holder while it works. Let the keeper of the lock say what it sees.',
-      does: 'pause',
+      faultType: 'pause',
       question: 'The holder is silent. When may the lock go to the next worker?',
       answers: ['At once', 'When the lease is over', 'Only when the holder gives it back'],
     },
     {
       atMs: 100_000,
       cue: 'Delay all that the holder sends to the file. It writes in time, and its write comes too late.',
-      does: 'latency',
+      faultType: 'latency',
       question: 'The holder looked at its clock, and wrote in time. Who can stop the late write?',
       answers: ['The holder', 'The lock', 'The file'],
     },

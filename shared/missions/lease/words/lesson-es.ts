@@ -19,7 +19,7 @@ export const lesson: Lesson = {
   roles: {
     worker: {
       name: 'Operario',
-      youAre: 'Eres un operario: consigue el cerrojo y escribe solo mientras dure tu permiso.',
+      description: 'Eres un operario: consigue el cerrojo y escribe solo mientras dure tu permiso.',
       ruleCard: {
         title: 'Reglas del operario',
         rules: [
@@ -36,7 +36,7 @@ export const lesson: Lesson = {
     },
     lock: {
       name: 'Cerrojo',
-      youAre: 'Guardas el cerrojo: un solo permiso cada vez, y el siguiente en cuanto puedas.',
+      description: 'Guardas el cerrojo: un solo permiso cada vez, y el siguiente en cuanto puedas.',
       ruleCard: {
         title: 'Reglas del cerrojo',
         rules: [
@@ -49,7 +49,7 @@ export const lesson: Lesson = {
     },
     file: {
       name: 'Archivo',
-      youAre: 'Guardas el archivo: que no escriba quien ya perdió el cerrojo. Para eso tienes un solo número.',
+      description: 'Guardas el archivo: que no escriba quien ya perdió el cerrojo. Para eso tienes un solo número.',
       ruleCard: {
         title: 'Reglas del archivo',
         rules: [
@@ -65,24 +65,24 @@ export const lesson: Lesson = {
     {
       atMs: 0,
       cue: 'Deja que la red copie las cartas al archivo. Una copia no cambia nada, si llega a tiempo.',
-      does: 'duplicate',
+      faultType: 'duplicate',
     },
     {
       atMs: 1_000,
       cue: 'Haz lentas algunas cartas al archivo. Llegarán cuando el cerrojo ya sea de otro.',
-      does: 'latency',
+      faultType: 'latency',
     },
     {
       atMs: 20_000,
       cue: 'Pausa a quien tiene el cerrojo mientras trabaja. Que quien guarda el cerrojo cuente qué ve.',
-      does: 'pause',
+      faultType: 'pause',
       question: 'Quien tiene el cerrojo calla. ¿Cuándo puede pasar al siguiente operario?',
       answers: ['Enseguida', 'Cuando acabe el permiso', 'Solo cuando lo devuelva'],
     },
     {
       atMs: 100_000,
       cue: 'Retrasa todo lo que envía al archivo quien tiene el cerrojo. Escribe a tiempo, y su escritura llega tarde.',
-      does: 'latency',
+      faultType: 'latency',
       question: 'Miró su reloj y escribió a tiempo. ¿Quién puede parar la escritura tardía?',
       answers: ['Quien la envió', 'El cerrojo', 'El archivo'],
     },

@@ -110,11 +110,11 @@ export const rightAnswer: Invariant<State> = {
       },
     },
   ),
-  trials: trials({
+  coverage: trials({
     init: () => ({}),
     folds: {
       replied(state, fact) {
-        if (replyOf(fact).kind === 'relation') state.tried++
+        if (replyOf(fact).kind === 'relation') state.exercisedCount++
       },
     },
   }),

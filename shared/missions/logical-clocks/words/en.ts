@@ -1,7 +1,7 @@
 import type { Translation } from '../../../i18n/catalogue.ts'
 import type { InvariantText } from '../../../sim/model/claim.ts'
-import type { Lesson, Time } from '../../../sim/model/shown/screen.ts'
-import type { OwnSentences } from '../../../sim/model/scenario.ts'
+import type { Lesson, DurationFormatter } from '../../../sim/model/shown/screen.ts'
+import type { MissionRefusalFormatters } from '../../../sim/model/scenario.ts'
 import { invariants } from '../claims/index.ts'
 import type { InvariantId } from '../claims/index.ts'
 import type { Refusal, Relation } from '../types.ts'
@@ -47,12 +47,12 @@ const lesson: Lesson = {
     {
       atMs: 55_000,
       cue: 'Let messages get lost and overtake each other. Who holds something back, and for what?',
-      does: 'loss',
+      faultType: 'loss',
     },
     {
       atMs: 135_000,
       cue: 'Cut the cluster in halves. Both sides go on: nobody needs the other to count.',
-      does: 'partition',
+      faultType: 'partition',
       question: 'What will the two books look like after the cut heals?',
       answers: ['The same', 'Like the larger side', 'Like the later one', 'They stay apart'],
     },
@@ -158,7 +158,7 @@ const keys = {
 }
 
 /** Why an action cannot be done. */
-const refusals: OwnSentences<Refusal> = {
+const refusals: MissionRefusalFormatters<Refusal> = {
   'asks-which-first': () => 'This customer asks which came first.',
   'places-order': () => 'This customer places an order.',
   'not-in-book': ({ name }) => `It builds on ${name}, which is not in your book yet.`,
@@ -188,7 +188,7 @@ export const english = {
     note: 'Note who has which of your operations.',
     stamp: 'Give each new order the next clock and vector. Then send it to all nodes.',
     answer: 'Asked which came first, compare the vectors.',
-    repeat: (time: Time) =>
+    repeat: (time: DurationFormatter) =>
       `Send again what some peer has not acknowledged: every ${time('repeatMs')}, or as often as you set.`,
   },
   invariants: { ...invariants } as { readonly [C in InvariantId]: InvariantText },

@@ -38,12 +38,12 @@ export const spanish: ClockWords = {
       {
         atMs: 55_000,
         cue: 'Haz que se pierdan mensajes y se adelanten unos a otros. ¿Quién retiene algo, y a qué espera?',
-        does: 'loss',
+        faultType: 'loss',
       },
       {
         atMs: 135_000,
         cue: 'Parte el grupo en dos. Los dos lados siguen: nadie necesita al otro para contar.',
-        does: 'partition',
+        faultType: 'partition',
         question: '¿Cómo serán los dos libros cuando se cure el corte?',
         answers: ['Iguales', 'Como el del lado mayor', 'Como el último', 'Seguirán distintos'],
       },

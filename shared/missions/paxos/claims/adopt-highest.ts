@@ -59,5 +59,5 @@ export const adoptHighest: Invariant<State> = {
       })
     },
   },
-  trials: eachTries({ acted: ({ action }) => (action.kind === 'propose' ? action : null) }),
+  coverage: eachTries({ acted: ({ action }) => (action.kind === 'propose' ? action : null) }),
 }

@@ -66,14 +66,14 @@ export const agreement: Invariant<Tally> = {
     },
   },
   // A second number of a flight gets a gate.
-  trials: trials<{ numbers: { [flight: number]: number[] } }>({
+  coverage: trials<{ numbers: { [flight: number]: number[] } }>({
     init: () => ({ numbers: {} }),
     folds: {
       sent(state, fact) {
         const { kind, flight, number } = fact.body as Message
         if (kind !== 'accept') return
         const numbers = (state.numbers[flight] ??= [])
-        if (!numbers.includes(number) && numbers.push(number) > 1) state.tried++
+        if (!numbers.includes(number) && numbers.push(number) > 1) state.exercisedCount++
       },
     },
   }),
@@ -92,7 +92,7 @@ export const chosenBeforeSaid: Invariant<Tally> = {
         judge.reportViolation(fact.request, [fact.n], { node: fact.node, flight, gate, atMs: fact.atMs })
     },
   },
-  trials: eachTries({ replied: ({ reply }) => reply }),
+  coverage: eachTries({ replied: ({ reply }) => reply }),
 }
 
 /**
@@ -128,5 +128,5 @@ export const validity: Invariant<Tally & { wishes: { [flight: number]: Gate[] } 
       }
     },
   },
-  trials: eachTries({ acted: ({ action }) => (action.kind === 'propose' ? action : null) }),
+  coverage: eachTries({ acted: ({ action }) => (action.kind === 'propose' ? action : null) }),
 }

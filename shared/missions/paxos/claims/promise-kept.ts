@@ -1,6 +1,6 @@
 import type { Table } from '../../../invariants/common/table.ts'
 import { trials } from '../../../invariants/common/trials.ts'
-import type { Invariant, Folds, Judge } from '../../../sim/model/claim.ts'
+import type { Invariant, FactHandlers, Checker } from '../../../sim/model/claim.ts'
 import type { FactOf } from '../../../sim/model/facts.ts'
 import type { FactNo } from '../../../sim/model/types.ts'
 import { ownerOf, rankOf } from '../proposals.ts'
@@ -22,8 +22,8 @@ type Below = { fact: FactOf<'sent' | 'stored'>; flight: number; number: number; 
  * Folds that find such answers. A prepare is its sender's promise to itself, and to accept is to promise. What a node
  * accepts of its own it tells nobody, so that is read from its disk.
  */
-function answersBelow<T extends Promises>(take: (state: T, below: Below, judge: Judge) => void): Folds<T> {
-  const look = (state: T, answer: Omit<Below, 'given'>, judge: Judge): void => {
+function answersBelow<T extends Promises>(take: (state: T, below: Below, judge: Checker) => void): FactHandlers<T> {
+  const look = (state: T, answer: Omit<Below, 'given'>, judge: Checker): void => {
     const given = state.given[`${answer.fact.node} ${answer.flight}`]
     if (given !== undefined && answer.number < given.number) take(state, { ...answer, given }, judge)
   }
@@ -63,5 +63,5 @@ export const promiseKept: Invariant<Promises> = {
         promised: given.number,
       })
   }),
-  trials: trials<Promises>({ init: newPromises, folds: answersBelow(state => void state.tried++) }),
+  coverage: trials<Promises>({ init: newPromises, folds: answersBelow(state => void state.exercisedCount++) }),
 }

@@ -1,5 +1,5 @@
 import { clockText } from '../../../i18n/format.ts'
-import type { Closing } from '../../../sim/model/shown/position.ts'
+import type { ClosingQuestion } from '../../../sim/model/shown/position.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { slotOf } from '../state.ts'
 import type { Disk, Gate, Message, Slot } from '../types.ts'
@@ -18,21 +18,21 @@ export function closingOf(
   isKey: (message: Message) => boolean,
   say: PositionWords['ending'],
   { legend, ...told }: PositionWords['twoGates']['closing'],
-): Closing {
+): ClosingQuestion {
   const rows = Object.entries(slots).map(([node, { promised, accepted }]) => [node, [promised, say.cell(accepted)]])
-  function watch(): ReturnType<Closing['watch']> {
+  function watch(): ReturnType<ClosingQuestion['watch']> {
     const broken = new Set<string>()
     const gates = new Map<NodeId, Gate | undefined>()
     let key: string | null = null
     return {
-      take(fact) {
+      onFact(fact) {
         if (fact.kind === 'breached' && fact.values['flight'] === FLIGHT) broken.add(fact.claim)
         if (fact.kind === 'stored') gates.set(fact.node, slotOf(fact.disk as Disk, FLIGHT).accepted?.gate)
         if (fact.kind !== 'sent' || fact.node !== 'A') return
         const message = fact.body as Message
         if (message.flight === FLIGHT && isKey(message)) key ??= say.key(message, clockText(fact.atMs, 'm:ss'))
       },
-      ending: () => ({
+      outcome: () => ({
         verdict:
           say.verdicts[broken.has('agreement') ? 'two' : broken.size > 0 ? 'lucky' : key === null ? 'open' : 'kept'],
         story: key ?? '',

@@ -1,5 +1,5 @@
 import type { PlanStep } from '../../../sim/model/plan.ts'
-import type { Position } from '../../../sim/model/shown/position.ts'
+import type { StartPosition } from '../../../sim/model/shown/position.ts'
 import { slotOf } from '../state.ts'
 import type { Disk, Paxos } from '../types.ts'
 import { closingOf, FLIGHT } from './closing.ts'
@@ -53,7 +53,7 @@ const chaos: readonly PlanStep[] = [
 const slotAt = (disks: readonly Disk[], seat: number) => disks[seat] && slotOf(disks[seat], FLIGHT)
 
 /** The position in the words of a language. */
-export const lateMessageIn = ({ lateMessage: say, ending }: PositionWords): Position<Paxos> => ({
+export const lateMessageIn = ({ lateMessage: say, ending }: PositionWords): StartPosition<Paxos> => ({
   ...say.told,
   nodes: 5,
   minutes: 2,

@@ -1,4 +1,4 @@
-import type { Position } from '../../../sim/model/shown/position.ts'
+import type { StartPosition } from '../../../sim/model/shown/position.ts'
 import type { Paxos } from '../types.ts'
 import { closingOf, FLIGHT } from './closing.ts'
 import type { Slots } from './closing.ts'
@@ -15,7 +15,7 @@ const SLOTS: Slots = { A: SOUTH, B: SOUTH, C: WEST, D: WEST, E: WEST }
 const AWAY_MS = 45_000
 
 /** The position in the words of a language. */
-export const twoGatesIn = ({ twoGates: say, ending }: PositionWords): Position<Paxos> => ({
+export const twoGatesIn = ({ twoGates: say, ending }: PositionWords): StartPosition<Paxos> => ({
   ...say.told,
   nodes: 5,
   minutes: 2,

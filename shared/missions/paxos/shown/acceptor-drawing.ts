@@ -55,19 +55,19 @@ export function acceptorDrawing(
         [barX, top - 44],
         [barX, top + tall + 28],
       ],
-      { ink: 'own' },
+      { color: 'own' },
     ),
-    text([barX + 8, top - 37], say.yourPromise, { anchor: 'start', ink: 'strong' }),
+    text([barX + 8, top - 37], say.yourPromise, { anchor: 'start', color: 'strong' }),
   ]
   return {
     summary: `${headline} ${rungs.map(({ number }) => `${number}. `).join('')}${caption}`,
     marks: [
-      text([width / 2, 10], headline, { sizePx: isCompact ? 15 : 18, ink: 'strong' }),
+      text([width / 2, 10], headline, { sizePx: isCompact ? 15 : 18, color: 'strong' }),
       ...(rungs.length === 0 ? [box([edge(0) + 10, top], step - 20, tall, 'unknown')] : []),
       ...(slot.promised === 0 ? [] : bar),
       ...rungs.flatMap(({ number, gate, isOpen }, at): Mark[] => [
         text([edge(at + 0.5), top - 13], isOpen ? say.asks(ownerOf(number)) : say.from(ownerOf(number)), {
-          ...(isOpen ? { ink: 'strong' } : {}),
+          ...(isOpen ? { color: 'strong' } : {}),
         }),
         ...labelled(
           [edge(at) + 10, top],

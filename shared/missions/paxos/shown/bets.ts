@@ -13,7 +13,10 @@ export const betsIn = ({ bets, was }: DebriefWords): { readonly [id: string]: Be
     answers: bets.howMany,
     settle(truth, self, [flight = 0]) {
       const nodes = holders(truth, flight)
-      return { right: nodes.length === 0 ? 0 : nodes.length < majorityOf(self) ? 1 : 2, was: was.anyGate(nodes) }
+      return {
+        answerIndex: nodes.length === 0 ? 0 : nodes.length < majorityOf(self) ? 1 : 2,
+        actual: was.anyGate(nodes),
+      }
     },
   },
   higher: {

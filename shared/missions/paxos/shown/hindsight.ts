@@ -1,5 +1,5 @@
 import { secondsText } from '../../../i18n/format.ts'
-import type { DebriefSpec, Review } from '../../../sim/model/shown/screen.ts'
+import type { DebriefSpec, DecisionReview } from '../../../sim/model/shown/screen.ts'
 import { isSound } from '../allows.ts'
 import { notesOf, slotOf } from '../state.ts'
 import type { Action, Paxos, Self } from '../types.ts'
@@ -9,12 +9,12 @@ import { surpriseOf } from './surprise.ts'
 import { highestPromise, holders, surelyChosen } from './truth.ts'
 import type { Cluster } from './truth.ts'
 
-function review(self: Self, action: Action, truth: Cluster, words: DebriefWords): Review | null {
+function review(self: Self, action: Action, truth: Cluster, words: DebriefWords): DecisionReview | null {
   const { was } = words
   const fitted = isSound(self, action)
   if (action.kind === 'set-rest') {
     const did = words.rests(secondsText(action.restMs), secondsText(action.restMs + action.jitterMs))
-    return { did, was: was.tryTakes, fitted, weight: 9 }
+    return { knowledge: did, actual: was.tryTakes, suitedActual: fitted, weight: 9 }
   }
   const deed = deedOf(self, action)
   if (deed === null) return null
@@ -24,32 +24,32 @@ function review(self: Self, action: Action, truth: Cluster, words: DebriefWords)
   switch (deed.kind) {
     case 'propose':
       return {
-        did,
-        was: chosen === null ? was.anyGate(holders(truth, flight)) : was.chosen(chosen),
-        fitted: chosen === null ? fitted : chosen === deed.gate,
+        knowledge: did,
+        actual: chosen === null ? was.anyGate(holders(truth, flight)) : was.chosen(chosen),
+        suitedActual: chosen === null ? fitted : chosen === deed.gate,
         weight: deed.highest === null ? 3 : 9,
       }
     case 'answer':
       return {
-        did,
-        was: chosen === null ? was.held(holders(truth, flight, deed.gate)) : was.chosen(chosen),
-        fitted: chosen === deed.gate,
+        knowledge: did,
+        actual: chosen === null ? was.held(holders(truth, flight, deed.gate)) : was.chosen(chosen),
+        suitedActual: chosen === deed.gate,
         weight: 1,
       }
     case 'again':
       return {
-        did,
-        was: chosen === null ? was.highest(highestPromise(truth, flight)) : was.chosen(chosen),
-        fitted,
+        knowledge: did,
+        actual: chosen === null ? was.highest(highestPromise(truth, flight)) : was.chosen(chosen),
+        suitedActual: fitted,
         weight: 5,
       }
     default:
       return {
-        did,
-        was: fitted
+        knowledge: did,
+        actual: fitted
           ? was.promised(deed.promised)
           : `${was.promised(deed.promised)} ${deed.kind === 'no' ? was.onlyLower : was.lower}`,
-        fitted,
+        suitedActual: fitted,
         weight: deed.kind === 'no' ? 6 : 1,
       }
   }
@@ -63,6 +63,6 @@ export const debriefIn = (words: DebriefWords): DebriefSpec<Paxos> => ({
     const flight = self.requests[0]?.operation.flight ?? self.disk.slots.at(-1)?.flight ?? 1
     const theirs = slotOf(peer.disk, flight)
     const known = notesOf(self, flight).ballot?.reports[peer.id] ?? slotOf(self.disk, flight).accepted
-    return { was: words.was.peer(theirs), differs: theirs.accepted !== null && theirs.accepted.gate !== known?.gate }
+    return { actual: words.was.peer(theirs), differs: theirs.accepted !== null && theirs.accepted.gate !== known?.gate }
   },
 })

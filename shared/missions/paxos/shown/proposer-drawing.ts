@@ -1,5 +1,5 @@
 import { box, labelled, line, text } from '../../marks.ts'
-import type { Canvas, Drawing, Mark, Tone } from '../../../sim/model/shown/drawing.ts'
+import type { Canvas, Drawing, Mark, BoxStyle } from '../../../sim/model/shown/drawing.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { isAllowedBy, provenBy, rankOf } from '../proposals.ts'
 import { beatenBy, knownChosen, majorityOf, notesOf, sizeOf } from '../state.ts'
@@ -16,7 +16,7 @@ import type { PaxosWords } from '../words/en.ts'
 interface Column {
   node: NodeId
   isWith: boolean
-  tone: Tone
+  tone: BoxStyle
   card: string
   below: string
 }
@@ -170,7 +170,7 @@ export function proposerDrawing(self: Self, canvas: Canvas, flight: number, word
     box([edge(from) + 4, y.field], step * dotted - 8, y.fieldEnd - y.field, 'unknown'),
     ...(shared.length === 0
       ? []
-      : [text([edge(from + dotted / 2), y.label], words.drawing.inBoth(shared), { ink: 'strong' })]),
+      : [text([edge(from + dotted / 2), y.label], words.drawing.inBoth(shared), { color: 'strong' })]),
   ]
   const corners = [
     [left, y.line],
@@ -186,9 +186,9 @@ export function proposerDrawing(self: Self, canvas: Canvas, flight: number, word
       caption,
     ].join(' '),
     marks: [
-      text([width / 2, 10], headline, { sizePx: isCompact ? 15 : 18, ink: 'strong' }),
+      text([width / 2, 10], headline, { sizePx: isCompact ? 15 : 18, color: 'strong' }),
       ...(dotted === 0 ? [] : field),
-      ...(own === 0 ? [] : [line(corners, { ink: 'own', ...(own < majorityOf(self) ? { dash: 'dashed' } : {}) })]),
+      ...(own === 0 ? [] : [line(corners, { color: 'own', ...(own < majorityOf(self) ? { dash: 'dashed' } : {}) })]),
       ...columns.flatMap(({ node, tone, card, below }, at): Mark[] => [
         { kind: 'node', at: [edge(at + 0.5), y.node], id: node, own: node === self.id },
         ...labelled([edge(at) + 8, y.card], step - 16, isCompact ? 24 : 30, tone, card, {

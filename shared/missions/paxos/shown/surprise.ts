@@ -33,7 +33,7 @@ function disksOf(self: Self, flight: number, { nodes }: Cluster, { scene, was }:
   const own = slotOf(self.disk, flight).accepted?.gate
   const peers = nodes.map(({ self: { id, disk } }) => {
     const slot = slotOf(disk, flight)
-    return [id, { was: was.peer(slot), differs: slot.accepted !== null && slot.accepted.gate !== own }] as const
+    return [id, { actual: was.peer(slot), differs: slot.accepted !== null && slot.accepted.gate !== own }] as const
   })
   return { caption: scene.disks(flight), peers: Object.fromEntries(peers) }
 }
@@ -48,7 +48,7 @@ function majoritiesOf({ peers }: Self, { values }: Violation, { scene }: Debrief
   const choices = [choice('first'), choice('second')] as const
   const parts = peers.map(peer => {
     const own = choices.filter(({ nodes }) => nodes.includes(peer))
-    return [peer, { was: scene.part(own), differs: own.length > 0 }] as const
+    return [peer, { actual: scene.part(own), differs: own.length > 0 }] as const
   })
   return { caption: scene.majorities(...choices), peers: Object.fromEntries(parts) }
 }

@@ -1,12 +1,12 @@
 import { nodesWhere } from '../../from-above.ts'
-import type { Truth } from '../../../sim/model/shown/screen.ts'
+import type { GlobalState } from '../../../sim/model/shown/screen.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { majorityOf, notesOf, slotOf } from '../state.ts'
 import type { Gate, Paxos } from '../types.ts'
 
 /** What is the case on all disks, for bets and for hindsight. */
 
-export type Cluster = Truth<Paxos>
+export type Cluster = GlobalState<Paxos>
 
 /** Who has accepted a gate for a flight: this one, or without it any. */
 export const holders = (truth: Cluster, flight: number, gate?: Gate): NodeId[] =>

@@ -1,7 +1,7 @@
 import type { Translation } from '../../../i18n/catalogue.ts'
 import { and } from '../../../i18n/format.ts'
-import type { OwnSentences } from '../../../sim/model/scenario.ts'
-import type { Lesson, Time } from '../../../sim/model/shown/screen.ts'
+import type { MissionRefusalFormatters } from '../../../sim/model/scenario.ts'
+import type { Lesson, DurationFormatter } from '../../../sim/model/shown/screen.ts'
 import { english as positions } from '../positions/words-en.ts'
 import type { Gate, Message, Proposal, Refusal, Report, Slot } from '../types.ts'
 import { english as invariants } from './claims-en.ts'
@@ -131,7 +131,7 @@ const keys = {
 }
 
 /** Why an action cannot be done. */
-const refusals: OwnSentences<Refusal> = {
+const refusals: MissionRefusalFormatters<Refusal> = {
   'answered-already': () => 'You have answered this letter already.',
   'asked-already': () => 'You have asked for promises for this flight already.',
   'ask-first': () => 'Ask for promises first.',
@@ -169,7 +169,7 @@ export const english = {
       'When a majority has promised, propose the reported gate with the highest number. If there is none, your customer’s.',
     tell: 'When your gate is chosen, tell those who tried for the same flight.',
     answer: 'When a majority has accepted a gate with the same number, tell the customer.',
-    again: (time: Time) =>
+    again: (time: DurationFormatter) =>
       `No majority when your ring ends (usually ${time('restMs')} to ${time('restMsMax')})? Ask again, with a higher number.`,
   },
   invariants,

@@ -1,4 +1,4 @@
-import type { Folds, Judge } from '../../../sim/model/claim.ts'
+import type { FactHandlers, Checker } from '../../../sim/model/claim.ts'
 import type { FactNo, NodeId, SimMs } from '../../../sim/model/types.ts'
 import { isNewer } from '../state.ts'
 import type { Message, QuorumStore, Reply, Version } from '../types.ts'
@@ -26,7 +26,7 @@ function keep(all: { [node: NodeId]: Kept }, node: NodeId, key: string, version:
 }
 
 /** Keeps `copies` of the state up to date. Constant time a fact, for as many keys as a mission has. */
-export const copyFolds: Folds<{ copies: Copies }> = {
+export const copyFolds: FactHandlers<{ copies: Copies }> = {
   sent({ copies }, fact) {
     const body = fact.body as Message
     if (body.kind === 'store') keep(copies.held, fact.node, body.key, body.copy.version, fact.n)
@@ -62,12 +62,12 @@ export interface Calm {
   down: { [node: NodeId]: true }
 }
 export const newCalm = (): Calm => ({ faults: [], sinceMs: null, fact: 0, down: {} })
-const calms = (calm: Calm, fact: FactNo, judge: Judge): void => {
+const calms = (calm: Calm, fact: FactNo, judge: Checker): void => {
   calm.fact = fact
   calm.sinceMs = calm.faults.length === 0 && Object.keys(calm.down).length === 0 ? judge.nowMs : null
   if (calm.sinceMs !== null) judge.checkAt(calm.sinceMs + CALM_MS, String(calm.sinceMs))
 }
-export const calmFolds: Folds<{ calm: Calm }> = {
+export const calmFolds: FactHandlers<{ calm: Calm }> = {
   'fault-started'({ calm }, fact) {
     calm.faults.push(fact.fault)
     calm.sinceMs = null

@@ -22,7 +22,7 @@ export const history: HistorySpec<QuorumStore> = {
     operation.kind === 'write'
       ? { f: 'write', key: operation.key, arg: operation.value }
       : { f: 'read', key: operation.key, arg: null },
-  answer(_operation, reply) {
+  response(_operation, reply) {
     switch (reply.kind) {
       case 'stored':
         return { status: 'ok', result: undefined }

@@ -22,16 +22,16 @@ interface Cuts {
 }
 
 /** The look into a calm that is over by now. */
-function settle(state: Cuts & { tried: number }, nowMs: SimMs): void {
+function settle(state: Cuts & { exercisedCount: number }, nowMs: SimMs): void {
   if (!state.cut || state.calm.sinceMs === null || nowMs < state.calm.sinceMs + CALM_MS) return
   state.cut = false
-  state.tried++
+  state.exercisedCount++
 }
 
 /** Power fails at a node after a customer was told "stored"; over a few seconds into the calm that follows. */
 const powerCutsTry = trials<Cuts>({
   init: () => ({ calm: newCalm(), stored: false, cut: false }),
-  folds: joined<Cuts & { tried: number }>(
+  folds: joined<Cuts & { exercisedCount: number }>(
     {
       'fault-started': (state, fact) => settle(state, fact.atMs),
       crashed(state, fact) {
@@ -47,7 +47,7 @@ const powerCutsTry = trials<Cuts>({
       },
     },
   ),
-  open: ({ cut, calm }) => (cut ? [calm.sinceMs === null ? Infinity : calm.sinceMs + CALM_MS] : []),
+  pendingUntilMs: ({ cut, calm }) => (cut ? [calm.sinceMs === null ? Infinity : calm.sinceMs + CALM_MS] : []),
 })
 
 /**
@@ -69,8 +69,8 @@ export const noLostWrite: Invariant<State> = {
         state.acked[write.key] = { version: write.version, fact: fact.n, node: fact.node }
     },
   }),
-  trials: powerCutsTry,
-  due(state, key, judge) {
+  coverage: powerCutsTry,
+  onCheckDue(state, key, judge) {
     if (state.calm.sinceMs === null || String(state.calm.sinceMs) !== key) return
     for (const [name, { version, fact, node }] of Object.entries(state.acked)) {
       const newest = Object.values(state.copies.held)

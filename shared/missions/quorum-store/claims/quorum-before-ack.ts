@@ -55,11 +55,11 @@ export const quorumBeforeAck: Invariant<State> = {
       )
     },
   }),
-  trials: trials({
+  coverage: trials({
     init: () => ({}),
     folds: {
       replied(state, fact) {
-        if (acknowledged(fact.reply) !== null) state.tried++
+        if (acknowledged(fact.reply) !== null) state.exercisedCount++
       },
     },
   }),

@@ -1,7 +1,7 @@
 import type { Translation } from '../../../i18n/catalogue.ts'
 import type { InvariantText } from '../../../sim/model/claim.ts'
-import type { Lesson, Time } from '../../../sim/model/shown/screen.ts'
-import type { OwnSentences } from '../../../sim/model/scenario.ts'
+import type { Lesson, DurationFormatter } from '../../../sim/model/shown/screen.ts'
+import type { MissionRefusalFormatters } from '../../../sim/model/scenario.ts'
 import { invariants } from '../claims/index.ts'
 import type { InvariantId } from '../claims/index.ts'
 import { TRADE } from '../trade.ts'
@@ -47,15 +47,15 @@ const lesson: Lesson = {
     {
       atMs: 55_000,
       cue: 'Cut the cluster in halves. One side still serves, the other waits.',
-      does: 'partition',
+      faultType: 'partition',
       question: 'What should the smaller side answer?',
       answers: ['The newest copy it has', 'That it failed', 'Nothing yet', 'That it failed, or nothing'],
     },
-    { atMs: 120_000, cue: 'Make one node slow. Do its requests suffer, or those of all?', does: 'latency' },
+    { atMs: 120_000, cue: 'Make one node slow. Do its requests suffer, or those of all?', faultType: 'latency' },
     {
       atMs: 195_000,
       cue: 'Cut the power of all nodes. What was acknowledged must be there when they return.',
-      does: 'power-cut',
+      faultType: 'power-cut',
       question: 'Which writes may be lost?',
       answers: ['None', 'Those nobody was told of', 'Any of them', 'All of them'],
     },
@@ -177,7 +177,7 @@ const keys = {
 }
 
 /** Why an action cannot be done. */
-const refusals: OwnSentences<Refusal> = {
+const refusals: MissionRefusalFormatters<Refusal> = {
   'copies-first': () => 'Ask for copies first.',
   'store-first': () => 'Store it first.',
   'asked-already': () => 'The copies were asked for already.',
@@ -211,7 +211,7 @@ export const english = {
     'reply-ok': 'To write: answer when W disks have it.',
     answer: 'When asked for a copy, tell it once it is on disk.',
     ack: 'When sent a copy, store it if it is newer, and say so once it is on disk.',
-    repeat: (time: Time) => `Every ${time('repeatMs')}, ask those again who have not answered.`,
+    repeat: (time: DurationFormatter) => `Every ${time('repeatMs')}, ask those again who have not answered.`,
   },
   invariants: { ...invariants } as { readonly [C in InvariantId]: InvariantText },
   facts,

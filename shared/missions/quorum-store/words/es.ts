@@ -38,15 +38,15 @@ export const spanish: QuorumWords = {
       {
         atMs: 55_000,
         cue: 'Parte el grupo en dos. Un lado aún responde, el otro espera.',
-        does: 'partition',
+        faultType: 'partition',
         question: '¿Qué debe responder el lado pequeño?',
         answers: ['La copia más nueva que tiene', 'Que falló', 'Nada aún', 'Que falló, o nada'],
       },
-      { atMs: 120_000, cue: 'Haz lento un nodo. ¿Sufren sus peticiones, o las de todos?', does: 'latency' },
+      { atMs: 120_000, cue: 'Haz lento un nodo. ¿Sufren sus peticiones, o las de todos?', faultType: 'latency' },
       {
         atMs: 195_000,
         cue: 'Corta la luz a todos los nodos. Lo confirmado debe estar cuando vuelvan.',
-        does: 'power-cut',
+        faultType: 'power-cut',
         question: '¿Qué escrituras pueden perderse?',
         answers: ['Ninguna', 'Las que nadie confirmó', 'Cualquiera de ellas', 'Todas ellas'],
       },

@@ -1,5 +1,5 @@
-import { durable, messageField } from '../../../sim/model/fields.ts'
-import type { Out } from '../../../sim/model/scenario.ts'
+import { durableField, messageField } from '../../../sim/model/fields.ts'
+import type { Effects } from '../../../sim/model/scenario.ts'
 import { isMessage, messageOf } from '../../usual/in-hand.ts'
 import type { On } from '../../usual/in-hand.ts'
 import { backFrom, conflictIn, endOf, fits, keptBy } from '../log.ts'
@@ -25,7 +25,12 @@ function cutOff(self: Self, append: Append): void {
   for (const [peer, match] of Object.entries(memory.match)) memory.match[peer] = Math.min(match, kept)
 }
 
-function accept(self: Self, { from, body: message }: AppendMessage, isDurable: boolean, out: Out<ReplicatedLog>): void {
+function accept(
+  self: Self,
+  { from, body: message }: AppendMessage,
+  isDurable: boolean,
+  out: Effects<ReplicatedLog>,
+): void {
   const { disk, memory } = self
   const known = Math.max(0, disk.log.length - message.prev.index)
   for (const command of message.commands.slice(known)) write(disk, message.of, command)
@@ -44,10 +49,10 @@ export function followerActionsIn(say: LogWords['keys']): Specs<'take' | 'refuse
     append.term < disk.term ? say.termOver(append.term) : fits(disk.log, append) ? null : say.misfit(append.prev)
   return {
     take: {
-      key: 1,
-      fields: { letter: messageField('append'), durable: durable() },
+      shortcut: 1,
+      fields: { letter: messageField('append'), durable: durableField() },
       label: () => say.take,
-      offered: (_self, on) => isOpen(on),
+      isOffered: (_self, on) => isOpen(on),
       warning(self, action) {
         const { body: message } = messageOf(self, action.letter, 'append')
         const conflict = conflictIn(self.disk.log, message)
@@ -56,10 +61,10 @@ export function followerActionsIn(say: LogWords['keys']): Specs<'take' | 'refuse
       perform: (self, action, out) => accept(self, messageOf(self, action.letter, 'append'), action.durable, out),
     },
     refuse: {
-      key: 2,
+      shortcut: 2,
       fields: { letter: messageField('append') },
       label: () => say.refuse,
-      offered: (_self, on) => isOpen(on),
+      isOffered: (_self, on) => isOpen(on),
       perform(self, action, out) {
         const { from, body: message } = messageOf(self, action.letter, 'append')
         const { term, log } = self.disk
@@ -70,12 +75,12 @@ export function followerActionsIn(say: LogWords['keys']): Specs<'take' | 'refuse
       },
     },
     cut: {
-      key: 3,
-      fields: { letter: messageField('append'), durable: durable() },
+      shortcut: 3,
+      fields: { letter: messageField('append'), durable: durableField() },
       label: () => say.cut,
       consequence: (self, on) =>
         isOpen(on) ? say.drops(keptBy(self.disk.log, on.body) + 1, self.disk.log.length) : '',
-      offered: (self, on) =>
+      isOffered: (self, on) =>
         isOpen(on) && on.body.commands.length > 0 && keptBy(self.disk.log, on.body) < self.disk.log.length,
       warning: (self, action) => misfit(self, messageOf(self, action.letter, 'append').body),
       perform(self, action, out) {

@@ -1,7 +1,7 @@
-import { placeOf } from '../../../sim/engine/inbox.ts'
+import { findInboxIndex } from '../../../sim/engine/inbox.ts'
 import { fail } from '../../../sim/model/assert.ts'
-import { integer, messageField, request } from '../../../sim/model/fields.ts'
-import type { Out } from '../../../sim/model/scenario.ts'
+import { integerField, messageField, requestField } from '../../../sim/model/fields.ts'
+import type { Effects } from '../../../sim/model/scenario.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { isMessage, isRequest, requestOf } from '../../usual/in-hand.ts'
 import type { On } from '../../usual/in-hand.ts'
@@ -22,7 +22,7 @@ const INDEX_MAX = 1_000_000
  * Sends a peer what it has not been sent, without waiting for its answer to the letter before. A letter has entries of
  * one term only, so a peer that is behind gets the older terms first.
  */
-function replicate({ disk: { term, log }, memory }: Self, to: NodeId, out: Out<ReplicatedLog>): void {
+function replicate({ disk: { term, log }, memory }: Self, to: NodeId, out: Effects<ReplicatedLog>): void {
   const index = Math.min(memory.sent[to] ?? log.length, log.length)
   const run = runAfter(log, index)
   memory.sent[to] = index + run.length
@@ -40,7 +40,7 @@ function replicate({ disk: { term, log }, memory }: Self, to: NodeId, out: Out<R
  * The entry leaves with the next heartbeat, together with all that came since the last: a letter for each would flood
  * a follower who is a person. The leader counts its own copy, so its disk has the entry before anybody hears of it.
  */
-function append(self: Self, command: Command, out: Out<ReplicatedLog>): void {
+function append(self: Self, command: Command, out: Effects<ReplicatedLog>): void {
   write(self.disk, self.disk.term, command)
   out.sync()
 }
@@ -78,11 +78,11 @@ export function leaderActionsIn(say: LogWords['keys']): Specs<'commit' | 'lead' 
   const noted = ({ disk }: Self): { term: number } => ({ term: disk.term })
   return {
     commit: {
-      key: 5,
-      fields: { index: integer(say.entry, '', 1, INDEX_MAX, 1) },
+      shortcut: 5,
+      fields: { index: integerField(say.entry, '', 1, INDEX_MAX, 1) },
       label: () => say.commit,
-      row: toCommit,
-      option: (self, word) => ({
+      shortcutOptions: toCommit,
+      optionLabel: (self, word) => ({
         label: say.commitUpTo(Number(word)),
         consequence: say.standing(
           termAt(self.disk.log, Number(word)) ?? 0,
@@ -90,7 +90,7 @@ export function leaderActionsIn(say: LogWords['keys']): Specs<'commit' | 'lead' 
           self.peers.length + 1,
         ),
       }),
-      offered: self => isLeader(self) && self.memory.commit < self.disk.log.length,
+      isOffered: self => isLeader(self) && self.memory.commit < self.disk.log.length,
       refusal(self, { index }) {
         const count = self.disk.log.length
         return refusal(self) ?? (index <= self.memory.commit || index > count ? { code: 'no-such-entry', count } : null)
@@ -98,18 +98,18 @@ export function leaderActionsIn(say: LogWords['keys']): Specs<'commit' | 'lead' 
       // An entry of an older term that a majority has gets no warning: it is the trap of the paper's figure 8.
       warning: (self, { index }) =>
         index > copiedUpTo(self) ? say.fewCopies(copiesOf(self, index), self.peers.length + 1) : null,
-      noted: ({ disk }, { index }) => ({ term: termAt(disk.log, index) }),
+      extraFactFields: ({ disk }, { index }) => ({ term: termAt(disk.log, index) }),
       perform: (self, { index }) => commitUpTo(self, index),
     },
     lead: {
-      key: 5,
+      shortcut: 5,
       fields: {},
       label: () => say.lead,
       consequence: self => say.leadWith(votesOf(self), majority(self)),
-      offered: self => self.memory.role === 'candidate',
+      isOffered: self => self.memory.role === 'candidate',
       refusal: self => (self.memory.role === 'candidate' ? null : { code: 'not-standing' }),
       warning: self => (hasWon(self) ? null : say.leadWithout(votesOf(self), majority(self))),
-      noted,
+      extraFactFields: noted,
       // With an empty entry of its own term it can commit what it has inherited, though no customer comes (section 8).
       perform(self, _action, out) {
         const { memory } = self
@@ -123,35 +123,35 @@ export function leaderActionsIn(say: LogWords['keys']): Specs<'commit' | 'lead' 
       },
     },
     append: {
-      key: 4,
-      fields: { request: request() },
+      shortcut: 4,
+      fields: { request: requestField() },
       label: () => say.append,
       consequence: self => say.asEntry(self.disk.log.length + 1),
-      offered: (self, on) => isLeader(self) && isRequest(on) && indexOf(self.disk.log, on.operation) === null,
+      isOffered: (self, on) => isLeader(self) && isRequest(on) && indexOf(self.disk.log, on.operation) === null,
       refusal,
       perform: (self, action, out) => append(self, requestOf(self, action.request).operation, out),
     },
     beat: {
-      key: 9,
+      shortcut: 9,
       fields: {},
       label: () => say.beat,
       consequence: () => say.withEntries,
-      offered: isLeader,
+      isOffered: isLeader,
       refusal,
-      noted,
+      extraFactFields: noted,
       perform(self, _action, out) {
         self.memory.spokeAtMs = self.clockMs
         for (const to of self.peers) replicate(self, to, out)
       },
     },
     'catch-up': {
-      key: 1,
+      shortcut: 1,
       fields: { letter: messageField('ok', 'no') },
       label: () => say.catchUp,
-      offered: callsForMore,
+      isOffered: callsForMore,
       refusal,
       perform(self, action, out) {
-        const { from } = self.inbox[placeOf(self.inbox, action.letter)] ?? fail('refused before')
+        const { from } = self.inbox[findInboxIndex(self.inbox, action.letter)] ?? fail('refused before')
         replicate(self, from, out)
       },
     },

@@ -1,4 +1,4 @@
-import { peer, request } from '../../../sim/model/fields.ts'
+import { peerField, requestField } from '../../../sim/model/fields.ts'
 import { isRequest, requestOf } from '../../usual/in-hand.ts'
 import { indexOf } from '../log.ts'
 import { answerFor, isLeader } from '../state.ts'
@@ -22,12 +22,12 @@ const replyTo = ({ memory }: Self, operation: Operation, index: number | null): 
 /** The state machine, and what customers are told. */
 export const serviceActionsIn = (say: LogWords['keys']): Specs<'apply' | 'answer' | 'redirect'> => ({
   apply: {
-    key: 3,
+    shortcut: 3,
     fields: {},
     label: () => say.apply,
     consequence: self => say.upTo(self.memory.commit),
-    offered: ({ memory }) => memory.applied < memory.commit,
-    noted: self => ({ after: self.memory.applied, commands: toApply(self) }),
+    isOffered: ({ memory }) => memory.applied < memory.commit,
+    extraFactFields: self => ({ after: self.memory.applied, commands: toApply(self) }),
     perform(self) {
       const { memory } = self
       for (const command of toApply(self)) {
@@ -39,12 +39,12 @@ export const serviceActionsIn = (say: LogWords['keys']): Specs<'apply' | 'answer
     },
   },
   answer: {
-    key: 8,
-    fields: { request: request() },
+    shortcut: 8,
+    fields: { request: requestField() },
     label: () => say.answer,
     consequence: (self, on) => (isRequest(on) && answerFor(self, on) !== null ? say.isApplied : say.fromOwnCopy),
     // A leader that has not yet appended a request is tempted to do without the log.
-    offered: (self, on) =>
+    isOffered: (self, on) =>
       isRequest(on) &&
       (answerFor(self, on) !== null || (isLeader(self) && indexOf(self.disk.log, on.operation) === null)),
     warning: (self, action) => (answerFor(self, requestOf(self, action.request)) === null ? say.notApplied : null),
@@ -56,10 +56,10 @@ export const serviceActionsIn = (say: LogWords['keys']): Specs<'apply' | 'answer
     },
   },
   redirect: {
-    key: 7,
-    fields: { request: request(), to: peer() },
+    shortcut: 7,
+    fields: { request: requestField(), to: peerField() },
     label: () => say.redirect,
-    offered: (self, on) =>
+    isOffered: (self, on) =>
       !isLeader(self) && self.memory.leader !== null && isRequest(on) && indexOf(self.disk.log, on.operation) === null,
     perform: (self, action, out) => out.redirect(requestOf(self, action.request), action.to),
   },

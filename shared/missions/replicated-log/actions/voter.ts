@@ -1,5 +1,5 @@
-import { integer, messageField } from '../../../sim/model/fields.ts'
-import type { Out } from '../../../sim/model/scenario.ts'
+import { integerField, messageField } from '../../../sim/model/fields.ts'
+import type { Effects } from '../../../sim/model/scenario.ts'
 import { isMessage, messageOf } from '../../usual/in-hand.ts'
 import type { On } from '../../usual/in-hand.ts'
 import { otherVote } from '../../voting/ballots.ts'
@@ -11,7 +11,7 @@ import type { Specs } from './specs.ts'
 
 const isAsked = (_self: Self, on: On<ReplicatedLog>): boolean => isMessage(on, 'ask-vote') && !on.handled
 
-function askVotes(self: Self, out: Out<ReplicatedLog>): void {
+function askVotes(self: Self, out: Effects<ReplicatedLog>): void {
   const { term, log } = self.disk
   self.memory.spokeAtMs = self.clockMs
   for (const to of self.peers)
@@ -23,10 +23,10 @@ export const voterActionsIn = (
   say: LogWords['keys'],
 ): Specs<'grant' | 'deny' | 'stand' | 'ask-again' | 'set-timing'> => ({
   grant: {
-    key: 1,
+    shortcut: 1,
     fields: { letter: messageField('ask-vote') },
     label: () => say.grant,
-    offered: isAsked,
+    isOffered: isAsked,
     // Whether the candidate's log will do is the lesson, and no slip.
     warning(self, action) {
       const asked = messageOf(self, action.letter, 'ask-vote')
@@ -43,21 +43,21 @@ export const voterActionsIn = (
     },
   },
   deny: {
-    key: 2,
+    shortcut: 2,
     fields: { letter: messageField('ask-vote') },
     label: () => say.deny,
-    offered: isAsked,
+    isOffered: isAsked,
     perform(self, action, out) {
       out.sync()
       out.send(messageOf(self, action.letter, 'ask-vote').from, { kind: 'vote', term: self.disk.term, granted: false })
     },
   },
   stand: {
-    key: 4,
+    shortcut: 4,
     fields: {},
     label: () => say.stand,
     consequence: self => say.startsTerm(self.disk.term + 1),
-    offered: self => !isLeader(self),
+    isOffered: self => !isLeader(self),
     warning: ({ memory, clockMs, timings }) =>
       memory.leader !== null && clockMs < memory.waitsSinceMs + (timings['timeoutMs'] ?? 0)
         ? say.standHeard(memory.leader)
@@ -73,24 +73,24 @@ export const voterActionsIn = (
     },
   },
   'ask-again': {
-    key: 9,
+    shortcut: 9,
     fields: {},
     label: () => say.askAgain,
     consequence: () => say.notAnswered,
-    offered: self => self.memory.role === 'candidate',
+    isOffered: self => self.memory.role === 'candidate',
     refusal: self => (self.memory.role === 'candidate' ? null : { code: 'not-standing' }),
     perform: (self, _action, out) => askVotes(self, out),
   },
   'set-timing': {
     fields: {
-      timeoutMs: integer(say.timeout, 'ms', 4_000, 60_000, 18_000, 1_000),
-      beatMs: integer(say.beatEvery, 'ms', 2_000, 30_000, 6_000, 1_000),
+      timeoutMs: integerField(say.timeout, 'ms', 4_000, 60_000, 18_000, 1_000),
+      beatMs: integerField(say.beatEvery, 'ms', 2_000, 30_000, 6_000, 1_000),
     },
     label: () => say.setTiming,
     price: say.timingPrice,
-    now: self => ({ timeoutMs: timingOf(self).timeoutMs, beatMs: timingOf(self).beatMs }),
+    currentValues: self => ({ timeoutMs: timingOf(self).timeoutMs, beatMs: timingOf(self).beatMs }),
     // Sliders at L3. Below it, when to stand is the student's own decision.
-    offered: () => false,
+    isOffered: () => false,
     perform(self, { timeoutMs, beatMs }, out) {
       self.disk.timing = { timeoutMs, beatMs }
       out.sync()

@@ -1,4 +1,4 @@
-import type { Closing, Position } from '../../../sim/model/shown/position.ts'
+import type { ClosingQuestion, StartPosition } from '../../../sim/model/shown/position.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { lastOf } from '../log.ts'
 import { withWaits } from '../state.ts'
@@ -28,7 +28,7 @@ const COMMON = LOGS['B'] ?? []
 /** For so long two who cannot win have waited already, in ms. They ask first, so every voter has logs to compare. */
 const WAITED_MS: { readonly [node: NodeId]: number } = { G: 14_000, F: 5_000 }
 
-const state: Position<ReplicatedLog>['state'] = (id, { memory, clockMs }) => {
+const state: StartPosition<ReplicatedLog>['state'] = (id, { memory, clockMs }) => {
   const waitedMs = WAITED_MS[id]
   return {
     disk: diskWith(LOGS[id] ?? [], TERM, null),
@@ -39,15 +39,15 @@ const state: Position<ReplicatedLog>['state'] = (id, { memory, clockMs }) => {
   }
 }
 
-function watch(say: PositionWords['figure7']): ReturnType<Closing['watch']> {
+function watch(say: PositionWords['figure7']): ReturnType<ClosingQuestion['watch']> {
   const logs = new LogsWatch(LOGS)
   const stood = new Set<NodeId>()
   return {
-    take(fact) {
+    onFact(fact) {
       logs.take(fact)
       if (fact.kind === 'acted' && fact.action.kind === 'stand' && logs.elected.length === 0) stood.add(fact.node)
     },
-    ending() {
+    outcome() {
       const {
         lostFrom,
         elected: [first, ...later],
@@ -78,7 +78,7 @@ function watch(say: PositionWords['figure7']): ReturnType<Closing['watch']> {
 }
 
 /** The position in the words of a language. */
-export const figure7In = ({ figure7: say, picture }: PositionWords): Position<ReplicatedLog> => ({
+export const figure7In = ({ figure7: say, picture }: PositionWords): StartPosition<ReplicatedLog> => ({
   ...say.told,
   nodes: 7,
   minutes: 3,

@@ -4,7 +4,7 @@
 
 import { clockText } from '../../../i18n/format.ts'
 import type { PlanStep } from '../../../sim/model/plan.ts'
-import type { Closing, Position } from '../../../sim/model/shown/position.ts'
+import type { ClosingQuestion, StartPosition } from '../../../sim/model/shown/position.ts'
 import type { NodeId, SimMs } from '../../../sim/model/types.ts'
 import { lastOf } from '../log.ts'
 import { withWaits } from '../state.ts'
@@ -56,7 +56,7 @@ const chaosOfE: readonly PlanStep[] = [
 ]
 
 /** Customers come when there is a leader who can serve them: nobody is lost by waiting at the start. */
-const clientsOf = (node: NodeId): NonNullable<Position<ReplicatedLog>['firstRequests']> =>
+const clientsOf = (node: NodeId): NonNullable<StartPosition<ReplicatedLog>['firstRequests']> =>
   [1, 2, 3].map(client => ({
     atMs: AWAY_MS + client * 5_000,
     node,
@@ -67,7 +67,7 @@ const clientsOf = (node: NodeId): NonNullable<Position<ReplicatedLog>['firstRequ
  * E stands as it comes back, and then waits a minute for votes. B, C and D wait two minutes: with the usual timeouts,
  * voters who take 20 s for a key would stand themselves before E has won, again and again.
  */
-const state: Position<ReplicatedLog>['state'] = (id, { memory, clockMs, timings }) => {
+const state: StartPosition<ReplicatedLog>['state'] = (id, { memory, clockMs, timings }) => {
   const disk = diskWith(LOGS[id] ?? [], TERM, id === 'E' ? null : 'A')
   const known = { ...memory, commit: 1, applied: 1 }
   const patient = (timeoutMs: number): Disk => ({ ...disk, timing: { timeoutMs, beatMs: (timings as Timing).beatMs } })
@@ -98,7 +98,7 @@ const state: Position<ReplicatedLog>['state'] = (id, { memory, clockMs, timings 
   }
 }
 
-function watch(say: PositionWords['figure8']): ReturnType<Closing['watch']> {
+function watch(say: PositionWords['figure8']): ReturnType<ClosingQuestion['watch']> {
   const logs = new LogsWatch(LOGS)
   const holders = (): NodeId[] => logs.holders(OLD.index, OLD.term)
   const time = (atMs: SimMs): string => clockText(atMs, 'm:ss')
@@ -106,7 +106,7 @@ function watch(say: PositionWords['figure8']): ReturnType<Closing['watch']> {
   let commit: { node: NodeId; atMs: SimMs; isSound: boolean } | null = null
   let cutAtMs: SimMs | null = null
   return {
-    take(fact) {
+    onFact(fact) {
       logs.take(fact)
       if (fact.kind === 'stored' && fact.atMs > 0 && holders().length < MAJORITY) cutAtMs ??= fact.atMs
       if (fact.kind !== 'acted') return
@@ -116,7 +116,7 @@ function watch(say: PositionWords['figure8']): ReturnType<Closing['watch']> {
         logs.termHeld(fact.node, MAJORITY) >= TERM && logs.holders(action.index, action.term).length >= MAJORITY
       commit ??= { node: fact.node, atMs: fact.atMs, isSound }
     },
-    ending() {
+    outcome() {
       const how =
         commit === null
           ? cutAtMs === null
@@ -145,7 +145,7 @@ function watch(say: PositionWords['figure8']): ReturnType<Closing['watch']> {
 }
 
 /** The position in the words of a language. */
-export const figure8In = ({ figure8: say, picture }: PositionWords): Position<ReplicatedLog> => ({
+export const figure8In = ({ figure8: say, picture }: PositionWords): StartPosition<ReplicatedLog> => ({
   ...say.told,
   nodes: 5,
   minutes: 5,
@@ -162,7 +162,7 @@ export const figure8In = ({ figure8: say, picture }: PositionWords): Position<Re
 })
 
 /** The same position with the paper's other ending. */
-export function figure8eIn(words: PositionWords): Position<ReplicatedLog> {
+export function figure8eIn(words: PositionWords): StartPosition<ReplicatedLog> {
   const position = figure8In(words)
   const { answer, ...told } = words.figure8e
   return {

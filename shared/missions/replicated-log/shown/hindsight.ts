@@ -1,6 +1,6 @@
 import { secondsText } from '../../../i18n/format.ts'
-import { isSame } from '../../../sim/engine/disk.ts'
-import type { DebriefSpec, Review, Surprise } from '../../../sim/model/shown/screen.ts'
+import { isDeepEqual } from '../../../sim/engine/disk.ts'
+import type { DebriefSpec, DecisionReview, Surprise } from '../../../sim/model/shown/screen.ts'
 import { surprising } from '../../from-above.ts'
 import { messageOf, requestOf } from '../../usual/in-hand.ts'
 import { majority, otherVote } from '../../voting/ballots.ts'
@@ -17,7 +17,12 @@ type Of<K extends Action['kind']> = Extract<Action, { kind: K }>
 /** A log that lacks so many committed entries is behind by more than the way of a letter. */
 const BEHIND = 3
 
-function reviewVote(self: Self, action: Of<'grant' | 'deny'>, truth: Cluster, { did, was }: DebriefWords): Review {
+function reviewVote(
+  self: Self,
+  action: Of<'grant' | 'deny'>,
+  truth: Cluster,
+  { did, was }: DebriefWords,
+): DecisionReview {
   const message = messageOf(self, action.letter, 'ask-vote')
   const { from, body } = message
   const committed = committedIn(truth)
@@ -25,8 +30,8 @@ function reviewVote(self: Self, action: Of<'grant' | 'deny'>, truth: Cluster, { 
   const isBehind = !isUpToDate(body.last, lastOf(self.disk.log))
   const lacks = truth.nodes.some(({ self: one }) => one.id === from && !has(one, committed))
   return {
-    did: did[action.kind](from, body.last),
-    was:
+    knowledge: did[action.kind](from, body.last),
+    actual:
       body.term < self.disk.term
         ? was.termOver(body.term)
         : other !== null
@@ -36,7 +41,7 @@ function reviewVote(self: Self, action: Of<'grant' | 'deny'>, truth: Cluster, { 
             : lacks
               ? was.lacked(from, committed.index)
               : was.hadAll(from),
-    fitted: action.kind === 'grant' ? !lacks && other === null : lacks || isSound(self, action),
+    suitedActual: action.kind === 'grant' ? !lacks && other === null : lacks || isSound(self, action),
     weight: isBehind ? 8 : 3,
   }
 }
@@ -46,7 +51,7 @@ function reviewMessage(
   action: Of<'take' | 'cut' | 'refuse'>,
   truth: Cluster,
   { did, was }: DebriefWords,
-): Review {
+): DecisionReview {
   const { from, body } = messageOf(self, action.letter, 'append')
   const { log } = self.disk
   const conflict = conflictIn(log, body)
@@ -56,7 +61,12 @@ function reviewMessage(
     action.kind === 'cut' && kept < log.length
       ? did.cut(kept + 1, log.length)
       : did[action.kind === 'refuse' ? 'refuse' : 'take'](from, body.prev.index + 1, endOf(body))
-  const told = (truly: string, weight: number): Review => ({ did: what, was: truly, fitted, weight })
+  const told = (truly: string, weight: number): DecisionReview => ({
+    knowledge: what,
+    actual: truly,
+    suitedActual: fitted,
+    weight,
+  })
   if (body.term < self.disk.term) return told(was.termOver(body.term), 4)
   if (!fits(log, body)) return told(was.noPrev(body.prev), 5)
   if (conflict !== null)
@@ -64,11 +74,11 @@ function reviewMessage(
   if (kept < log.length) return told(was.late(from), 6)
   const leader = leaderIn(truth)
   return leader !== undefined && leader.disk.term > body.term
-    ? { ...told(was.led(leader.id, leader.disk.term), 7), fitted: action.kind === 'refuse' }
+    ? { ...told(was.led(leader.id, leader.disk.term), 7), suitedActual: action.kind === 'refuse' }
     : told(was.fitted, 1)
 }
 
-function reviewCommit(self: Self, { index }: Of<'commit'>, truth: Cluster, { did, was }: DebriefWords): Review {
+function reviewCommit(self: Self, { index }: Of<'commit'>, truth: Cluster, { did, was }: DebriefWords): DecisionReview {
   const spot = spotIn(self, index)
   const copies = copiesIn(truth, spot)
   const isOld = spot.term < self.disk.term && !mayCommit(self, index)
@@ -76,14 +86,14 @@ function reviewCommit(self: Self, { index }: Of<'commit'>, truth: Cluster, { did
   const rival = truth.nodes.find(({ self: one }) => !has(one, spot) && lastOf(one.disk.log).term > spot.term)?.self
   const onDisks = was.copies(copies, truth.nodes.length)
   return {
-    did: did.commit(spot),
-    was: isOld ? `${onDisks} ${rival === undefined ? was.oldTerm(self.disk.term) : was.rival(rival.id)}` : onDisks,
-    fitted: copies >= majority(self) && !(isOld && rival !== undefined),
+    knowledge: did.commit(spot),
+    actual: isOld ? `${onDisks} ${rival === undefined ? was.oldTerm(self.disk.term) : was.rival(rival.id)}` : onDisks,
+    suitedActual: copies >= majority(self) && !(isOld && rival !== undefined),
     weight: index > self.memory.commit + 1 ? 6 : 2,
   }
 }
 
-function review(self: Self, action: Action, truth: Cluster, words: DebriefWords): Review | null {
+function review(self: Self, action: Action, truth: Cluster, words: DebriefWords): DecisionReview | null {
   const { did, was } = words
   const leader = leaderIn(truth)
   const led = leader === undefined ? was.nobodyLed : was.led(leader.id, leader.disk.term)
@@ -99,15 +109,30 @@ function review(self: Self, action: Action, truth: Cluster, words: DebriefWords)
     case 'commit':
       return reviewCommit(self, action, truth, words)
     case 'stand':
-      return { did: did.stand(self.disk.term + 1), was: led, fitted: leader === undefined, weight: 4 }
+      return { knowledge: did.stand(self.disk.term + 1), actual: led, suitedActual: leader === undefined, weight: 4 }
     case 'lead':
-      return { did: did.lead(self.disk.term), was: fitted ? was.elected : was.notElected, fitted, weight: 3 }
+      return {
+        knowledge: did.lead(self.disk.term),
+        actual: fitted ? was.elected : was.notElected,
+        suitedActual: fitted,
+        weight: 3,
+      }
     case 'answer': {
       const { operation } = requestOf(self, action.request)
-      return { did: did.answer(operation), was: fitted ? was.applied : was.notApplied, fitted, weight: 1 }
+      return {
+        knowledge: did.answer(operation),
+        actual: fitted ? was.applied : was.notApplied,
+        suitedActual: fitted,
+        weight: 1,
+      }
     }
     case 'set-timing':
-      return { did: did.timing(secondsText(action.timeoutMs), secondsText(action.beatMs)), was: led, fitted, weight: 9 }
+      return {
+        knowledge: did.timing(secondsText(action.timeoutMs), secondsText(action.beatMs)),
+        actual: led,
+        suitedActual: fitted,
+        weight: 9,
+      }
     default:
       return null
   }
@@ -122,7 +147,7 @@ function surprise(self: Self, truth: Cluster, say: DebriefWords['headlines']): S
   const last = lastOf(disk.log)
   if (copies < majority(self)) return surprising(100, say.notSafe(own.index, copies, truth.nodes.length))
   const twin = awake(truth).find(
-    one => has(one, last) && !isSame(one.disk.log[last.index - 1]?.command, disk.log.at(-1)?.command),
+    one => has(one, last) && !isDeepEqual(one.disk.log[last.index - 1]?.command, disk.log.at(-1)?.command),
   )
   if (twin !== undefined) return surprising(95, say.otherCommand(last.index, twin.id))
   if (leader !== undefined && leader.disk.term > last.term) {
@@ -143,12 +168,15 @@ export const debriefIn = (words: DebriefWords): DebriefSpec<ReplicatedLog> => ({
   temptation(self, truth) {
     if (!isTempted(self)) return null
     const index = copiedUpTo(self)
-    const { was } = reviewCommit(self, { kind: 'commit', index }, truth, words)
-    return { action: 'commit', review: { did: words.did.waited(spotIn(self, index)), was, fitted: true, weight: 9 } }
+    const { actual: was } = reviewCommit(self, { kind: 'commit', index }, truth, words)
+    return {
+      action: 'commit',
+      review: { knowledge: words.did.waited(spotIn(self, index)), actual: was, suitedActual: true, weight: 9 },
+    }
   },
   surprise: (self, truth) => surprise(self, truth, words.headlines),
   peer: (self, peer) => ({
-    was: words.was.log(lastOf(peer.disk.log), isLeader(peer)),
+    actual: words.was.log(lastOf(peer.disk.log), isLeader(peer)),
     differs:
       isLeader(peer) !== (self.memory.leader === peer.id) || (lackedBy(peer, self) > 0 && lackedBy(self, peer) > 0),
   }),

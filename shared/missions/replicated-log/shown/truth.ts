@@ -1,11 +1,11 @@
-import type { Truth } from '../../../sim/model/shown/screen.ts'
+import type { GlobalState } from '../../../sim/model/shown/screen.ts'
 import { termAt } from '../log.ts'
 import { isLeader } from '../state.ts'
 import type { ReplicatedLog, Self, Spot } from '../types.ts'
 
 /** What was the case in a cluster, for bets and for the reveal. Of a crashed node only the disk is read. */
 
-export type Cluster = Truth<ReplicatedLog>
+export type Cluster = GlobalState<ReplicatedLog>
 
 export const awake = ({ nodes }: Cluster): Self[] =>
   nodes.flatMap(({ self, state }) => (state === 'crashed' ? [] : self))

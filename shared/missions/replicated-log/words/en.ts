@@ -1,8 +1,8 @@
 import type { Translation } from '../../../i18n/catalogue.ts'
 import { ofNeeded } from '../../../i18n/format.ts'
 import type { InvariantText } from '../../../sim/model/claim.ts'
-import type { OwnSentences } from '../../../sim/model/scenario.ts'
-import type { Lesson, Time } from '../../../sim/model/shown/screen.ts'
+import type { MissionRefusalFormatters } from '../../../sim/model/scenario.ts'
+import type { Lesson, DurationFormatter } from '../../../sim/model/shown/screen.ts'
 import type { Role } from '../../voting/ballots.ts'
 import type { InvariantId } from '../claims.ts'
 import { english as positions } from '../positions/words-en.ts'
@@ -122,7 +122,7 @@ const keys = {
   redirect: 'Redirect',
 }
 
-const refusals: OwnSentences<ReplicatedLog['refusal']> = {
+const refusals: MissionRefusalFormatters<ReplicatedLog['refusal']> = {
   'not-standing': () => 'You are no candidate.',
   'not-leading': () => 'You do not lead.',
   'no-such-entry': ({ count: length }) => `Choose an entry that is not committed yet. Your log ends at ${length}.`,
@@ -164,9 +164,9 @@ export const english = {
     apply: 'Apply what is committed, in the order of the log.',
     answer: 'Answer a customer when its entry is applied.',
     redirect: 'If you do not lead, send the customer to the leader, unless its request is in your log.',
-    beat: (time: Time) => `A leader sends a heartbeat every ${time('beatMs')}. New entries go with it.`,
-    'ask-again': (time: Time) => `A candidate asks again every ${time('beatMs')}: messages get lost.`,
-    stand: (time: Time) =>
+    beat: (time: DurationFormatter) => `A leader sends a heartbeat every ${time('beatMs')}. New entries go with it.`,
+    'ask-again': (time: DurationFormatter) => `A candidate asks again every ${time('beatMs')}: messages get lost.`,
+    stand: (time: DurationFormatter) =>
       `No leader heard for your timeout, which is at least ${time('timeoutMs')}: start an election.`,
   },
   invariants,

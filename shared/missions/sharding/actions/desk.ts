@@ -1,6 +1,6 @@
-import { integer, request } from '../../../sim/model/fields.ts'
-import type { Out } from '../../../sim/model/scenario.ts'
-import type { OpenRequest } from '../../../sim/model/types.ts'
+import { integerField, requestField } from '../../../sim/model/fields.ts'
+import type { Effects } from '../../../sim/model/scenario.ts'
+import type { PendingRequest } from '../../../sim/model/types.ts'
 import { fail } from '../../../sim/model/assert.ts'
 import { lineOf, noteClient } from '../load.ts'
 import { CROWDED_FROM_USUAL, nextHop, rangeOf, servedFrom, timeOf } from '../state.ts'
@@ -16,9 +16,9 @@ const CROWDED_FROM_MAX = 8
 /** Answers a customer from a shard. That takes the desk's time. */
 export function answer(
   self: Node,
-  client: OpenRequest<Operation>,
+  client: PendingRequest<Operation>,
   { range, epoch, values }: Shard,
-  out: Pick<Out<Sharding>, 'sync' | 'reply'>,
+  out: Pick<Effects<Sharding>, 'sync' | 'reply'>,
 ): void {
   const { operation } = client
   const { key } = operation
@@ -50,11 +50,11 @@ export function deskActions(say: ShardingWords['keys']): Specs<'serve' | 'redire
   const shardFor = (self: Node, n: number): Shard | undefined => servedFrom(self, rangeOf(requestOf(self, n).operation))
   return {
     serve: {
-      key: 7,
-      fields: { request: request() },
+      shortcut: 7,
+      fields: { request: requestField() },
       label: () => say.serve,
       consequence: self => say.takes(timeOf(self, 'deskMs')),
-      offered: (self, on) => isHandFree(self) && lineOf(self).some(one => one.n === on?.n),
+      isOffered: (self, on) => isHandFree(self) && lineOf(self).some(one => one.n === on?.n),
       refusal(self, action) {
         if (shardFor(self, action.request) === undefined) return { code: 'not-here' }
         return self.clockMs < self.memory.deskFreeAtMs ? { code: 'desk-busy' } : null
@@ -68,11 +68,11 @@ export function deskActions(say: ShardingWords['keys']): Specs<'serve' | 'redire
         ),
     },
     redirect: {
-      key: 7,
-      fields: { request: request() },
+      shortcut: 7,
+      fields: { request: requestField() },
       label: () => say.redirect,
       consequence: (self, on) => say.to(hopOf(self, on) ?? ''),
-      offered: (self, on) => isHandFree(self) && hopOf(self, on) !== null,
+      isOffered: (self, on) => isHandFree(self) && hopOf(self, on) !== null,
       refusal: (self, action) =>
         hopOf(self, requestOf(self, action.request)) === null ? { code: 'no-other-owner' } : null,
       perform(self, action, out) {
@@ -83,11 +83,11 @@ export function deskActions(say: ShardingWords['keys']): Specs<'serve' | 'redire
       },
     },
     'serve-on': {
-      key: 2,
+      shortcut: 2,
       fields: {},
       label: self => say.serveOn(self.disk.leaving?.shard.range ?? 0),
       consequence: () => say.fromOldCopy,
-      offered: self =>
+      isOffered: self =>
         isHandFree(self) &&
         self.disk.leaving?.isServed === false &&
         self.requests.some(({ operation }) => rangeOf(operation) === self.disk.leaving?.shard.range),
@@ -99,10 +99,10 @@ export function deskActions(say: ShardingWords['keys']): Specs<'serve' | 'redire
       },
     },
     'set-line': {
-      fields: { crowdedFrom: integer(say.setLine, '', 1, CROWDED_FROM_MAX, CROWDED_FROM_USUAL) },
+      fields: { crowdedFrom: integerField(say.setLine, '', 1, CROWDED_FROM_MAX, CROWDED_FROM_USUAL) },
       label: () => say.setLine,
-      now: ({ disk: { crowdedFrom } }) => ({ crowdedFrom }),
-      offered: () => false,
+      currentValues: ({ disk: { crowdedFrom } }) => ({ crowdedFrom }),
+      isOffered: () => false,
       perform({ disk }, { crowdedFrom }, out) {
         disk.crowdedFrom = crowdedFrom
         out.sync()

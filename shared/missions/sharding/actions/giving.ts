@@ -1,6 +1,6 @@
 import { fail } from '../../../sim/model/assert.ts'
-import { choice, peer } from '../../../sim/model/fields.ts'
-import type { Out } from '../../../sim/model/scenario.ts'
+import { choiceField, peerField } from '../../../sim/model/fields.ts'
+import type { Effects } from '../../../sim/model/scenario.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { hasOffered, hasOneRange, isSilent, needy, sentOnTo, takers, waitingFor } from '../load.ts'
 import { RANGES, heldOf, noteOwner, ownedBy } from '../state.ts'
@@ -41,7 +41,7 @@ export function rangeInHand({ memory: { hand } }: Node): number | null {
 }
 
 /** Sends the range that leaves, once the disk knows that it has left. */
-function sendLeaving({ disk: { leaving }, memory, clockMs }: Node, out: Out<Sharding>): void {
+function sendLeaving({ disk: { leaving }, memory, clockMs }: Node, out: Effects<Sharding>): void {
   const { to, shard } = leaving ?? fail('no range leaves')
   memory.sentAtMs = clockMs
   memory.sends++
@@ -55,15 +55,15 @@ export function givingActions(
 ): Specs<'pick' | 'give' | 'volunteer' | 'offer' | 'put-back' | 'repeat'> {
   return {
     pick: {
-      key: 1,
-      fields: { range: choice(say.range, RANGES.map(String)) },
+      shortcut: 1,
+      fields: { range: choiceField(say.range, RANGES.map(String)) },
       label: () => say.pick,
-      row: rangeRow,
-      option: (self, range) => ({
+      shortcutOptions: rangeRow,
+      optionLabel: (self, range) => ({
         label: say.give(Number(range)),
         consequence: hasOneRange(self) ? say.onlyOne : say.waiting(waitingFor(self, Number(range))),
       }),
-      offered: self => isHandFree(self) && self.disk.leaving === null && self.disk.held.length > 0,
+      isOffered: self => isHandFree(self) && self.disk.leaving === null && self.disk.held.length > 0,
       refusal(self, { range }) {
         if (self.disk.leaving !== null) return { code: 'one-at-a-time' }
         return heldOf(self, Number(range)) === undefined ? { code: 'not-here' } : null
@@ -73,15 +73,15 @@ export function givingActions(
       },
     },
     give: {
-      key: 4,
-      fields: { to: peer() },
+      shortcut: 4,
+      fields: { to: peerField() },
       label: () => say.handOver,
-      row: peerRow,
-      option: (self, to) => ({
+      shortcutOptions: peerRow,
+      optionLabel: (self, to) => ({
         label: say.to(to),
         consequence: isSilent(self, to) ? say.silent : say.owns(ownedBy(self, to).length, hasOffered(self, to)),
       }),
-      offered: self => rangeInHand(self) !== null,
+      isOffered: self => rangeInHand(self) !== null,
       refusal: self => (rangeInHand(self) === null ? { code: 'nothing-in-hand' } : null),
       perform(self, { to }, out) {
         const { disk, memory } = self
@@ -96,25 +96,25 @@ export function givingActions(
       },
     },
     volunteer: {
-      key: 6,
+      shortcut: 6,
       fields: {},
       label: () => say.volunteer,
       consequence: () => say.toOnePeer,
-      offered: isHandFree,
+      isOffered: isHandFree,
       perform(self) {
         self.memory.hand = { holds: 'help', sinceMs: self.clockMs, ranked: needy(self) }
       },
     },
     offer: {
-      key: 4,
-      fields: { to: peer() },
+      shortcut: 4,
+      fields: { to: peerField() },
       label: () => say.offer,
-      row: peerRow,
-      option: (self, to) => ({
+      shortcutOptions: peerRow,
+      optionLabel: (self, to) => ({
         label: say.to(to),
         consequence: isSilent(self, to) ? say.silent : say.sentThere(sentOnTo(self, to)),
       }),
-      offered: ({ memory }) => memory.hand?.holds === 'help',
+      isOffered: ({ memory }) => memory.hand?.holds === 'help',
       refusal: ({ memory }) => (memory.hand?.holds === 'help' ? null : { code: 'nothing-in-hand' }),
       perform({ memory, clockMs }, { to }, out) {
         memory.hand = null
@@ -124,20 +124,20 @@ export function givingActions(
       },
     },
     'put-back': {
-      key: 3,
+      shortcut: 3,
       fields: {},
       label: () => say.putBack,
-      offered: self => !isHandFree(self),
+      isOffered: self => !isHandFree(self),
       perform({ memory }) {
         memory.hand = null
       },
     },
     repeat: {
-      key: 1,
+      shortcut: 1,
       fields: {},
       label: () => say.repeat,
       consequence: ({ disk }) => say.to(disk.leaving?.to ?? ''),
-      offered: self => isHandFree(self) && self.disk.leaving !== null,
+      isOffered: self => isHandFree(self) && self.disk.leaving !== null,
       refusal: ({ disk }) => (disk.leaving === null ? { code: 'nothing-leaves' } : null),
       perform: (self, _action, out) => sendLeaving(self, out),
     },

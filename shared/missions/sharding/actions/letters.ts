@@ -1,5 +1,5 @@
 import { messageField } from '../../../sim/model/fields.ts'
-import type { Out } from '../../../sim/model/scenario.ts'
+import type { Effects } from '../../../sim/model/scenario.ts'
 import type { InboxMessage } from '../../../sim/model/types.ts'
 import { isNew, newsIn, noteOwner, takenOf } from '../state.ts'
 import type { Node, Shard, Sharding } from '../types.ts'
@@ -14,7 +14,7 @@ export const endsMove = ({ disk: { leaving } }: Node, { range, epoch }: { range:
   leaving?.shard.range === range && leaving.shard.epoch + 1 === epoch
 
 /** The giver throws its copy away on this word, so the disk comes first. */
-function sayHave({ from, body: { shard } }: InboxMessage<{ shard: Shard }>, out: Out<Sharding>): void {
+function sayHave({ from, body: { shard } }: InboxMessage<{ shard: Shard }>, out: Effects<Sharding>): void {
   out.sync()
   out.send(from, { kind: 'have', range: shard.range, epoch: shard.epoch })
 }
@@ -24,17 +24,17 @@ export function messageActions(
   say: ShardingWords['keys'],
 ): Specs<'take' | 'confirm' | 'forget' | 'forget-early' | 'learn' | 'tell'> {
   const isOpenMove = (self: Node, on: On<Sharding>): boolean => isHandFree(self) && isMessage(on, 'move') && !on.handled
-  const forget = ({ disk }: Node, _action: object, out: Out<Sharding>): void => {
+  const forget = ({ disk }: Node, _action: object, out: Effects<Sharding>): void => {
     disk.leaving = null
     out.sync()
   }
   return {
     take: {
-      key: 8,
+      shortcut: 8,
       fields: { letter: messageField('move') },
       label: () => say.take,
       consequence: () => say.servesIt,
-      offered: isOpenMove,
+      isOffered: isOpenMove,
       warning: (self, action) => (isNew(self, messageOf(self, action.letter, 'move').body.shard) ? null : say.oldCopy),
       perform(self, action, out) {
         const move = messageOf(self, action.letter, 'move')
@@ -53,31 +53,31 @@ export function messageActions(
       },
     },
     confirm: {
-      key: 9,
+      shortcut: 9,
       fields: { letter: messageField('move') },
       label: () => say.confirm,
       consequence: () => say.takesNothing,
-      offered: isOpenMove,
+      isOffered: isOpenMove,
       warning: (self, action) => (isNew(self, messageOf(self, action.letter, 'move').body.shard) ? say.lastCopy : null),
       perform: (self, action, out) => sayHave(messageOf(self, action.letter, 'move'), out),
     },
     forget: {
-      key: 8,
+      shortcut: 8,
       fields: { letter: messageField('have') },
       label: () => say.forget,
       consequence: () => say.endsMove,
-      offered: (self, on) => isHandFree(self) && isMessage(on, 'have') && endsMove(self, on.body),
+      isOffered: (self, on) => isHandFree(self) && isMessage(on, 'have') && endsMove(self, on.body),
       refusal: (self, action) =>
         endsMove(self, messageOf(self, action.letter, 'have').body) ? null : { code: 'nothing-leaves' },
       perform: forget,
     },
-    'forget-early': { fields: {}, label: () => say.forget, offered: () => false, perform: forget },
+    'forget-early': { fields: {}, label: () => say.forget, isOffered: () => false, perform: forget },
     learn: {
-      key: 8,
+      shortcut: 8,
       fields: { letter: messageField('map') },
       label: () => say.learn,
       consequence: () => say.higherWins,
-      offered: (self, on) => isHandFree(self) && isMessage(on, 'map') && newsIn(self, on.body.map).length > 0,
+      isOffered: (self, on) => isHandFree(self) && isMessage(on, 'map') && newsIn(self, on.body.map).length > 0,
       // No sync: what a power cut takes of it, the next map brings again.
       perform(self, action) {
         const { map } = messageOf(self, action.letter, 'map').body
@@ -85,11 +85,11 @@ export function messageActions(
       },
     },
     tell: {
-      key: 9,
+      shortcut: 9,
       fields: {},
       label: () => say.tell,
       consequence: () => say.toAll,
-      offered: isHandFree,
+      isOffered: isHandFree,
       perform({ disk, memory, peers, clockMs }, _action, out) {
         const map = { owners: [...disk.map.owners], epochs: [...disk.map.epochs] }
         memory.toldAtMs = clockMs

@@ -15,12 +15,12 @@ export const history: HistorySpec<Sharding> = {
     operation.kind === 'write'
       ? { f: 'write', key: operation.key, arg: operation.value }
       : { f: 'read', key: operation.key, arg: null },
-  answer: (_operation, reply) => ({ status: 'ok', result: reply.kind === 'value' ? reply.value : undefined }),
+  response: (_operation, reply) => ({ status: 'ok', result: reply.kind === 'value' ? reply.value : undefined }),
 }
 
 /** All claims of the mission, in the order in which the cockpit shows them. */
 export const invariants = {
-  linearizable: { ...linearizable(history), trials: answersAfterMoves } as unknown as Invariant,
+  linearizable: { ...linearizable(history), coverage: answersAfterMoves } as unknown as Invariant,
   'one-owner': oneOwner as unknown as Invariant,
   'no-old-owner': noOldOwner as unknown as Invariant,
   'no-lost-range': noLostRange as unknown as Invariant,

@@ -16,7 +16,7 @@ export const answersAfterMoves = trials<{ moved: { [range: Range]: true } }>({
       if (message.kind === 'move') state.moved[message.shard.range] = true
     },
     replied(state, { reply }) {
-      if (state.moved[rangeOf(reply as Reply)] === true) state.tried++
+      if (state.moved[rangeOf(reply as Reply)] === true) state.exercisedCount++
     },
   },
 })

@@ -37,12 +37,12 @@ export const noLostRange: Invariant<State> = {
       }
     },
   },
-  due({ taken, dropped }, move, judge) {
+  onCheckDue({ taken, dropped }, move, judge) {
     const one = dropped[move]
     if (one !== undefined && (taken[one.range] ?? 0) < one.epoch)
       judge.reportViolation(move, [one.fact], { range: one.range, node: one.node })
   },
-  trials: eachMove,
+  coverage: eachMove,
   sentence: v =>
     `${v['node']} threw its copy of range ${v['range']} away. ${secondsText(GRACE_MS)} later no other node had taken it over.`,
 }

@@ -32,7 +32,7 @@ export const noOldOwner: Invariant<State> = {
         })
     },
   },
-  trials: answersAfterMoves,
+  coverage: answersAfterMoves,
   sentence: v =>
     `${v['node']} answered for range ${v['range']} in epoch ${v['epoch']}, after ${v['newer']} had answered for it in epoch ${v['newerEpoch']}.`,
 }

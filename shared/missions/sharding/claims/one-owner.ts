@@ -25,6 +25,6 @@ export const oneOwner: Invariant<State> = {
       }
     },
   },
-  trials: eachMove,
+  coverage: eachMove,
   sentence: v => `${v['first']} and ${v['second']} both owned range ${v['range']} in epoch ${v['epoch']}.`,
 }

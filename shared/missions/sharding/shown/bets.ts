@@ -29,7 +29,7 @@ export const betsIn = ({ bets, was }: DebriefWords): { readonly [id: string]: Be
     settle(truth, _self, [seat]) {
       const peer = nodeNamed(truth, nameAt(seat))
       const waiting = peer === undefined ? 0 : waitingAt(peer)
-      return { right: Math.min(2, Math.ceil(waiting / 2)), was: was.line(nameAt(seat), waiting) }
+      return { answerIndex: Math.min(2, Math.ceil(waiting / 2)), actual: was.line(nameAt(seat), waiting) }
     },
   },
   map: {

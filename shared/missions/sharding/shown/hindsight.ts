@@ -1,4 +1,10 @@
-import type { DebriefSpec, Review, Surprise, TrueNode, Truth } from '../../../sim/model/shown/screen.ts'
+import type {
+  DebriefSpec,
+  DecisionReview,
+  Surprise,
+  GlobalNodeState,
+  GlobalState,
+} from '../../../sim/model/shown/screen.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { nodesWhere } from '../../from-above.ts'
 import { rangeInHand } from '../actions/giving.ts'
@@ -9,16 +15,16 @@ import { RANGES, heldOf, isNew, ownedBy, ownerOf, servedFrom, takenOf } from '..
 import type { Action, Range, Self, Sharding } from '../types.ts'
 import type { DebriefWords } from '../words/hindsight-en.ts'
 
-type Above = Truth<Sharding>
+type Above = GlobalState<Sharding>
 
 /** A line of so many is worth a headline. */
 const LONG_LINE = 3
 
 /** How many wait at a desk; nobody does at one that is down. */
-export const waitingAt = ({ self, state }: TrueNode<Sharding>): number =>
+export const waitingAt = ({ self, state }: GlobalNodeState<Sharding>): number =>
   state === 'crashed' ? 0 : lineOf(self).length
 
-export const nodeNamed = ({ nodes }: Above, id: NodeId): TrueNode<Sharding> | undefined =>
+export const nodeNamed = ({ nodes }: Above, id: NodeId): GlobalNodeState<Sharding> | undefined =>
   nodes.find(({ self }) => self.id === id)
 
 /** The nodes that would answer for a range. */
@@ -32,7 +38,7 @@ export const misplaced = (self: Self, truth: Above): { range: Range; holder: Nod
     return holders[0] === undefined || holders.includes(ownerOf(self, range)) ? [] : { range, holder: holders[0] }
   })
 
-function review({ did, was }: DebriefWords, self: Self, action: Action, truth: Above): Review | null {
+function review({ did, was }: DebriefWords, self: Self, action: Action, truth: Above): DecisionReview | null {
   switch (action.kind) {
     case 'give':
     case 'offer': {
@@ -43,15 +49,18 @@ function review({ did, was }: DebriefWords, self: Self, action: Action, truth: A
       const [theirs, own] = [waitingAt(peer), lineOf(self).length]
       const then = isDown ? was.down(to) : was.desk(to, theirs, peer.self.disk.held.length, ownedBy(self, to).length)
       if (action.kind === 'offer')
-        return { did: did.offered(to), was: then, fitted: true, weight: Math.min(8, 1 + 2 * theirs) }
+        return { knowledge: did.offered(to), actual: then, suitedActual: true, weight: Math.min(8, 1 + 2 * theirs) }
       const range = rangeInHand(self) ?? 0
-      const gave = { did: did.gave(range, to, own), weight: 7 }
-      if (hasOneRange(self)) return { ...gave, was: (isHotSpot(self) ? was.hotSpot : was.onlyOne)(to), fitted: false }
-      if (range === hotRange(self) && !isGoodTaker(self, to)) return { ...gave, was: was.hot(to), fitted: false }
+      const gave = { knowledge: did.gave(range, to, own), weight: 7 }
+      if (hasOneRange(self))
+        return { ...gave, actual: (isHotSpot(self) ? was.hotSpot : was.onlyOne)(to), suitedActual: false }
+      if (range === hotRange(self) && !isGoodTaker(self, to))
+        return { ...gave, actual: was.hot(to), suitedActual: false }
       const fitted = !isDown && theirs <= own
       // Sound, but it did nothing for those who waited: a move that did is more worth telling.
-      if (fitted && own > 0 && waitingFor(self, range) === 0) return { ...gave, was: was.later(to), fitted, weight: 4 }
-      return { ...gave, was: then, fitted }
+      if (fitted && own > 0 && waitingFor(self, range) === 0)
+        return { ...gave, actual: was.later(to), suitedActual: fitted, weight: 4 }
+      return { ...gave, actual: then, suitedActual: fitted }
     }
     case 'take':
     case 'confirm': {
@@ -60,9 +69,9 @@ function review({ did, was }: DebriefWords, self: Self, action: Action, truth: A
       const { range, epoch } = message.body.shard
       const isFresh = isNew(self, message.body.shard)
       return {
-        did: did[action.kind](range, epoch, takenOf(self, range)),
-        was: isFresh ? was.unserved : was.oldCopy,
-        fitted: isFresh === (action.kind === 'take'),
+        knowledge: did[action.kind](range, epoch, takenOf(self, range)),
+        actual: isFresh ? was.unserved : was.oldCopy,
+        suitedActual: isFresh === (action.kind === 'take'),
         weight: isFresh ? 3 : 8,
       }
     }
@@ -71,9 +80,9 @@ function review({ did, was }: DebriefWords, self: Self, action: Action, truth: A
       const { shard, to } = self.disk.leaving
       const isTaken = serversOf(truth, shard.range).includes(to)
       return {
-        did: did.servedOn(shard.range),
-        was: isTaken ? was.servedToo(to) : was.notYet(to),
-        fitted: false,
+        knowledge: did.servedOn(shard.range),
+        actual: isTaken ? was.servedToo(to) : was.notYet(to),
+        suitedActual: false,
         weight: 9,
       }
     }
@@ -124,7 +133,7 @@ export const debriefIn = (words: DebriefWords): DebriefSpec<Sharding> => ({
   peer(self, peer) {
     const held = peer.disk.held.map(({ range }) => range)
     return {
-      was: words.was.holds(held.length, lineOf(peer).length),
+      actual: words.was.holds(held.length, lineOf(peer).length),
       differs: held.join() !== ownedBy(self, peer.id).join(),
     }
   },

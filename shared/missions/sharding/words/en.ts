@@ -1,9 +1,9 @@
 import type { Translation } from '../../../i18n/catalogue.ts'
 import { secondsText } from '../../../i18n/format.ts'
 import type { InvariantText } from '../../../sim/model/claim.ts'
-import type { OwnSentences } from '../../../sim/model/scenario.ts'
-import type { Served } from '../../../sim/model/shown/counterfactual.ts'
-import type { Lesson, Time } from '../../../sim/model/shown/screen.ts'
+import type { MissionRefusalFormatters } from '../../../sim/model/scenario.ts'
+import type { ReplyCounts } from '../../../sim/model/shown/counterfactual.ts'
+import type { Lesson, DurationFormatter } from '../../../sim/model/shown/screen.ts'
 import { invariants } from '../claims/index.ts'
 import type { InvariantId } from '../claims/index.ts'
 import type { Operation, Refusal, Reply } from '../types.ts'
@@ -115,7 +115,7 @@ const keys = {
 }
 
 /** Why an action cannot be done. */
-const refusals: OwnSentences<Refusal> = {
+const refusals: MissionRefusalFormatters<Refusal> = {
   'desk-busy': () => 'Your desk is still busy.',
   'not-here': () => 'You do not have this range.',
   'no-other-owner': () => 'No other node is known to serve this range.',
@@ -124,7 +124,7 @@ const refusals: OwnSentences<Refusal> = {
   'nothing-leaves': () => 'No such range is on its way.',
 }
 
-const result = ({ right, wrong }: Served): string => `${right} served right, ${wrong === 0 ? 'none' : wrong} wrong`
+const result = ({ right, wrong }: ReplyCounts): string => `${right} served right, ${wrong === 0 ? 'none' : wrong} wrong`
 
 export const english = {
   title: 'Split it or copy it?',
@@ -135,7 +135,7 @@ export const english = {
   refusals,
   copying: {
     question: 'What would a copy have changed?',
-    answer: (round: Served, fork: Served): string =>
+    answer: (round: ReplyCounts, fork: ReplyCounts): string =>
       `As played: ${result(round)}. Played again by bots that copy the hot range instead of moving any: ${result(fork)}. ${
         fork.wrong > 0
           ? 'A copy shares the reads, but it lags, and each write is done twice.'
@@ -155,14 +155,14 @@ export const english = {
     take: 'Take a range over if its epoch is higher than any you had.',
     confirm: 'To an epoch that you had already, only say “have”.',
     forget: 'Throw your copy away when the new owner has the range.',
-    serve: (time: Time) => `Serve the first in line, one in ${time('deskMs')}.`,
+    serve: (time: DurationFormatter) => `Serve the first in line, one in ${time('deskMs')}.`,
     redirect: 'Send customers on to the owner of their range.',
     pick: 'If your line is long, or a peer with much less offers help, give a cool range away. If nobody waits for that range, it helps only later.',
     give: 'Give it to a peer that offered help, or else to the one that has least to do.',
-    volunteer: (time: Time) => `If nobody had to wait at your desk for ${time('calmMs')}, offer help.`,
+    volunteer: (time: DurationFormatter) => `If nobody had to wait at your desk for ${time('calmMs')}, offer help.`,
     offer: 'Help the peer that owns most, and to which you send most customers.',
-    repeat: (time: Time) => `Send a range again every ${time('repeatMs')}, until its new owner has it.`,
-    tell: (time: Time) => `Send your map to all every ${time('tellMs')}.`,
+    repeat: (time: DurationFormatter) => `Send a range again every ${time('repeatMs')}, until its new owner has it.`,
+    tell: (time: DurationFormatter) => `Send your map to all every ${time('tellMs')}.`,
   },
   invariants: { ...invariants } as { readonly [C in InvariantId]: InvariantText },
   facts,

@@ -1,5 +1,5 @@
 import { secondsText } from '../../../i18n/format.ts'
-import type { Served } from '../../../sim/model/shown/counterfactual.ts'
+import type { ReplyCounts } from '../../../sim/model/shown/counterfactual.ts'
 import { linearizableInSpanish } from '../../linearizable-es.ts'
 import { GRACE_MS } from '../claims/no-lost-range.ts'
 import type { ShardingWords } from './en.ts'
@@ -8,7 +8,8 @@ import { debrief, rangeCount } from './hindsight-es.ts'
 import { lesson } from './lesson-es.ts'
 
 const times = (count: number): string => (count === 1 ? 'una vez' : `${count} veces`)
-const result = ({ right, wrong }: Served): string => `${right} bien atendidos, ${wrong === 0 ? 'ninguno' : wrong} mal`
+const result = ({ right, wrong }: ReplyCounts): string =>
+  `${right} bien atendidos, ${wrong === 0 ? 'ninguno' : wrong} mal`
 
 export const spanish: ShardingWords = {
   title: '¿Partir o copiar?',

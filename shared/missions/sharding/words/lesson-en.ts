@@ -23,21 +23,21 @@ export const lesson: Lesson = {
     {
       atMs: 10_000,
       cue: 'Lose one letter in five. A range that is sent again arrives twice, and nobody serves it while it travels.',
-      does: 'loss',
+      faultType: 'loss',
       question: 'A range that you took over comes a second time. What do you do?',
       answers: ['Take it over again', 'Only say “have”', 'Nothing'],
     },
     {
       atMs: 140_000,
       cue: 'Crash one node. Splitting gives room, not safety: there is no copy to ask.',
-      does: 'crash',
+      faultType: 'crash',
       question: 'What happens to the ranges of a node that is down?',
       answers: ['They are lost', 'They are away until it is back', 'The others serve them'],
     },
     {
       atMs: 200_000,
       cue: 'Lose letters again. The heat has moved on: a split that was good a minute ago is not good now.',
-      does: 'loss',
+      faultType: 'loss',
     },
   ],
   questions: [

@@ -23,21 +23,21 @@ export const lesson: Lesson = {
     {
       atMs: 10_000,
       cue: 'Pierde una carta de cada cinco. Un rango que se reenvía llega dos veces, y nadie lo atiende mientras viaja.',
-      does: 'loss',
+      faultType: 'loss',
       question: 'Un rango que ya asumiste llega por segunda vez. ¿Qué haces?',
       answers: ['Asumirlo otra vez', 'Decir solo «lo tengo»', 'Nada'],
     },
     {
       atMs: 140_000,
       cue: 'Haz caer un nodo. Partir da sitio, no seguridad: no hay copia a la que preguntar.',
-      does: 'crash',
+      faultType: 'crash',
       question: '¿Qué pasa con los rangos de un nodo caído?',
       answers: ['Se pierden', 'Faltan hasta que vuelve', 'Los atienden los demás'],
     },
     {
       atMs: 200_000,
       cue: 'Pierde cartas otra vez. El calor ha cambiado de sitio: el reparto que era bueno hace un minuto ya no lo es.',
-      does: 'loss',
+      faultType: 'loss',
     },
   ],
   questions: [

@@ -1,14 +1,14 @@
 /** The numbers of correct and wrong answers to clients, summed over several runs. */
-export interface Served {
+export interface ReplyCounts {
   right: number
   wrong: number
 }
 
 /** A what-if question that is answered after each round by replaying it with a different protocol design. */
-export interface Counterfactual<Mission> {
+export interface Counterfactual<M> {
   question: string
   /** Lazily loads the mission with the alternative design. */
-  load(): Promise<Mission>
+  load(): Promise<M>
   /** Compares the two results in a sentence or two. */
-  answer(round: Served, fork: Served): string
+  answer(round: ReplyCounts, fork: ReplyCounts): string
 }

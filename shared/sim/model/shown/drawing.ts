@@ -19,17 +19,17 @@ export const CANVASES = [
 ] as const satisfies readonly Canvas[]
 
 /** A peer's position around a drawing. `side` runs from -1 (left) to 1 (right). The student's node is below, at 0. */
-export interface Corner {
+export interface PeerPosition {
   side: number
   isAbove: boolean
 }
 
 /** Returns the position of peer `index` out of `count`: two above and the others below, clockwise. */
-export function cornerOf(index: number, count: number): Corner {
+export function peerPosition(index: number, count: number): PeerPosition {
   const above = [-1, 1].map(side => ({ side, isAbove: true }))
   const below = (count > 4 ? [1, 0.52, -0.52, -1] : count > 3 ? [1, -1] : [-1]).map(side => ({ side, isAbove: false }))
-  const corners = count > 5 ? [...below.slice(-1), ...above, ...below] : [...above, ...below]
-  return corners[index] ?? { side: 0, isAbove: true }
+  const positions = count > 5 ? [...below.slice(-1), ...above, ...below] : [...above, ...below]
+  return positions[index] ?? { side: 0, isAbove: true }
 }
 
 export type Point = readonly [x: number, y: number]
@@ -39,7 +39,7 @@ export type Point = readonly [x: number, y: number]
  * other nodes (solid ink). `unknown`: not knowable by the node (dotted). `quiet`: one of many. `empty`: a placeholder.
  * `leaving`: in transit (dashed).
  */
-export type Tone = 'own' | 'told' | 'unknown' | 'quiet' | 'empty' | 'leaving'
+export type BoxStyle = 'own' | 'told' | 'unknown' | 'quiet' | 'empty' | 'leaving'
 
 export interface TextStyle {
   /** Default: 13. */
@@ -47,7 +47,7 @@ export interface TextStyle {
   /** Default: centred. */
   anchor?: 'start' | 'end'
   /** Default: muted. `on-own` and `on-told` are for text on a solid box. */
-  ink?: 'strong' | 'on-own' | 'on-told'
+  color?: 'strong' | 'on-own' | 'on-told'
   /** Monospace, for values, commands and keys. */
   mono?: true
 }
@@ -56,7 +56,7 @@ export interface LineStyle {
   /** Default: solid. */
   dash?: 'dashed' | 'dotted'
   /** Default: muted. */
-  ink?: 'strong' | 'own'
+  color?: 'strong' | 'own'
   /** Adds an arrowhead at the end. */
   arrow?: true
 }
@@ -64,12 +64,12 @@ export interface LineStyle {
 /** A graphical primitive of a drawing. */
 export type Mark =
   /** `at` is the top left corner. */
-  | { kind: 'box'; at: Point; width: number; height: number; tone: Tone }
+  | { kind: 'box'; at: Point; width: number; height: number; tone: BoxStyle }
   /** One line of text. `at` is its anchor, at half its height. */
   | ({ kind: 'text'; at: Point; text: string } & TextStyle)
   | ({ kind: 'line'; points: readonly Point[] } & LineStyle)
   /** An arc around `at`. `from` and `to` are fractions of a full turn, clockwise from the top. */
-  | { kind: 'arc'; at: Point; radius: number; width: number; from: number; to: number; tone: Tone }
+  | { kind: 'arc'; at: Point; radius: number; width: number; from: number; to: number; tone: BoxStyle }
   /** A node icon, 40 px wide. */
   | { kind: 'node'; at: Point; id: NodeId; own: boolean }
   /** A packet icon, 30 px wide. `message` is a message kind of the mission. */
@@ -102,5 +102,5 @@ export interface Chart<State extends object = object, Data = Json> {
   data(state: State): Data
   draw(data: Data, canvas: Canvas): Drawing
   /** Returns a panel of earlier settings and their results. It replaces the inbox, which is too fast to read at L3. */
-  tried(data: Data): Panel
+  historyPanel(data: Data): Panel
 }

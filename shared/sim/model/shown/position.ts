@@ -4,10 +4,10 @@
 
 import type { Fact } from '../facts.ts'
 import type { PlanStep } from '../plan.ts'
-import type { NodeId, Self, Shape, SimMs } from '../types.ts'
+import type { NodeId, Self, MissionTypes, SimMs } from '../types.ts'
 
 /** How one round ended, with respect to its start position's closing question. */
-export interface Ending {
+export interface PositionOutcome {
   /** One short sentence, identical for all rounds with the same outcome, because clusters are grouped by it. */
   verdict: string
   /** An account of which node did what, and when. */
@@ -17,7 +17,7 @@ export interface Ending {
 }
 
 /** The question that is discussed after the round. */
-export interface Closing {
+export interface ClosingQuestion {
   question: string
   /** An answer that holds however the round went. */
   answer: string
@@ -29,11 +29,11 @@ export interface Closing {
    * Returns a watcher that takes all facts of one round in order. It must handle any round, including one that ended
    * early or had other faults.
    */
-  watch(): { take(fact: Fact): void; ending(): Ending }
+  watch(): { onFact(fact: Fact): void; outcome(): PositionOutcome }
 }
 
 /** A prepared state from which a round begins, such as the logs in Figure 8 of the Raft paper. */
-export interface Position<S extends Shape = Shape> {
+export interface StartPosition<S extends MissionTypes = MissionTypes> {
   title: string
   /** The student's briefing, at most 60 words. Replaces the mission's. */
   brief: string
@@ -46,33 +46,36 @@ export interface Position<S extends Shape = Shape> {
   /** The most interesting nodes for students, best first. Solo practice uses the first. */
   seats: readonly NodeId[]
   /** Returns a node's state at time 0. `initial` is the mission's normal initial state. */
-  state(id: NodeId, fresh: Pick<Self<S>, 'disk' | 'memory' | 'clockMs' | 'timings'>): Pick<Self<S>, 'disk' | 'memory'>
+  state(id: NodeId, initial: Pick<Self<S>, 'disk' | 'memory' | 'clockMs' | 'timings'>): Pick<Self<S>, 'disk' | 'memory'>
   /** The first request of each client, by client number. Later requests and further clients follow the workload. */
   firstRequests?: readonly { atMs: SimMs; node: NodeId; operation: S['operation'] }[]
   /** The position's fault plan, which runs once. */
   chaos: readonly PlanStep[]
   /** Conditions that plan steps can wait for. Each is evaluated on the disks of all nodes, indexed by seat. */
   milestones?: { readonly [name: string]: { isReached(disks: readonly S['disk'][]): boolean } }
-  closing: Closing
+  closing: ClosingQuestion
 }
 
 /** The part of a mission that holds its start positions. */
-export interface Positioned {
-  positions?: { readonly [id: string]: Position }
+export interface HasPositions {
+  positions?: { readonly [id: string]: StartPosition }
 }
 
 /** Returns the position with this id, or undefined if the id is missing or unknown. */
-export const positionOf = (mission: Positioned | null | undefined, id: string | undefined): Position | undefined =>
+export const findPosition = (
+  mission: HasPositions | null | undefined,
+  id: string | undefined,
+): StartPosition | undefined =>
   id !== undefined && Object.hasOwn(mission?.positions ?? {}, id) ? mission?.positions?.[id] : undefined
 
 /** Returns an error message if the position is unknown or needs another cluster size. Null if valid or not given. */
-export function wrongPosition(
-  mission: Positioned & { id: string },
+export function validatePosition(
+  mission: HasPositions & { id: string },
   id: string | undefined,
   nodes: number,
 ): string | null {
   if (id === undefined) return null
-  const position = positionOf(mission, id)
+  const position = findPosition(mission, id)
   const known = Object.keys(mission.positions ?? {})
   if (known.length === 0) return `${mission.id} has no start position ${id}, nor any other.`
   if (position === undefined) return `${mission.id} has no start position ${id}. It has ${known.join(', ')}.`

@@ -2,7 +2,7 @@
 // debrief.
 
 import type { FactOf } from '../facts.ts'
-import type { ClockMs, NodeId, Self, Shape } from '../types.ts'
+import type { ClockMs, NodeId, Self, MissionTypes } from '../types.ts'
 
 /** The text of an inbox card. */
 export interface MessageCardText {
@@ -16,7 +16,7 @@ export interface MessageCardText {
 }
 
 /** One value in the state panel below the stage. */
-export interface PlateValue {
+export interface StatePanelValue {
   label: string
   value: string
   note?: string
@@ -27,13 +27,13 @@ export interface PlateValue {
 export interface PeerView {
   /** `silent` means no belief: the node has never heard from the peer, or expects no messages from it. */
   belief: 'alive' | 'suspected' | 'silent'
-  heardAtMs: ClockMs | null
+  lastHeardAtMs: ClockMs | null
   /** The period of silence after which the node would suspect the peer. */
-  patienceMs: number
+  suspectAfterMs: number
   /** How long after a message the screen shows the peer as alive. Default: `suspectAfterMs`. */
   aliveMs?: number
   fill: 'empty' | 'third' | 'full'
-  pennant: boolean
+  isLeader: boolean
   /** A short annotation, e.g. `leads term 2`. */
   note: string | null
 }
@@ -45,7 +45,7 @@ export type Panel =
       kind: 'table'
       title: string
       head: readonly string[]
-      rows: readonly { key: string; cells: readonly string[]; mark?: true }[]
+      rows: readonly { key: string; cells: readonly string[]; highlighted?: true }[]
       empty: string
     }
   | { kind: 'vector'; title: string; of: readonly { node: NodeId; value: number; own: boolean }[] }
@@ -79,23 +79,23 @@ export type Panel =
 export interface StudentView {
   role: string
   fill: 'empty' | 'third' | 'full'
-  pennant: boolean
-  plate: PlateValue[]
+  isLeader: boolean
+  statePanel: StatePanelValue[]
   peers: { [id: NodeId]: PeerView }
   /** The most relevant timer, drawn as a ring that counts down from `fromMs` to `dueMs` on the node's clock. */
-  ring: { label: string; fromMs: ClockMs; dueMs: ClockMs } | null
+  countdown: { label: string; fromMs: ClockMs; dueMs: ClockMs } | null
   /** A prompt about what needs attention now, other than messages and requests, or null. */
-  now: string | null
+  prompt: string | null
   /** The action that `prompt` suggests, if any. Its button is highlighted. */
-  nowAbout?: string
+  suggestedAction?: string
   /** The actions that `prompt` asks the student to choose from. All are highlighted, so that none looks correct. */
-  nowBetween?: readonly string[]
+  suggestedChoices?: readonly string[]
   /** A hint that replaces the rules' sentences where those would be unhelpful or misleading. */
   hint?: string
   /** This node's replies, as formatted by `describeReply`, that it now knows to be wrong. They are struck through. */
-  untrue?: readonly string[]
+  incorrectReplies?: readonly string[]
   /** The default target of an action. If absent, it is the peer that was last known as leader. */
-  aim?: NodeId | null
+  defaultTarget?: NodeId | null
   /** Panels beside the stage, below the client requests or, in a mission without clients, in their place. */
   panels?: readonly Panel[]
 }
@@ -103,11 +103,11 @@ export interface StudentView {
 /** The text of a pending request: the operation (`command`) and the reason why it is waiting. */
 export interface RequestCardText {
   command: string
-  hold: string
+  waitReason: string
   /**
    * Whether it is too early to act on the request, although that is possible. Another request then gets the shortcuts.
    */
-  early?: boolean
+  isEarly?: boolean
   /** Text about a time that matters more than the deadline, shown instead of it. */
   countdown?: string
 }
@@ -115,22 +115,22 @@ export interface RequestCardText {
 /** A node's summary in the instructor view. It is localised and meant for display only. */
 export interface Badge {
   fill: 'empty' | 'third' | 'full'
-  pennant: boolean
+  isLeader: boolean
   tab: string
   summary: string
   /**
    * The node's last few items, such as log entries, for comparison with other nodes, in ascending order of `column`.
    * `isFinal` means that the node considers the item permanent.
    */
-  held?: readonly (readonly [place: number, shown: string | number, isFinal: boolean])[]
+  recentItems?: readonly (readonly [column: number, label: string | number, isFinal: boolean])[]
 }
 
 /**
  * Text that may mention durations that depend on the help level. `time` formats a duration, given its name in the
  * mission's `timings`.
  */
-export type Timed = string | ((time: Time) => string)
-export type Time = (name: string) => string
+export type TimedText = string | ((time: DurationFormatter) => string)
+export type DurationFormatter = (name: string) => string
 
 /** A table whose rows have as many cells as `head`. The first cell of a row is its label. */
 export interface SmallTable {
@@ -141,13 +141,13 @@ export interface SmallTable {
 /** A one-screen summary of the rules. Each rule has a bold opening and a remainder. */
 interface RuleCard {
   title: string
-  rules: readonly { strong: Timed; rest: Timed }[]
+  rules: readonly { strong: TimedText; rest: TimedText }[]
 }
 
 /** A role as introduced to its player. `name` is a word or two; `description` is one sentence. */
 interface RoleText {
   name: string
-  youAre: string
+  description: string
   ruleCard: RuleCard
 }
 
@@ -166,7 +166,7 @@ export interface Lesson {
   runbook: readonly {
     atMs: number
     cue: string
-    does?: string
+    faultType?: string
     question?: string
     answers?: readonly string[]
     table?: SmallTable
@@ -177,15 +177,15 @@ export interface Lesson {
 }
 
 /** A node's true state. Only the disk of a crashed node may be read. */
-export interface TrueNode<S extends Shape = Shape> {
+export interface GlobalNodeState<S extends MissionTypes = MissionTypes> {
   self: Self<S>
   state: 'ok' | 'crashed' | 'paused'
 }
 
 /** The global view of a cluster at one instant. Hidden from students until the round is over. */
-export interface Truth<S extends Shape = Shape> {
+export interface GlobalState<S extends MissionTypes = MissionTypes> {
   /** Indexed by seat. */
-  nodes: readonly TrueNode<S>[]
+  nodes: readonly GlobalNodeState<S>[]
   link(from: NodeId, to: NodeId): 'open' | 'cut' | 'held'
 }
 
@@ -193,7 +193,7 @@ export interface Truth<S extends Shape = Shape> {
  * A prediction question for an idle period. It is built from the node's own state, so it leaks nothing. `values` come
  * back from the browser untrusted, so every function must accept any list of integers.
  */
-export interface Bet<S extends Shape = Shape> {
+export interface Bet<S extends MissionTypes = MissionTypes> {
   /** Returns the question's current parameters, at most three, or null if the question does not apply now. */
   values(self: Self<S>): readonly number[] | null
   /** Set if the first value is a peer's seat. A different peer then makes it a different question. */
@@ -204,46 +204,46 @@ export interface Bet<S extends Shape = Shape> {
   /** Returns the instant that decides the answer, relative to the time of the question. Default: 0. */
   offsetMs?(values: readonly number[]): number
   /** Returns the index of the right answer and a description of the true state. `self` may have crashed by then. */
-  settle(truth: Truth<S>, self: Self<S>, values: readonly number[]): { right: number; was: string }
+  settle(truth: GlobalState<S>, self: Self<S>, values: readonly number[]): { answerIndex: number; actual: string }
 }
 
 /** The debrief of one decision: what the node knew and what was true, in one short sentence each. */
-export interface Review {
-  did: string
-  was: string
+export interface DecisionReview {
+  knowledge: string
+  actual: string
   /** Whether the decision suited the true state. `allows` decides whether it suited the node's knowledge. */
-  fitted: boolean
+  suitedActual: boolean
   /** How noteworthy the decision is if it was correct, from 1 (routine) to 9. */
   weight: number
 }
 
 /** A wrong belief of a node, in two short sentences. `weight` is its importance, from 1 (trivial) to 100. */
 export interface Surprise {
-  headline: readonly [believed: string, was: string]
+  headline: readonly [believed: string, actual: string]
   weight: number
   /**
    * Set for a surprise about a past action, which remains true as the cluster moves on. The debrief shows the first
    * instant at which it was reported. `caption` describes the true state then, and `peers` replaces `DebriefSpec.peer`.
    */
-  scene?: { caption: string; peers: { readonly [node: NodeId]: { was: string; differs: boolean } } }
+  scene?: { caption: string; peers: { readonly [node: NodeId]: { actual: string; differs: boolean } } }
 }
 
 /** A mission's contribution to the debrief. `self` is always a running node. */
-export interface DebriefSpec<S extends Shape = Shape> {
+export interface DebriefSpec<S extends MissionTypes = MissionTypes> {
   /** Reviews an action just before it is performed. Returns null if the action is not worth mentioning. */
-  review(self: Self<S>, action: S['action'], truth: Truth<S>): Review | null
+  review(self: Self<S>, action: S['action'], truth: GlobalState<S>): DecisionReview | null
   /**
    * Returns a wrong action that is tempting now, with the review for a student who resists it, or null. Called when a
    * timer fires.
    */
-  temptation?(self: Self<S>, truth: Truth<S>): { action: S['action']['kind']; review: Review } | null
+  temptation?(self: Self<S>, truth: GlobalState<S>): { action: S['action']['kind']; review: DecisionReview } | null
   /**
    * Returns a mission-specific wrong belief, or null if the node was right. Partitions and crashes are covered for all
    * missions. `violations` lists the violations so far.
    */
-  surprise(self: Self<S>, truth: Truth<S>, violations?: readonly FactOf<'breached'>[]): Surprise | null
+  surprise(self: Self<S>, truth: GlobalState<S>, violations?: readonly FactOf<'breached'>[]): Surprise | null
   /** Describes the true state of a peer that had not crashed, and whether `self` believed otherwise. */
-  peer(self: Self<S>, peer: Self<S>): { was: string; differs: boolean }
+  peer(self: Self<S>, peer: Self<S>): { actual: string; differs: boolean }
 }
 
 /** An entry of a bot log, in the first person. `isClue` marks an entry that correct rules would never produce. */

@@ -58,7 +58,7 @@ function bent(): InstructorModel['clusters'][number] {
           clockOffsetsMs: [...settings.clockOffsetsMs],
           nowMs: 60_000,
           facts,
-          badges: nodes.map(() => ({ fill: 'empty', pennant: false, tab: '', summary: '' })),
+          badges: nodes.map(() => ({ fill: 'empty', isLeader: false, tab: '', summary: '' })),
           plans: [],
           marks: [],
         },

@@ -22,15 +22,15 @@ import { playRound } from '#shared/recording/play-headless.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fault, FaultRegistry } from '#shared/sim/model/fault.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import { wrongDuration, wrongParams } from '#shared/sim/fault-check.ts'
+import { validateFaultDuration, validateFaultParams } from '#shared/sim/fault-check.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import type { Badge } from '#shared/sim/model/shown/screen.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 
 const election = scenarios['election'] as Mission
 const ids = ['A', 'B', 'C', 'D', 'E']
-const badge: Badge = { fill: 'empty', pennant: false, tab: 'T0', summary: 'follows' }
-const leads: Badge = { fill: 'full', pennant: true, tab: 'T2', summary: 'leads term 2' }
+const badge: Badge = { fill: 'empty', isLeader: false, tab: 'T0', summary: 'follows' }
+const leads: Badge = { fill: 'full', isLeader: true, tab: 'T2', summary: 'leads term 2' }
 
 function round(seed: number, rules = 'good'): Fact[] {
   const facts: Fact[] = []
@@ -180,7 +180,7 @@ describe('InstructorModel', () => {
     made.facts({ cluster: 0, nowMs: 1, facts: [], badges: {} }, 0)
     expect(made.clusters[0]?.badges).toBe(first)
     made.facts({ cluster: 0, nowMs: 1, facts: [], badges: { D: leads } }, 0)
-    expect(made.clusters[0]?.badges.map(one => one.pennant)).toEqual([false, false, false, true, false])
+    expect(made.clusters[0]?.badges.map(one => one.isLeader)).toEqual([false, false, false, true, false])
   })
 
   test('stores the latest plans per cluster', () => {
@@ -266,16 +266,16 @@ describe('fault form', () => {
             const nodes = 'ABCDEFG'.slice(0, size).split('')
             for (const values of [defaultFormValues(fault), ...fault.presets.map(preset => preset.params)]) {
               const params = paramsFor(fault, values, castOf(nodes, leader, drawn))
-              expect(wrongParams(fault, params, nodes)).toBeNull()
+              expect(validateFaultParams(fault, params, nodes)).toBeNull()
               expect(previewOf(fault, params, nodes, open).refusal).toBeNull()
             }
           }
     },
   )
   test.each(all)('%s: offered, default and preset durations are valid', (_type, fault: Fault) => {
-    for (const ms of durationsOf(fault)) expect(wrongDuration(fault, ms)).toBeNull()
+    for (const ms of durationsOf(fault)) expect(validateFaultDuration(fault, ms)).toBeNull()
     for (const wanted of [5_000, 45_000, 900_000, null])
-      expect(wrongDuration(fault, durationFor(fault, wanted))).toBeNull()
+      expect(validateFaultDuration(fault, durationFor(fault, wanted))).toBeNull()
     for (const ms of [fault.defaultDurationMs, ...fault.presets.flatMap(preset => preset.durationMs ?? [])])
       expect(durationFor(fault, ms)).toBe(ms)
     expect(durationsOf(fault)).toContain(fault.defaultDurationMs)
@@ -292,7 +292,7 @@ describe('fault form', () => {
     expect(new Set(choices.map(one => one.type))).toEqual(
       new Set(all.map(([type]) => type).filter(type => type !== 'ring')),
     )
-    expect(choices.filter(choice => wrongParams(named(choice.type), choice.params, ids) !== null)).toEqual([])
+    expect(choices.filter(choice => validateFaultParams(named(choice.type), choice.params, ids) !== null)).toEqual([])
     expect(choices.find(one => one.key === 'one-way from')?.params).toEqual({ from: ['C'], to: ['A', 'B', 'D', 'E'] })
     expect(choices.find(one => one.key === 'one-way to')?.params).toEqual({ from: ['A', 'B', 'D', 'E'], to: ['C'] })
     expect(choices.find(one => one.type === 'bridge')?.params).toMatchObject({ bridge: 'C' })

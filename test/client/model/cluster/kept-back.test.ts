@@ -9,7 +9,7 @@ import { linkEffectOf } from '#shared/faults/effects.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { offsetAt } from '#shared/sim/engine/clock.ts'
-import { start } from '#shared/sim/simulation.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
 import { settingsFor } from '#shared/recording/header.ts'
 import { faults } from '#shared/faults/index.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
@@ -364,7 +364,7 @@ describe('clock offsets', () => {
     )
     const facts: Fact[] = []
     const truth: number[][] = []
-    const sim = start({ mission: mission, faults, sink: fact => facts.push(fact) }, 7, settings)
+    const sim = startSimulation({ mission: mission, faults, sink: fact => facts.push(fact) }, 7, settings)
     sim.submit({
       kind: 'fault',
       atMs: 10_000,

@@ -10,7 +10,7 @@ import { scenarios } from '#shared/missions/index.ts'
 
 const election = scenarios['election'] as Mission
 const ids = ['A', 'B', 'C', 'D', 'E']
-const badges: Badge[] = ids.map(() => ({ fill: 'empty', pennant: false, tab: 'T1', summary: 'follows' }))
+const badges: Badge[] = ids.map(() => ({ fill: 'empty', isLeader: false, tab: 'T1', summary: 'follows' }))
 const look: Look = {}
 
 function round(seed: number, chaos: 'default' | 'monkey', rules = 'good'): Fact[] {

@@ -12,11 +12,11 @@ import { registry } from '#shared/faults/index.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fault } from '#shared/sim/model/fault.ts'
-import type { Position } from '#shared/sim/model/shown/position.ts'
+import type { StartPosition } from '#shared/sim/model/shown/position.ts'
 import type { Badge } from '#shared/sim/model/shown/screen.ts'
 import { countedInFigure8, mission } from '../../../shared/missions/replicated-log/counting.ts'
 
-const figure8 = mission.positions?.['figure-8'] as Position
+const figure8 = mission.positions?.['figure-8'] as StartPosition
 
 test('reports a plan that waits for a milestone, ranking clusters with idle students first', () => {
   const clusterOf = (cluster: number, isReached: boolean) =>
@@ -24,7 +24,7 @@ test('reports a plan that waits for a milestone, ranking clusters with idle stud
       cluster,
       leaders: () => ['A'],
       above: { violations: [] },
-      awaited: ({ chaos }: Position, nowMs: number) =>
+      awaited: ({ chaos }: StartPosition, nowMs: number) =>
         awaitedMilestone([{ fromMs: 0, steps: chaos }], nowMs, () => isReached),
     }) as unknown as ClusterSeen
   const clusters = [clusterOf(0, false), clusterOf(1, true), clusterOf(2, false)]
@@ -43,7 +43,7 @@ test('has a text for every milestone', () => {
 })
 
 test('aligns logs at the end of the longest, so that no entry appears to be missing', () => {
-  const badge = (...places: number[]) => ({ held: places.map(place => [place, 1, false]) }) as unknown as Badge
+  const badge = (...places: number[]) => ({ recentItems: places.map(place => [place, 1, false]) }) as unknown as Badge
   expect(heldPlaces([badge(1), badge(8, 9, 10), badge(7, 8, 9), badge()])).toEqual([8, 9, 10])
   expect(heldPlaces([badge(), badge()])).toEqual([])
 })

@@ -11,7 +11,7 @@ import type { PlanStep } from '#shared/sim/model/plan.ts'
 const heartbeat = scenarios['heartbeat'] as Mission
 const { runbook } = heartbeat.lesson
 const entryAt = (atMs: number) => runbook.find(one => one.atMs === atMs)!
-const crash = runbook.find(({ does }) => does === 'crash')!
+const crash = runbook.find(({ faultType: does }) => does === 'crash')!
 const planned = (steps: readonly PlanStep[]) => steps.map(step => ({ step, atMs: step.atMs }))
 const ran = (type: string, startedMs: number, endedMs: number | null, id = 'plan2') => ({
   id,
@@ -24,7 +24,7 @@ describe('runbook status', () => {
   test.each(Object.entries(scenarios))(
     "%s: matches every fault entry to a step of the mission's plan",
     (_, mission) => {
-      const own = mission.lesson.runbook.filter(({ does }) => does !== undefined)
+      const own = mission.lesson.runbook.filter(({ faultType: does }) => does !== undefined)
       expect(own.length).toBeGreaterThan(0)
       for (const entry of own) {
         expect(already(mission.lesson.runbook, entry, [], planned(mission.chaos), 0)?.how, `at ${entry.atMs}`).toBe(
@@ -34,7 +34,7 @@ describe('runbook status', () => {
       }
       // A plan step at the exact time of an entry without a fault would make the instructor inject it a second time.
       const same = mission.lesson.runbook.filter(
-        ({ atMs, does }) => atMs > 0 && does === undefined && mission.chaos.some(step => step.atMs === atMs),
+        ({ atMs, faultType: does }) => atMs > 0 && does === undefined && mission.chaos.some(step => step.atMs === atMs),
       )
       expect(same).toEqual([])
     },
@@ -109,9 +109,9 @@ describe('runbook status', () => {
 
 describe('runbook with jittered times and repeated fault types', () => {
   const book: RunbookEntry[] = [
-    { atMs: 40_000, cue: 'Cut.', does: 'partition' },
+    { atMs: 40_000, cue: 'Cut.', faultType: 'partition' },
     { atMs: 80_000, cue: 'Heal.' },
-    { atMs: 195_000, cue: 'Cut again.', does: 'partition' },
+    { atMs: 195_000, cue: 'Cut again.', faultType: 'partition' },
     { atMs: 230_000, cue: 'Heal again.' },
   ]
   const cuts = (...times: number[]) =>
@@ -146,15 +146,16 @@ describe('runbook with jittered times and repeated fault types', () => {
       for (let seed = 1; seed <= 20; seed++) {
         const steps = missionSteps(mission, seed, 300_000).filter(step => step.do === 'fault')
         const drawn = entries
-          .filter(({ does }) => does !== undefined)
+          .filter(({ faultType: does }) => does !== undefined)
           .map(entry => steps[mission.chaos.findIndex(({ atMs }) => atMs === entry.atMs)]?.atMs)
         for (let nowMs = 0; nowMs < 300_000; nowMs += 5_000) {
           const faults = steps.filter(({ atMs }) => atMs <= nowMs).map(({ type, atMs }) => ran(type, atMs, null))
           const due = dueIn(entries, 300_000, faults, planned(steps.filter(({ atMs }) => atMs > nowMs)), nowMs)
           expect(due).toHaveLength(entries.length)
-          expect(timesOf(due.filter(({ entry }) => entry.does !== undefined)), `seed ${seed}, ${nowMs} ms`).toEqual(
-            drawn,
-          )
+          expect(
+            timesOf(due.filter(({ entry }) => entry.faultType !== undefined)),
+            `seed ${seed}, ${nowMs} ms`,
+          ).toEqual(drawn)
         }
       }
     },
@@ -192,14 +193,14 @@ test('maps a key to its digit by position or character', () => {
 test('drops entries for uncaused faults together with the notes that follow them', () => {
   const entries: RunbookEntry[] = [
     { atMs: 0, cue: 'calm' },
-    { atMs: 1, cue: 'crash', does: 'crash' },
+    { atMs: 1, cue: 'crash', faultType: 'crash' },
     { atMs: 2, cue: 'after the crash' },
-    { atMs: 3, cue: 'cut', does: 'partition' },
+    { atMs: 3, cue: 'cut', faultType: 'partition' },
     { atMs: 4, cue: 'after the cut' },
   ]
   const remaining = onlyCaused(
     entries.map(entry => ({ entry, atMs: entry.atMs })),
-    ({ does }) => does === 'partition',
+    ({ faultType: does }) => does === 'partition',
   )
   expect(remaining.map(({ entry }) => entry.cue)).toEqual(['calm', 'cut', 'after the cut'])
 })

@@ -10,7 +10,7 @@ import { recordRound } from '#shared/recording/play-headless.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { cursorOf } from '#shared/recording/cursor.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import { clockAt, trueClock } from '#shared/sim/engine/clock.ts'
+import { clockAt, createClock } from '#shared/sim/engine/clock.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { FaultRegistry } from '#shared/sim/model/fault.ts'
 
@@ -107,7 +107,7 @@ describe("stage from a node's viewpoint", () => {
   })
 
   test("shows the node's local clock, which stops while the node is paused", () => {
-    expect(clockOf(cluster, eyes, known(), 61_000)).toBe(clockAt(trueClock(1_500), 61_000))
+    expect(clockOf(cluster, eyes, known(), 61_000)).toBe(clockAt(createClock(1_500), 61_000))
     expect(clockOf(cluster, eyes, known({ frozen: true }), 61_000)).toBe(55_000)
   })
 

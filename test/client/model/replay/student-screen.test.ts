@@ -15,7 +15,7 @@ import { SeatView } from '#shared/seat/seat-view.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { start } from '#shared/sim/simulation.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import type { Level, SimMs } from '#shared/sim/model/types.ts'
 import { play } from '../../../shared/analysis/decisions.ts'
@@ -92,7 +92,7 @@ function live(
   const watched = pageOf(mission)
   const inputs = inputsOf(recording)
   const id = header.nodes[seat]
-  const sim: Simulation = start(
+  const sim: Simulation = startSimulation(
     {
       mission,
       faults,

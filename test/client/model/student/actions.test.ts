@@ -15,7 +15,7 @@ import { scenarios } from '#shared/missions/index.ts'
 import { election } from '#shared/missions/election/index.ts'
 import { parseFields } from '#shared/sim/model/fields.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { start } from '#shared/sim/simulation.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Level, Self } from '#shared/sim/model/types.ts'
@@ -28,7 +28,7 @@ const none: Picked = { letter: null, request: null, taken: null, last: null }
 /** Starts a round with a student at A and bots elsewhere. */
 function round(n: number, level: Level, sink: (fact: Fact) => void = () => {}): Simulation {
   const settings = settingsFor(mission, n, 5, 180_000, level, ['student', 'bot', 'bot', 'bot', 'bot'])
-  return start({ mission: mission, faults, sink }, n, settings)
+  return startSimulation({ mission: mission, faults, sink }, n, settings)
 }
 
 /** Builds node A's state with the given inbox. */
@@ -94,7 +94,7 @@ describe('buildActionPanel', () => {
           if (atMs === 61_000)
             sim.submit({ kind: 'fault', atMs, id: 'f', type: 'crash', params: { nodes: ['A'] }, durationMs: 10_000 })
           const node = sim.world.nodes[0]
-          if (node === undefined || !node.up) continue
+          if (node === undefined || !node.isUp) continue
           const self = structuredClone(sim.self(0))
           const desk = deskOf(mission, self, level, picked, null)
           picked = desk.picked
@@ -500,7 +500,7 @@ describe('buildStudentScene', () => {
 
 describe('crash prediction question', () => {
   test('asks for the one value whose durability differs', () => {
-    const plate = mission.view(selfWith([])).plate
+    const plate = mission.view(selfWith([])).statePanel
     expect(predictionOf(plate)).toEqual({ asks: 'gone', options: ['Term', 'Voted for', 'Timeout'], answer: 'Timeout' })
   })
   test('is null when all values have the same durability', () => {

@@ -4,14 +4,18 @@ import { faults } from '#shared/faults/index.ts'
 import { botSettings } from '#shared/recording/play-headless.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { start } from '#shared/sim/simulation.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
 import type { StageNode } from '#client/stage/scene.ts'
 
 const mission = scenarios['election'] as Mission
 
 test("a partitioned leader's peers fade and its lease ring runs down", () => {
   const plan = { seed: 5, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'none' } as const
-  const sim = start({ mission: mission, faults, sink: () => undefined }, plan.seed, botSettings(mission, plan))
+  const sim = startSimulation(
+    { mission: mission, faults, sink: () => undefined },
+    plan.seed,
+    botSettings(mission, plan),
+  )
   const seen = (seat: number): StageNode[] => {
     const self = sim.self(seat)
     return sceneOf(self.id, self.peers, mission.view(self), {

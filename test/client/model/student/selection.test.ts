@@ -10,7 +10,7 @@ import { actionOf } from '#shared/seat/action.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Level } from '#shared/sim/model/types.ts'
-import { start } from '#shared/sim/simulation.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
 import { draws } from '../../../draws.ts'
 import { latinKey } from '#client/model/student/digit-key.ts'
 import { engineMissions } from '../../../missions.ts'
@@ -23,7 +23,7 @@ const PRESSES = draws({ test: 250, soak: 10_000 })
 /** Seats a student at A among bots. `sent` collects their actions, and `render` builds the panel at a time. */
 function seated(mission: Mission, level: Level, seed: number) {
   const settings = settingsFor(mission, seed, 5, ROUND_MS, level, ['student', 'bot', 'bot', 'bot', 'bot'])
-  const sim = start({ mission, faults, sink: () => {} }, seed, settings)
+  const sim = startSimulation({ mission, faults, sink: () => {} }, seed, settings)
   const sent: Action[] = []
   const hands = makeHands({
     frozen: () => sim.world.nodes[0]?.pausedAtMs !== null,

@@ -9,7 +9,7 @@ import { faults } from '#shared/faults/index.ts'
 import { settingsFor } from '#shared/recording/header.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { start } from '#shared/sim/simulation.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Level, Self } from '#shared/sim/model/types.ts'
 import { engineMissions } from '../../../missions.ts'
 
@@ -25,7 +25,7 @@ function deskAt(
   change: (self: Self) => void = () => {},
 ): Desk {
   const mission = named(id)
-  const sim = start(
+  const sim = startSimulation(
     { mission, faults, sink() {} },
     7,
     settingsFor(mission, 7, 5, 300_000, level, ['student', 'bot', 'bot', 'bot', 'bot']),
@@ -236,7 +236,7 @@ describe('choice field with few options', () => {
   /** Returns A's state when a client asks which of two operations came first. */
   function stateWithOrderingRequest(): Self {
     const mission = named('logical-clocks')
-    const sim = start(
+    const sim = startSimulation(
       { mission, faults, sink() {} },
       7,
       settingsFor(mission, 7, 5, 300_000, 'L2', ['student', 'bot', 'bot', 'bot', 'bot']),
@@ -269,8 +269,8 @@ describe('choice field with few options', () => {
       ['Neither', 'they are concurrent', 0, true, 'concurrent'],
     ])
     // Each event is on its own line with its timestamp.
-    expect(ticket?.hold.split('\n').map(line => line.slice(0, line.indexOf(',')))).toEqual([first, second])
-    expect(ticket?.hold).toMatch(/: \d+ \[[\d ]+\]\n.*: \d+ \[[\d ]+\]$/)
+    expect(ticket?.waitReason.split('\n').map(line => line.slice(0, line.indexOf(',')))).toEqual([first, second])
+    expect(ticket?.waitReason).toMatch(/: \d+ \[[\d ]+\]\n.*: \d+ \[[\d ]+\]$/)
     const hot = deskOf(named('logical-clocks'), self, 'L2', { ...none, request: ticket?.request.n ?? null }, null)
     expect([4, 5, 6].map(number => keyAt(hot, number)?.action['relation'])).toEqual(['before', 'after', 'concurrent'])
   })

@@ -137,7 +137,7 @@ export const clockBump: Definition = {
           ...fault,
           clock: (params, node, turn) => {
             const effect = fault.clock?.(params, node, turn) ?? null
-            return effect === null ? null : { ...effect, returns: true }
+            return effect === null ? null : { ...effect, revertsOnEnd: true }
           },
         }),
       },
@@ -186,7 +186,7 @@ export const clockStrobe: Definition = {
           ...fault,
           clock: (params, node, turn) => {
             const effect = fault.clock?.(params, node, turn) ?? null
-            return effect === null ? null : { ...effect, returns: false }
+            return effect === null ? null : { ...effect, revertsOnEnd: false }
           },
         }),
       },

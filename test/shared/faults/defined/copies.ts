@@ -108,7 +108,7 @@ function damaged(registry: FaultRegistry): void {
     const fates = Array.from({ length: DRAWS }, (_, n) => wire.copies(`A>B note x #${n}`, n)[0]?.corrupted ?? null)
     ensureShare(fates.filter(one => one !== null).length, DRAWS, share / 100, `${share}% are damaged`)
     ensure(
-      fates.every(one => one === null || one.caught === (damage === CAUGHT)),
+      fates.every(one => one === null || one.detected === (damage === CAUGHT)),
       `damage is ${damage}`,
     )
   }

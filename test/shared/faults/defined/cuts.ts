@@ -51,7 +51,7 @@ const oneLinkOpen = (fault: Fault): Fault => ({
 const oneLinkMore = (fault: Fault): Fault => ({
   ...fault,
   link: (params, from, to, turn) =>
-    from === 'A' && to === 'B' ? { cut: true } : (fault.link?.(params, from, to, turn) ?? null),
+    from === 'A' && to === 'B' ? { partitioned: true } : (fault.link?.(params, from, to, turn) ?? null),
 })
 const backwards = (fault: Fault): Fault => ({
   ...fault,
@@ -136,7 +136,7 @@ export const bridge: Definition = {
           ...fault,
           link: (params, from, to, turn) =>
             nodesOf(params, 'side').includes(from) && to === params['bridge']
-              ? { cut: true }
+              ? { partitioned: true }
               : (fault.link?.(params, from, to, turn) ?? null),
         }),
         'that is not the one asked for': misled(params => ({
@@ -187,7 +187,7 @@ export const ring: Definition = {
         'turned into halves': fault => ({
           ...fault,
           link: (_params, from, to, { ids }) =>
-            ids.indexOf(from) < ids.length / 2 === ids.indexOf(to) < ids.length / 2 ? null : { cut: true },
+            ids.indexOf(from) < ids.length / 2 === ids.indexOf(to) < ids.length / 2 ? null : { partitioned: true },
         }),
       },
     },

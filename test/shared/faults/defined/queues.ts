@@ -1,5 +1,5 @@
 import type { FaultParams, FaultRegistry } from '#shared/sim/model/fault.ts'
-import { PARKED_MAX } from '#shared/sim/model/limits.ts'
+import { LINK_BUFFER_MAX } from '#shared/sim/model/limits.ts'
 import { bench } from '../../sim/probe.ts'
 import type { Bench } from '../../sim/probe.ts'
 import { altered, fromTo, misled } from './definition.ts'
@@ -168,14 +168,14 @@ export const reorder: Definition = {
     'who is overtaken, and by how many': {
       holds: overtaken,
       planted: {
-        'by one less': altered(({ overtaken: it }) =>
+        'by one less': altered(({ reorder: it }) =>
           it === undefined || it.gap === 1
-            ? { ...(it === undefined ? {} : { overtaken: it }) }
-            : { overtaken: { ...it, gap: it.gap - 1 } },
+            ? { ...(it === undefined ? {} : { reorder: it }) }
+            : { reorder: { ...it, gap: it.gap - 1 } },
         ),
         'by one more': misled(params => ({ ...params, gap: Number(params['gap']) + 1 })),
         'too seldom': misled(params => ({ ...params, share: Number(params['share']) * 0.9 })),
-        'by luck': altered(({ overtaken: it }) => ({
+        'by luck': altered(({ reorder: it }) => ({
           latency: { shape: 'constant', ms: 50 },
           latencyPpm: it?.ppm ?? 0,
         })),
@@ -228,17 +228,17 @@ function heldBack(registry: FaultRegistry): void {
 function tooMany(registry: FaultRegistry): void {
   const one = bench({ registry })
   one.fault(500, 'f', 'hold', { from: ['A'], to: ['B'] }, 30_000)
-  chat(one, PARKED_MAX + 9, 1_000, [1, 1], 'too many')
+  chat(one, LINK_BUFFER_MAX + 9, 1_000, [1, 1], 'too many')
   one.sim.runUntil(40_000)
   ensureEqual(
     one.of('lost').map(fact => [numberOf(fact.message), fact.reason]),
-    Array.from({ length: 9 }, (_, n) => [PARKED_MAX + n + 1, 'overflow']),
+    Array.from({ length: 9 }, (_, n) => [LINK_BUFFER_MAX + n + 1, 'overflow']),
     'what has no room is lost',
   )
-  ensureEqual(one.of('delivered').length, PARKED_MAX, 'the rest arrives')
+  ensureEqual(one.of('delivered').length, LINK_BUFFER_MAX, 'the rest arrives')
 }
 
-const dropped = altered(() => ({ cut: true }))
+const dropped = altered(() => ({ partitioned: true }))
 
 export const hold: Definition = {
   sample: { from: ['A', 'E'], to: ['B', 'E'] },

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { whereItShows } from '#shared/recording/play-headless.ts'
-import { clusterOf } from '#shared/sim/create.ts'
-import { integer } from '#shared/sim/model/fields.ts'
+import { clusterInfoOf } from '#shared/sim/create.ts'
+import { integerField } from '#shared/sim/model/fields.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { draws, seedsTo } from '../../../draws.ts'
 import { playWild } from '../../sim/wild.ts'
@@ -28,7 +28,7 @@ const withSmallCommitIndex = {
   ...mission,
   actions: {
     ...mission.actions,
-    commit: { ...mission.actions['commit'], fields: { index: integer('Entry', '', 1, 4, 1) } },
+    commit: { ...mission.actions['commit'], fields: { index: integerField('Entry', '', 1, 4, 1) } },
   },
 } as Mission
 
@@ -42,7 +42,7 @@ function randomActionRun(seed: number): RunFacts {
     faults: seed % 3 > 0,
     level: 'L3',
   })
-  return { facts, cluster: clusterOf(mission, { seed, settings }) }
+  return { facts, cluster: clusterInfoOf(mission, { seed, settings }) }
 }
 
 const violatedIn = (run: RunFacts): Set<string> => new Set(violations(run).map(({ claim: invariant }) => invariant))

@@ -8,16 +8,16 @@ import { faults } from '#shared/faults/index.ts'
 import { replicatedLog } from '#shared/missions/replicated-log/index.ts'
 import { answerTo, hasWon } from '#shared/missions/replicated-log/state.ts'
 import type { Append, Message, ReplicatedLog, Self } from '#shared/missions/replicated-log/types.ts'
-import { clusterOf } from '#shared/sim/create.ts'
+import { clusterInfoOf } from '#shared/sim/create.ts'
 import { MIN_RNG } from '#shared/sim/engine/dice.ts'
 import type { ClusterInfo } from '#shared/sim/model/claim.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
-import { durable } from '#shared/sim/model/fields.ts'
+import { durableField } from '#shared/sim/model/fields.ts'
 import type { Input, RecordedAction } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import type { Position } from '#shared/sim/model/shown/position.ts'
+import type { StartPosition } from '#shared/sim/model/shown/position.ts'
 import type { Json, NodeEvent, NodeId, Settings } from '#shared/sim/model/types.ts'
-import { start } from '#shared/sim/simulation.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import { mission } from './raft-mission.ts'
 
@@ -31,7 +31,7 @@ const { grant } = replicatedLog.actions
 /** The mission always persists a vote before it sends it. With `durable: false` this action skips the write. */
 const grantWithOptionalSync: typeof grant = {
   ...grant,
-  fields: { ...grant.fields, durable: durable() } as typeof grant.fields,
+  fields: { ...grant.fields, durable: durableField() } as typeof grant.fields,
   perform: (self, action, out) =>
     grant.perform(self, action, 'durable' in action && action.durable === false ? { ...out, sync: () => {} } : out),
 }
@@ -42,7 +42,7 @@ const figure7 = replicatedLog.positions!['figure-7']!
  * Figure 7 of the Raft paper leaves open which entries are committed. Here D still leads term 6, and knows that four of
  * the seven nodes have entry 9.
  */
-const figure7WithLeader: Position<ReplicatedLog> = {
+const figure7WithLeader: StartPosition<ReplicatedLog> = {
   ...figure7,
   state(id, fresh) {
     const { disk, memory } = figure7.state(id, fresh)
@@ -94,8 +94,12 @@ export class RaftScript {
       durationMs: DURATION_MS,
       ...(position === undefined ? {} : { position }),
     }
-    this.cluster = clusterOf(this.mission, { seed: 1, settings: this.settings })
-    this.#sim = start({ mission: this.mission, faults, sink: fact => this.facts.push(fact) }, 1, this.settings)
+    this.cluster = clusterInfoOf(this.mission, { seed: 1, settings: this.settings })
+    this.#sim = startSimulation(
+      { mission: this.mission, faults, sink: fact => this.facts.push(fact) },
+      1,
+      this.settings,
+    )
     this.wait(ACTION_MS)
   }
 

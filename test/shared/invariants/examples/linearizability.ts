@@ -1,16 +1,16 @@
 import { linearizable } from '#shared/invariants/replication/linearizable.ts'
 import type { HistorySpec } from '#shared/sim/model/scenario.ts'
-import type { Json, Shape } from '#shared/sim/model/types.ts'
+import type { Json, MissionTypes } from '#shared/sim/model/types.ts'
 import { example, instead } from '../example.ts'
 import type { Step } from '../stage.ts'
 
 type Asks = { f: string; key: string | null; arg: Json }
 /** Treats a scripted request as the call itself, and the reply to a read as its result. */
-const register: HistorySpec<Shape> = {
+const register: HistorySpec<MissionTypes> = {
   model: 'register',
   init: null,
   call: operation => (operation as unknown as { says: Asks | null }).says ?? { f: 'read', key: 'idle', arg: null },
-  answer: (operation, reply) => ({
+  response: (operation, reply) => ({
     status: 'ok',
     result: register.call(operation)?.f === 'write' ? undefined : (reply as unknown as { says: Json }).says,
   }),

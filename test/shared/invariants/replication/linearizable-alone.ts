@@ -6,12 +6,12 @@ import type { OnlineLimits } from '#shared/consistency/online/state.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { Json } from '#shared/sim/model/json.ts'
 import type { HistorySpec } from '#shared/sim/model/scenario.ts'
-import type { Shape } from '#shared/sim/model/types.ts'
+import type { MissionTypes } from '#shared/sim/model/types.ts'
 import type { Event } from '../../consistency/online/events.ts'
 import { judged, violationErrors } from '../contract.ts'
 import type { RunFacts } from '../stage.ts'
 
-interface Any extends Shape {
+interface Any extends MissionTypes {
   operation: { kind: 'any'; request: Pick<Operation, 'f' | 'key' | 'arg'> }
   reply: { kind: 'any'; response: Pick<Operation, 'status' | 'result'> }
 }
@@ -22,7 +22,7 @@ export function genericInvariant(type: string, init: Json, limits: OnlineLimits 
     model: type,
     init,
     call: ({ request }) => request,
-    answer: (_operation, { response }) => response,
+    response: (_operation, { response }) => response,
   }
   return linearizable(spec, {}, limits) as unknown as Invariant
 }

@@ -3,7 +3,7 @@ import type { Invariant } from '#shared/sim/model/claim.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import { cloneJson } from '#shared/sim/model/json.ts'
 import type { HistorySpec, Mission } from '#shared/sim/model/scenario.ts'
-import type { Json, Shape } from '#shared/sim/model/types.ts'
+import type { Json, MissionTypes } from '#shared/sim/model/types.ts'
 import type { Operation } from '#shared/consistency/history.ts'
 import { inTime } from '#shared/consistency/linearizable/order.ts'
 import { holds } from '#shared/consistency/linearizable/explain/anomalies.ts'
@@ -19,7 +19,7 @@ import type { Court } from '../../missions/court.ts'
 import { bench, probe } from '../../sim/probe.ts'
 import { draws } from '../../../draws.ts'
 
-interface Store extends Shape {
+interface Store extends MissionTypes {
   operation: { kind: 'put'; key: string; value: number } | { kind: 'get'; key: string }
   reply: { kind: 'stored' } | { kind: 'refused' } | { kind: 'unsure' } | { kind: 'value'; value: number }
 }
@@ -31,7 +31,7 @@ const spec: HistorySpec<Store> = {
     key: operation.key,
     arg: operation.kind === 'put' ? operation.value : null,
   }),
-  answer: (_operation, reply) => ({
+  response: (_operation, reply) => ({
     status: reply.kind === 'refused' ? 'fail' : reply.kind === 'unsure' ? 'info' : 'ok',
     result: reply.kind === 'value' ? reply.value : undefined,
   }),
@@ -235,7 +235,7 @@ describe('linearizable', () => {
 })
 
 describe('random client histories with minimal retention', () => {
-  interface Any extends Shape {
+  interface Any extends MissionTypes {
     operation: { kind: 'any'; request: Pick<Operation, 'f' | 'key' | 'arg'> }
     reply: { kind: 'any'; replied: Pick<Operation, 'status' | 'result'> }
   }
@@ -255,7 +255,7 @@ describe('random client histories with minimal retention', () => {
         model: type,
         init,
         call: ({ request }) => request,
-        answer: (_operation, { replied }) => replied,
+        response: (_operation, { replied }) => replied,
       }
       const one = linearizable(history, {}, { ...ONLINE_LIMITS, retained: 2 })
       const replied: { key: string; values: { readonly [name: string]: Json } }[] = []
@@ -327,7 +327,7 @@ describe('random client histories with minimal retention', () => {
  * locally. With `primary`, every request is redirected to A.
  */
 function copies(primary: boolean): Partial<Mission> {
-  const own: HistorySpec<Shape> = {
+  const own: HistorySpec<MissionTypes> = {
     model: 'register',
     init: 0,
     call: operation => ({
@@ -335,7 +335,7 @@ function copies(primary: boolean): Partial<Mission> {
       key: 'x',
       arg: (operation as unknown as { put: number }).put || null,
     }),
-    answer: (operation, reply) => ({
+    response: (operation, reply) => ({
       status: 'ok',
       result:
         (operation as unknown as { put: number }).put > 0 ? undefined : (reply as unknown as { value: number }).value,
@@ -370,7 +370,7 @@ function copies(primary: boolean): Partial<Mission> {
     workload: {
       ...base.workload,
       clientCount: () => 4,
-      gapMs: () => [500, 2_000],
+      thinkTimeMs: () => [500, 2_000],
       stickyPercent: 0,
       operation: (client, n, rng) =>
         ({ kind: 'ask', put: rng.between('put', String(n), 0, 1) * (100 * n + client) }) as unknown as {

@@ -45,7 +45,7 @@ export function solve(
   const { recording } = sit(mission, { ...exercise, seats: [seatIn(mission)], durationMs, slips })
   const { facts, digest } = replay(recording)
   const earned = watchEarned(mission, recording.header)
-  for (const fact of facts) earned.take(fact)
+  for (const fact of facts) earned.onFact(fact)
   const solution: Solution = {
     moves: movesIn(mission, recording),
     name: 'Ana Muñoz',

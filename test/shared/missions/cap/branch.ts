@@ -1,6 +1,6 @@
 import { cap } from '#shared/missions/cap/index.ts'
 import type { Action, Cap, Message, Operation, Reply, Request, Self } from '#shared/missions/cap/types.ts'
-import { timingsOf } from '#shared/sim/create.ts'
+import { initialTimings } from '#shared/sim/create.ts'
 import type { ActionSpec } from '#shared/sim/model/scenario.ts'
 import type { NodeId, Settings } from '#shared/sim/model/types.ts'
 
@@ -18,7 +18,7 @@ export interface Branch {
 
 export function branch(id: NodeId, chosen: Settings['chosen'] = {}): Branch {
   const peers = ['A', 'B', 'C'].filter(one => one !== id)
-  const timings = timingsOf(cap, 'L2', 3, chosen)
+  const timings = initialTimings(cap, 'L2', 3, chosen)
   const state = cap.state(id, peers, 0, timings, false, { between: () => 0 })
   const self: Self = { id, peers, clockMs: 0, inbox: [], requests: [], timings, ...state }
   const sent: Branch['sent'] = []

@@ -30,7 +30,7 @@ function earnedBy(way: Pick<RoundPlan, 'rules' | 'chosen'>): number[] {
   const nights = seedsTo(NIGHTS).map(seed => {
     const watches = Object.values(PRICES).map(chosen => watchEarned(mission, startOf({ seed, nodes: 5, chosen })))
     playRound(mission, { ...way, seed, nodes: 5, durationMs: NIGHT_MS, chaos: 'default' }, fact => {
-      for (const watch of watches) watch.take(fact)
+      for (const watch of watches) watch.onFact(fact)
     })
     return watches.map(watch => watch.result(NIGHT_MS).total)
   })
@@ -53,7 +53,7 @@ test('each answer costs its seat the price that was chosen, and silence costs mo
     { kind: 'expired', node: 'D' },
     { kind: 'breached', severity: 'severe', values: { node: 'A', debtor: 'E' } },
   ]
-  facts.forEach((fact, n) => watch.take({ before: [], because: [], ...fact, n } as unknown as Fact))
+  facts.forEach((fact, n) => watch.onFact({ before: [], because: [], ...fact, n } as unknown as Fact))
   expect(watch.result(1_000)).toMatchObject({ right: 2, degraded: 12, total: -17, seats: [1, -2, -4, -5, -7] })
 })
 

@@ -6,7 +6,7 @@ import { cap } from '#shared/missions/cap/index.ts'
 import type { Cap, Post } from '#shared/missions/cap/types.ts'
 import { CANVASES } from '#shared/sim/model/shown/drawing.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import type { Truth } from '#shared/sim/model/shown/screen.ts'
+import type { GlobalState } from '#shared/sim/model/shown/screen.ts'
 import { inSpanish } from '../in-spanish.ts'
 import { misfitsIn } from '../misfits.ts'
 import { branch, tellsNews } from './branch.ts'
@@ -45,12 +45,12 @@ test('while all may answer, the ticket and the end say “wait”; in a cut neit
   const [a, b, c] = all
   for (const peer of [b, c]) tellsNews(peer, a)
   const request = a.isAsked({ kind: 'balance' })
-  const said = (link: ReturnType<Truth['link']>) => {
-    const truth: Truth<Cap> = { nodes: all.map(({ self }) => ({ self, state: 'ok' })), link: () => link }
+  const said = (link: ReturnType<GlobalState['link']>) => {
+    const truth: GlobalState<Cap> = { nodes: all.map(({ self }) => ({ self, state: 'ok' })), link: () => link }
     return [
-      cap.describeRequest(a.self, request).hold,
-      cap.view(a.self).now,
-      cap.debrief?.review(a.self, { kind: 'say-so-far', request: request.n }, truth)?.was,
+      cap.describeRequest(a.self, request).waitReason,
+      cap.view(a.self).prompt,
+      cap.debrief?.review(a.self, { kind: 'say-so-far', request: request.n }, truth)?.actual,
     ]
   }
   a.does({ kind: 'ask-all', request: request.n })
@@ -72,10 +72,10 @@ test('“Borrow” goes to the richest peer, unless its news is late and that of
   c.does({ kind: 'deposit', request: c.isAsked({ kind: 'deposit', amount: 10 }).n })
   for (const peer of [b, c]) tellsNews(peer, a)
   a.isAsked({ kind: 'withdraw', amount: 25 })
-  expect(cap.view(a.self).aim).toBe('C')
+  expect(cap.view(a.self).defaultTarget).toBe('C')
   a.self.clockMs = 15_000
   tellsNews(b, a)
-  expect(cap.view(a.self).aim).toBe('B')
+  expect(cap.view(a.self).defaultTarget).toBe('B')
 })
 
 test('a reply that was held is seen below its post, though a newer thread comes with that', () => {

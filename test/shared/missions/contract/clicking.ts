@@ -54,7 +54,7 @@ export function clickAtRandom(mission: Mission, from: Seed, to: Seed): void {
                 (mission.settled ?? []).map(part => (fact.disk as { readonly [part: string]: unknown })[part]),
               )
             if (fact.kind !== 'acted') return
-            const { self, up } = sim.world.nodes[sim.ids.indexOf(fact.node)] ?? { self: null, up: false }
+            const { self, isUp: up } = sim.world.nodes[sim.ids.indexOf(fact.node)] ?? { self: null, isUp: false }
             if (self === null || !up) throw new Error(`${fact.node} acted and is not there`)
             mission.view(self)
             for (const message of self.inbox) mission.describeMessage(self, message)

@@ -31,7 +31,7 @@ function misfitsOf(mission: Mission, seed: number): string[] {
   })
   for (const nodes of [mission.nodes.min, mission.nodes.max]) {
     const { sim } = playRound(mission, { seed, nodes, durationMs: 90_000, rules: 'good', chaos: 'monkey' }, () => {})
-    for (const [seat, { up }] of sim.world.nodes.entries()) if (up) look(sim.self(seat))
+    for (const [seat, { isUp: up }] of sim.world.nodes.entries()) if (up) look(sim.self(seat))
   }
   return [...found].slice(0, 10)
 }

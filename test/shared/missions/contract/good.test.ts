@@ -21,7 +21,7 @@ describe.each(Object.entries(searchedMissions))('%s', (id, { misconceptions }) =
       return false
     }
     expect(
-      Object.keys(misconceptions).some(rules => misconceptions[rules]!.breaks.length > 0 && isFoundOut(rules)),
+      Object.keys(misconceptions).some(rules => misconceptions[rules]!.violates.length > 0 && isFoundOut(rules)),
     ).toBe(true)
   })
 })

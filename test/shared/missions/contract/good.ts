@@ -20,7 +20,7 @@ export function playGood(id: string, from: Seed, to: Seed, rules = 'good'): void
       expect.fail(`${violations.map(one => inWords(id, one)).join('\n')}\nRepeat: ${repeat(id, plan)}`)
     for (const [name, all] of values) all.push({ seed, value: metrics[name] ?? Infinity })
   }
-  for (const [name, { title, shares = [] }] of shared) {
+  for (const [name, { title, percentileBounds: shares = [] }] of shared) {
     for (const { percent, atMost } of shares) {
       const all = values.get(name) ?? []
       const late = all.filter(({ value }) => value > atMost)

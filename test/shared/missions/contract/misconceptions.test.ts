@@ -93,7 +93,7 @@ describe.each(Object.values(scenarios))('rounds of the misconceptions of $id', m
   test('every breach keeps the contract of claims', () => {
     expect(seen().invariants).toEqual([])
     expect([...seen().broken]).toEqual(
-      expect.arrayContaining(Object.values(mission.misconceptions).flatMap(({ breaks }) => breaks)),
+      expect.arrayContaining(Object.values(mission.misconceptions).flatMap(({ violates: breaks }) => breaks)),
     )
   })
 
@@ -157,7 +157,7 @@ test('stories made by hand are held to it too: a court throws when a witness alo
         if (++state.seen === 2) judge.reportViolation('twice', [fact.n], {})
       },
     },
-    trials: eachTries<string>({ crashed: ({ node }) => node }),
+    coverage: eachTries<string>({ crashed: ({ node }) => node }),
     sentence: () => 'A node crashed twice.',
   }
   const one = court(

@@ -50,7 +50,7 @@ export interface Outcome {
 
 /** Figures of a mission that state in how many rounds they keep within which bounds. */
 export function sharedMetrics(mission: Mission): [id: string, Metric][] {
-  return Object.entries(mission.metrics).filter(([, metric]) => (metric.shares ?? []).length > 0)
+  return Object.entries(mission.metrics).filter(([, metric]) => (metric.percentileBounds ?? []).length > 0)
 }
 
 /** Plays a round of bots under the eyes of physics. What goes wrong is thrown with the command that repeats it. */

@@ -8,7 +8,7 @@ import { scenarios } from '#shared/missions/index.ts'
 import { cloneJson } from '#shared/sim/model/json.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Self } from '#shared/sim/model/types.ts'
-import { start } from '#shared/sim/simulation.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
 import { thresholds } from '../../../missions.ts'
 
 /** What must hold on the screen of any mission, those to come included. */
@@ -32,7 +32,7 @@ interface Snapshot {
 function playSnapshots(mission: Mission): Snapshot[] {
   const snapshots: Snapshot[] = []
   const playedBy = ['student', 'bot', 'bot', 'bot', 'bot'] as const
-  const sim = start(
+  const sim = startSimulation(
     { mission: mission, faults, sink: () => undefined },
     11,
     settingsFor(mission, 11, NODES, ROUND_MS, 'L1', playedBy),
@@ -44,10 +44,10 @@ function playSnapshots(mission: Mission): Snapshot[] {
       sim.submit({ kind: 'fault', atMs, id: 'cut 2', type: 'partition', params: { side: ['B'] }, durationMs: 40_000 })
     sim.runUntil(atMs)
     for (const [seat, node] of sim.world.nodes.entries()) {
-      if (!node.up) continue
+      if (!node.isUp) continue
       const self = cloneJson(sim.self(seat))
       const desk = deskOf(mission, self, 'L1', none, null)
-      snapshots.push({ self, boots: `${seat} ${node.boots}`, desk, view: mission.view(self) })
+      snapshots.push({ self, boots: `${seat} ${node.restartCount}`, desk, view: mission.view(self) })
     }
   }
   return snapshots
@@ -107,7 +107,7 @@ describe.each(Object.entries(scenarios))('%s', (_, mission) => {
 
   test('what there is to look at lists nodes as a sentence does', () => {
     for (const { view } of snapshots) {
-      expect(view.now ?? '').not.toMatch(/\b[A-E] [A-E]\b/)
+      expect(view.prompt ?? '').not.toMatch(/\b[A-E] [A-E]\b/)
     }
   })
 
@@ -126,7 +126,7 @@ describe.each(Object.entries(scenarios))('%s', (_, mission) => {
         isBot: () => false,
       })
       for (const { id, lines } of nodes.filter(({ own }) => !own)) {
-        const { heardAtMs, patienceMs, aliveMs = patienceMs } = view.peers[id]!
+        const { lastHeardAtMs: heardAtMs, suspectAfterMs: patienceMs, aliveMs = patienceMs } = view.peers[id]!
         const before = heard.get(`${boots} ${id}`) ?? null
         expect(heardAtMs ?? -1).toBeGreaterThanOrEqual(before ?? -1)
         if (heardAtMs === null) continue

@@ -6,10 +6,10 @@ import { scenarios } from '#shared/missions/index.ts'
 import { saidAt } from '#shared/missions/said-at.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { FaultParams } from '#shared/sim/model/fault.ts'
-import { notAllowed, wrongDuration, wrongParams } from '#shared/sim/fault-check.ts'
+import { checkFaultAllowed, validateFaultDuration, validateFaultParams } from '#shared/sim/fault-check.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 import type { ActionSpec, Rule, Mission } from '#shared/sim/model/scenario.ts'
-import type { NodeEvent, Self, Shape } from '#shared/sim/model/types.ts'
+import type { NodeEvent, Self, MissionTypes } from '#shared/sim/model/types.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import { OPTIONS_MAX, OPTION_LENGTH_MAX } from '#shared/wire/question.ts'
 import { playWild } from '../../sim/wild.ts'
@@ -19,7 +19,9 @@ const words = (text: string): number => text.split(/\s+/).filter(word => word !=
 const isSentence = /^["A-Z].*[.!?]"?$/
 
 describe.each(Object.entries(scenarios))('%s', (id, mission) => {
-  const actions = Object.entries(mission.actions as { [kind: string]: ActionSpec<Shape, Shape['action']> })
+  const actions = Object.entries(
+    mission.actions as { [kind: string]: ActionSpec<MissionTypes, MissionTypes['action']> },
+  )
 
   test('is named by its key, and made for as many nodes as a room has', () => {
     expect(mission.id).toBe(id)
@@ -63,15 +65,15 @@ describe.each(Object.entries(scenarios))('%s', (id, mission) => {
     for (const invariant of Object.values(mission.invariants))
       for (const text of [invariant.statement, invariant.prevention]) expect(text).toMatch(isSentence)
     for (const rule of Object.values(mission.rules)) expect(saidAt(rule.sentence, mission, 'L2')).toMatch(isSentence)
-    for (const one of Object.values(mission.misconceptions)) expect(one.idea).toMatch(isSentence)
+    for (const one of Object.values(mission.misconceptions)) expect(one.statement).toMatch(isSentence)
   })
 
   test('names nothing that is not there: rules of levels, replaced rules, broken claims, missed figures, triggers, letters', () => {
     const kinds = Object.keys(mission.messages)
     for (const level of LEVELS) for (const rule of mission.levels[level]) expect(mission.rules).toHaveProperty([rule])
     for (const one of Object.values(mission.misconceptions)) {
-      for (const invariant of one.breaks) expect(mission.invariants).toHaveProperty([invariant])
-      expect(Object.keys(mission.metrics)).toContain(one.misses ?? Object.keys(mission.metrics)[0])
+      for (const invariant of one.violates) expect(mission.invariants).toHaveProperty([invariant])
+      expect(Object.keys(mission.metrics)).toContain(one.missesObjective ?? Object.keys(mission.metrics)[0])
     }
     for (const rule of Object.values(mission.rules)) {
       for (const trigger of rule.on)
@@ -84,7 +86,7 @@ describe.each(Object.entries(scenarios))('%s', (id, mission) => {
     }
     for (const [, spec] of actions) {
       for (const field of Object.values(spec.fields))
-        for (const kind of field.type === 'letter' ? field.of : []) expect(kinds).toContain(kind)
+        for (const kind of field.type === 'letter' ? field.kinds : []) expect(kinds).toContain(kind)
     }
   })
 
@@ -120,15 +122,15 @@ describe.each(Object.entries(scenarios))('%s', (id, mission) => {
       for (const planned of mission.chaos) {
         if (planned.do === 'halt') continue
         const input = inputOf(planned, 'plan', {
-          world: { nowMs: planned.atMs, faults: [], broken: {}, seed: 1 },
+          world: { nowMs: planned.atMs, faults: [], violations: {}, seed: 1 },
           ids,
           leader: 'B',
         })
         const fault = registry[input.type]
         if (fault === undefined) throw new Error(`there is no fault ${input.type}`)
-        expect(wrongParams(fault, input.params, ids)).toBeNull()
-        expect(wrongDuration(fault, input.durationMs)).toBeNull()
-        expect(notAllowed(fault, input.params as FaultParams, mission)).toBeNull()
+        expect(validateFaultParams(fault, input.params, ids)).toBeNull()
+        expect(validateFaultDuration(fault, input.durationMs)).toBeNull()
+        expect(checkFaultAllowed(fault, input.params as FaultParams, mission)).toBeNull()
         expect(Object.keys(mission.chaosLimits)).toContain(planned.type)
       }
     }
@@ -137,7 +139,7 @@ describe.each(Object.entries(scenarios))('%s', (id, mission) => {
   test('never shows more than six buttons at once, and each says what it does', () => {
     const buttons = (self: Self): string[] =>
       actions
-        .filter(([, spec]) => !('letter' in spec.fields) && !('request' in spec.fields) && spec.offered(self, null))
+        .filter(([, spec]) => !('letter' in spec.fields) && !('request' in spec.fields) && spec.isOffered(self, null))
         .map(([, spec]) => spec.label(self))
     let max = 0
     for (let seed = 1; seed <= draws({ test: 6, soak: 20 }); seed++) {
@@ -147,13 +149,13 @@ describe.each(Object.entries(scenarios))('%s', (id, mission) => {
         { nodes: mission.nodes.min, durationMs: 60_000, gapMsMax: 800, clicks: 'legal', faults: true, level: 'L0' },
         sim => fact => {
           const node = sim.world.nodes.find(one => one.self.id === fact.node)
-          if (node === undefined || !node.up) return
+          if (node === undefined || !node.isUp) return
           const labels = buttons(node.self)
           max = Math.max(max, labels.length)
           if (new Set(labels).size !== labels.length || labels.includes(''))
             throw new Error(`buttons of ${node.self.id}: ${labels.join(', ')}`)
           for (const message of node.self.inbox) {
-            const cards = actions.filter(([, spec]) => 'letter' in spec.fields && spec.offered(node.self, message))
+            const cards = actions.filter(([, spec]) => 'letter' in spec.fields && spec.isOffered(node.self, message))
             if (cards.length > 3)
               throw new Error(`too many choices on a card: ${cards.map(([kind]) => kind).join(', ')}`)
           }
@@ -166,7 +168,7 @@ describe.each(Object.entries(scenarios))('%s', (id, mission) => {
 
   test('what a bot that plays well decides is always a choice that a node which plays well could make', () => {
     let judged = 0
-    const watched = (rule: Rule<Shape>): Rule<Shape> =>
+    const watched = (rule: Rule<MissionTypes>): Rule<MissionTypes> =>
       rule.sort !== 'judgement'
         ? rule
         : {

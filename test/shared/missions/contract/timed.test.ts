@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest'
 import { rulesAt, saidAt } from '#shared/missions/said-at.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import type { Timed } from '#shared/sim/model/shown/screen.ts'
+import type { TimedText } from '#shared/sim/model/shown/screen.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import { inSpanish } from '../in-spanish.ts'
 
 /** A duration that somebody wrote down as a figure. */
 const written = /\d+ s\b/g
-const textsOf = ({ lesson, rules }: Mission): Timed[] => [
+const textsOf = ({ lesson, rules }: Mission): TimedText[] => [
   ...lesson.ruleCard.rules.flatMap(({ strong, rest }) => [strong, rest]),
   ...Object.values(rules).map(({ sentence }) => sentence),
 ]

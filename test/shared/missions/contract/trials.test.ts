@@ -128,7 +128,7 @@ describe.each(missions.map(one => [one.id, one] as const))('%s', (_id, mission) 
     }
     const invariants = Object.entries(mission.invariants).map(([id, invariant]) => [
       id,
-      { ...invariant, trials: { init: never, folds: { sent: never, acted: never }, open: never } },
+      { ...invariant, coverage: { init: never, folds: { sent: never, acted: never }, open: never } },
     ])
     const alone = leftBy({ ...mission, invariants: Object.fromEntries(invariants) as Mission['invariants'] })
     expect(alone.digest).toBe(digest)
@@ -141,14 +141,14 @@ describe.each(missions.map(one => [one.id, one] as const))('%s', (_id, mission) 
 
 describe('in as many nights is found', () => {
   test('a claim of which nobody says what tries it', () => {
-    const silent = withInvariant(election, 'quorum-to-lead', { trials: eachTries({}) })
+    const silent = withInvariant(election, 'quorum-to-lead', { coverage: eachTries({}) })
     expect(brokeUntried(silent).join()).toContain('quorum-to-lead: eager')
     expect(neverTried(silent)).toEqual(['quorum-to-lead'])
   })
   test('a claim that customers try who get no answer, and one that time tries', () => {
-    const asking = withInvariant(election, 'no-stale-serve', { trials: eachTries({ requested: ({ node }) => node }) })
+    const asking = withInvariant(election, 'no-stale-serve', { coverage: eachTries({ requested: ({ node }) => node }) })
     expect(keptAsleep(asking).join()).toContain('no-stale-serve: L2')
-    const ageing = withInvariant(election, 'one-vote', { trials: eachTries({ timer: ({ node }) => node }) })
+    const ageing = withInvariant(election, 'one-vote', { coverage: eachTries({ timer: ({ node }) => node }) })
     expect(keptAsleep(ageing).join()).toContain('one-vote: L2')
   })
   test('a claim that tells its trials as facts', () => {

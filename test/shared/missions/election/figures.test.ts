@@ -7,10 +7,10 @@ import type { Self } from '#shared/missions/election/types.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { ClusterInfo } from '#shared/sim/model/claim.ts'
 import { nodeIds } from '#shared/sim/create.ts'
-import type { Draft, Fact } from '#shared/sim/model/facts.ts'
+import type { FactDraft, Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Metric } from '#shared/sim/model/figure.ts'
-import { start } from '#shared/sim/simulation.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
 import { faults } from '#shared/faults/index.ts'
 
 const election = scenarios['election'] as Mission
@@ -24,7 +24,7 @@ const clusterOf = (nodes: number): ClusterInfo => ({
 function valueOf(metric: Metric, drafts: readonly [atMs: number, draft: object][], nowMs: number): number | null {
   const state = metric.init(clusterOf(3))
   drafts.forEach(([atMs, draft], n) =>
-    metric.fold(state, { ...(draft as Draft), before: [], because: [], n, atMs } as Fact),
+    metric.fold(state, { ...(draft as FactDraft), before: [], because: [], n, atMs } as Fact),
   )
   return metric.value(state, nowMs)
 }
@@ -57,7 +57,7 @@ const acked = (node: string, from: string, term: number, n = 1): object => ({
 describe('leaderless', () => {
   const timeWithout: Metric = {
     ...metrics.leaderless,
-    value: (state, nowMs) => metrics.leaderless.sums?.at(state, nowMs)['withoutMs'] ?? null,
+    value: (state, nowMs) => metrics.leaderless.totals?.at(state, nowMs)['withoutMs'] ?? null,
   }
 
   test('is a share of the time, from the first minute on', () => {
@@ -107,7 +107,7 @@ describe('leaderless', () => {
         () => {},
       )
       const state = metrics.leaderless.init(clusterOf(5))
-      const sim = start(
+      const sim = startSimulation(
         { mission: election, faults, sink: fact => metrics.leaderless.fold(state, fact) },
         seed,
         settings,
@@ -122,7 +122,7 @@ describe('leaderless', () => {
         sim.runUntil(atMs)
         // A node that stands still holds its lease all the same: it only cannot use it.
         const leased = sim.ids.some(
-          (_, seat) => sim.world.nodes[seat]?.up === true && holdsLease(sim.self(seat) as Self),
+          (_, seat) => sim.world.nodes[seat]?.isUp === true && holdsLease(sim.self(seat) as Self),
         )
         if (!leased) withoutMs += 100
       }

@@ -6,7 +6,7 @@ import { timeoutOf } from '#shared/missions/election/state.ts'
 import type { Self } from '#shared/missions/election/types.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { start } from '#shared/sim/simulation.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 
 const mission = scenarios['election'] as Mission
@@ -15,7 +15,7 @@ const mission = scenarios['election'] as Mission
 const nodesAfter = (happens: (sim: Simulation) => void): Self[] =>
   Array.from({ length: 100 }, (_, seed) => {
     const settings = settingsFor(mission, seed, 3, 300_000, 'L2', ['student', 'student', 'student'])
-    const sim = start({ mission, faults, sink: () => {} }, seed, settings)
+    const sim = startSimulation({ mission, faults, sink: () => {} }, seed, settings)
     happens(sim)
     return sim.self(0) as Self
   })
@@ -50,5 +50,5 @@ test('the short timeout ends with the first term, or the first leader that is he
 
 test('a form for the timeout begins at a value that may be set, however short the first one is', () => {
   for (const self of atStart())
-    expect(election.actions['set-timeout'].now?.(self, null)['timeoutMs']).toBeGreaterThanOrEqual(10_000)
+    expect(election.actions['set-timeout'].currentValues?.(self, null)['timeoutMs']).toBeGreaterThanOrEqual(10_000)
 })

@@ -11,7 +11,7 @@ import { nodeIds } from '#shared/sim/create.ts'
 import { MIN_RNG } from '#shared/sim/engine/dice.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { start } from '#shared/sim/simulation.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import type { NodeEvent } from '#shared/sim/model/types.ts'
 
@@ -183,7 +183,7 @@ describe('by hand', () => {
       customers: false,
       latency: { shape: 'constant' as const, ms: 2_000 },
     }
-    const sim = start({ mission: mission, faults, sink: fact => facts.push(fact) }, 1, settings)
+    const sim = startSimulation({ mission: mission, faults, sink: fact => facts.push(fact) }, 1, settings)
     return {
       sim,
       facts,
@@ -299,7 +299,7 @@ describe('rules that take over from a hand', () => {
       customers: false,
       latency: { shape: 'constant' as const, ms: 2_000 },
     }
-    const sim = start({ mission: mission, faults, sink: fact => facts.push(fact) }, 1, settings)
+    const sim = startSimulation({ mission: mission, faults, sink: fact => facts.push(fact) }, 1, settings)
     const led = (fromMs: number): string[] => [
       ...new Set(
         facts.flatMap(fact =>

@@ -12,11 +12,11 @@ import { exactlyOnce } from '#shared/missions/exactly-once/index.ts'
 import type { Message, Self } from '#shared/missions/exactly-once/types.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { actionOf } from '#shared/seat/action.ts'
-import { turnIn } from '#shared/sim/create.ts'
+import { specialSeatOf } from '#shared/sim/create.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Json } from '#shared/sim/model/types.ts'
-import { start } from '#shared/sim/simulation.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
 import { draws, seedsTo } from '../../../draws.ts'
 import { playedBy } from '../../analysis/nights.ts'
 
@@ -28,10 +28,10 @@ function shop({ byHand = false, scenario = mission, beliefs = {}, customers: cli
   const facts: Fact[] = []
   const lone: Mission = {
     ...scenario,
-    workload: { ...scenario.workload, clientCount: () => clients, gapMs: () => [1_000, 1_000] },
+    workload: { ...scenario.workload, clientCount: () => clients, thinkTimeMs: () => [1_000, 1_000] },
   }
   const settings = settingsFor(lone, 1, 3, ROUND_MS, 'L1', [byHand ? 'student' : 'bot', 'bot', 'bot'], beliefs)
-  const sim = start({ mission: lone, faults, sink: fact => facts.push(fact) }, 1, {
+  const sim = startSimulation({ mission: lone, faults, sink: fact => facts.push(fact) }, 1, {
     ...settings,
     turn: 0,
     latency: { shape: 'constant', ms: 2_000 },
@@ -145,9 +145,9 @@ describe('each role', () => {
     const scenario = playedBy(mission, way)
     for (const plan of nights.map(seed => night(seed, way in mission.misconceptions ? way : 'good'))) {
       const earned = watchEarned(scenario, startOf(plan))
-      playRound(scenario, plan, earned.take)
+      playRound(scenario, plan, earned.onFact)
       for (const [seat, points] of earned.result(ROUND_MS).seats.entries())
-        sum[seat === turnIn(startOf(plan)) ? 'bank' : 'tills'] += points
+        sum[seat === specialSeatOf(startOf(plan)) ? 'bank' : 'tills'] += points
     }
     return sum
   }
@@ -221,7 +221,7 @@ function headlinesOf(rules: string): string[] {
     { seed: 1, nodes: 5, durationMs: ROUND_MS, rules, chaos: 'default' },
     () => {},
   )
-  const sim = start({ mission: mission, faults, sink: () => {} }, 1, settings)
+  const sim = startSimulation({ mission: mission, faults, sink: () => {} }, 1, settings)
   const found = new Set<string>()
   for (let atMs = 0; atMs < ROUND_MS; atMs += 3_000) {
     while (inputs[0]!.atMs <= atMs) sim.submit(inputs.shift()!)

@@ -8,7 +8,7 @@ import type { Self } from '#shared/missions/exactly-once/types.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { actionOf } from '#shared/seat/action.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { start } from '#shared/sim/simulation.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
 import { seedsTo } from '../../../draws.ts'
 
 const mission = scenarios['exactly-once']!
@@ -18,10 +18,15 @@ const CANVAS = { width: 700, height: 260, isCompact: false }
 function till() {
   const scenario: Mission = {
     ...mission,
-    workload: { ...mission.workload, clientCount: () => 1, gapMs: () => [1_000, 1_000], contactNodes: () => ['B'] },
+    workload: {
+      ...mission.workload,
+      clientCount: () => 1,
+      thinkTimeMs: () => [1_000, 1_000],
+      contactNodes: () => ['B'],
+    },
   }
   const settings = settingsFor(scenario, 1, 3, 60_000, 'L2', ['bot', 'student', 'bot'])
-  const sim = start({ mission: scenario, faults, sink: () => {} }, 1, {
+  const sim = startSimulation({ mission: scenario, faults, sink: () => {} }, 1, {
     ...settings,
     turn: 0,
     latency: { shape: 'constant', ms: 2_000 },
@@ -72,8 +77,8 @@ test('two answers for one key are no double charge', () => {
 test('the ring names its purchase, and goes when the wait is over', () => {
   const { sim, at } = till()
   sim.submit({ kind: 'fault', atMs: 0, id: 'f', type: 'crash', params: { nodes: ['A'] }, durationMs: 30_000 })
-  expect(at(12_000)).toMatchObject({ ring: { label: 'your wait for c1-1 ends' }, now: null })
-  expect(at(14_000)).toMatchObject({ ring: null, now: 'c1-1: your wait of 12 s is over.' })
+  expect(at(12_000)).toMatchObject({ countdown: { label: 'your wait for c1-1 ends' }, prompt: null })
+  expect(at(14_000)).toMatchObject({ countdown: null, prompt: 'c1-1: your wait of 12 s is over.' })
 })
 
 test.each([

@@ -5,7 +5,7 @@ import { reportOf } from '#shared/report/index.ts'
 import { metrics } from '#shared/missions/heartbeat/figures.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { nodeIds } from '#shared/sim/create.ts'
-import type { Draft, Fact } from '#shared/sim/model/facts.ts'
+import type { FactDraft, Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Metric } from '#shared/sim/model/figure.ts'
 
@@ -16,7 +16,7 @@ const cluster = { nodes: nodeIds(3), timings: heartbeat.timings('L2'), majority:
 function valueOf(metric: Metric, drafts: readonly [atMs: number, draft: object][], nowMs: number): number | null {
   const state = metric.init(cluster)
   drafts.forEach(([atMs, draft], n) =>
-    metric.fold(state, { ...(draft as Draft), before: [], because: [], n, atMs } as Fact),
+    metric.fold(state, { ...(draft as FactDraft), before: [], because: [], n, atMs } as Fact),
   )
   return metric.value(state, nowMs)
 }

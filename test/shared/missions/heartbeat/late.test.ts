@@ -7,7 +7,7 @@ import type { ChaosPlan } from '#shared/chaos/plan.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
-import { start } from '#shared/sim/simulation.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
 import { court } from '../court.ts'
 import type { Court } from '../court.ts'
 
@@ -89,7 +89,7 @@ test('accuracy-returns counts no time in which the observer is slow, also while 
 describe('suspicion-earned', () => {
   test('does not blame a student whose node was paused, to whom all were silent: the click waits behind their heartbeats', () => {
     const kinds: string[] = []
-    const sim = start(
+    const sim = startSimulation(
       {
         mission: heartbeat,
         faults,

@@ -6,14 +6,14 @@ import { tunedMs } from '#shared/missions/heartbeat/state.ts'
 import type { Self } from '#shared/missions/heartbeat/types.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { start } from '#shared/sim/simulation.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
 import { deskOf } from '#client/model/student/actions.ts'
 
 const heartbeat = scenarios['heartbeat'] as Mission
 
 /** A cluster of three that nothing disturbs, after so long. */
 function calm(untilMs: number): { self: Self } {
-  const sim = start(
+  const sim = startSimulation(
     { mission: heartbeat, faults, sink: () => undefined },
     3,
     botSettings(heartbeat, { seed: 3, nodes: 3, durationMs: 300_000, rules: 'good', chaos: 'none' }),
@@ -71,7 +71,7 @@ test('a suspicion within 12 s of a heartbeat is warned of at L1, and can be made
 })
 
 test('what was heard before a suspicion says nothing against it; the next heartbeat does', () => {
-  const sim = start(
+  const sim = startSimulation(
     { mission: heartbeat, faults, sink: () => undefined },
     3,
     settingsFor(heartbeat, 3, 3, 300_000, 'L1', ['student', 'bot', 'bot']),

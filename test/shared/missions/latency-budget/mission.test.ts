@@ -12,8 +12,8 @@ import { CLOSED_MS, PERIOD_MS } from '#shared/missions/latency-budget/timings.ts
 import { PARTS } from '#shared/missions/latency-budget/types.ts'
 import type { Action, Message, Reply, Self } from '#shared/missions/latency-budget/types.ts'
 import { nodeIds } from '#shared/sim/create.ts'
-import type { ActionSpec, Out } from '#shared/sim/model/scenario.ts'
-import type { NodeId, Shape } from '#shared/sim/model/types.ts'
+import type { ActionSpec, Effects } from '#shared/sim/model/scenario.ts'
+import type { NodeId, MissionTypes } from '#shared/sim/model/types.ts'
 import { seedsTo } from '../../../draws.ts'
 import { play } from '../../analysis/decisions.ts'
 
@@ -40,13 +40,13 @@ function nodeAt(clockMs: number) {
   const out = {
     send: (to: NodeId, { kind, part }: Message) => said.push(`${kind} ${part} ${to}`),
     reply: (_request: unknown, reply: Reply) => replies.push(reply),
-  } as unknown as Out<Shape>
+  } as unknown as Effects<MissionTypes>
   return {
     self,
     replies,
     /** What is sent by it, or why it is refused. */
     does(action: Action): string[] | string {
-      const spec = mission.actions[action.kind] as ActionSpec<Shape, Action>
+      const spec = mission.actions[action.kind] as ActionSpec<MissionTypes, Action>
       const refusal = spec.refusal?.(self, action) ?? null
       if (refusal !== null) return refusal.code
       spec.perform(self, action, out)
@@ -121,7 +121,7 @@ describe('a page', () => {
 
   test('leaves the keys to other customers until a part is late', () => {
     const { self, does } = nodeAt(0)
-    const isEarlyAt = (clockMs: number) => mission.describeRequest({ ...self, clockMs }, self.requests[0]!).early
+    const isEarlyAt = (clockMs: number) => mission.describeRequest({ ...self, clockMs }, self.requests[0]!).isEarly
     expect(isEarlyAt(0)).toBe(false)
     does({ kind: 'ask', request: 1 })
     expect([11_999, 12_000].map(isEarlyAt)).toEqual([true, false])
@@ -180,7 +180,7 @@ describe('the screen', () => {
 
   test('tells a page that was just answered from the same page for the next customer', () => {
     const { self, does } = nodeAt(0)
-    const holdOf = (): string => mission.describeRequest(self, self.requests[0]!).hold
+    const holdOf = (): string => mission.describeRequest(self, self.requests[0]!).waitReason
     expect(holdOf()).toBe('Nobody was asked yet.')
     does({ kind: 'degrade', request: 1 })
     self.requests[0] = { ...self.requests[0]!, n: 2 }
@@ -191,7 +191,7 @@ describe('the screen', () => {
     const { self, does, hears } = nodeAt(0)
     const truth = { nodes: [], link: () => 'open' as const }
     const toldAt = (clockMs: number) =>
-      mission.debrief?.review({ ...self, clockMs }, { kind: 'whole', request: 1 }, truth)?.was
+      mission.debrief?.review({ ...self, clockMs }, { kind: 'whole', request: 1 }, truth)?.actual
     does({ kind: 'ask', request: 1 })
     self.clockMs = 9_000
     for (const part of PARTS) hears(holdersOf(self, 40, part)[0], 'part', part)
@@ -205,7 +205,7 @@ describe('the screen', () => {
 describe('wrong ideas', () => {
   test.each(Object.entries(mission.misconceptions))(
     '%s breaks what it is known for, and nothing else',
-    (rules, { breaks }) => {
+    (rules, { violates: breaks }) => {
       const broken = new Set<string>()
       for (const seed of seedsTo(6))
         playRound(mission, { seed, nodes: 5, durationMs: 300_000, rules, chaos: 'monkey' }, fact => {

@@ -20,7 +20,7 @@ import { BUDGET_MS, wellSet } from '#shared/missions/latency-budget/timings.ts'
 import { CANVASES } from '#shared/sim/model/shown/drawing.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { start } from '#shared/sim/simulation.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
 import { seedsTo } from '../../../draws.ts'
 import { play } from '../../analysis/decisions.ts'
 import { inSpanish } from '../in-spanish.ts'
@@ -41,7 +41,7 @@ const planOf = (minutes: number): RoundPlan => ({
 function cluster() {
   const settings = settingsFor(mission, 1, 5, 120 * MINUTE_MS, 'L3', Array(5).fill('student'))
   const watch = watchMetrics(mission, { seed: 1, settings })
-  const sim = start({ mission: mission, faults, sink: fact => watch.take(fact) }, 1, settings)
+  const sim = startSimulation({ mission: mission, faults, sink: fact => watch.take(fact) }, 1, settings)
   return {
     sim,
     p99Ms: () => watch.at(sim.world.nowMs).values['p99'],
@@ -63,7 +63,7 @@ describe('settings', () => {
       const [metrics, earned] = [watchMetrics(tuned, startOf(plan)), watchEarned(tuned, startOf(plan))]
       playRound(tuned, plan, fact => {
         metrics.take(fact)
-        earned.take(fact)
+        earned.onFact(fact)
       })
       const { p99, asks } = metrics.at(plan.durationMs).values
       const { total } = earned.result(plan.durationMs)
@@ -78,7 +78,7 @@ describe('settings', () => {
   test('par is played well set: a cluster that touches nothing ends far below it', () => {
     const replayed = replay(recordRound(mission, planOf(10)))
     const earned = watchEarned(mission, replayed.recording.header)
-    for (const fact of replayed.facts) earned.take(fact)
+    for (const fact of replayed.facts) earned.onFact(fact)
     expect(earned.result(replayed.endMs).total).toBeLessThan(0.85 * parRounds(originOf(mission, replayed, 0))(1).total)
   })
 
@@ -159,7 +159,7 @@ describe('the histogram', () => {
   test('settings that were left stand in a table with their p99, but not those that were only passed', () => {
     const { after, sets } = cluster()
     const rowsOf = (tail: Tail) => {
-      const panel = mission.chart!.tried(tail)
+      const panel = mission.chart!.historyPanel(tail)
       return panel.kind === 'table' ? panel.rows.map(({ cells }) => cells.join(' ')) : null
     }
     const first = after(8 * MINUTE_MS)

@@ -9,12 +9,12 @@ import { scenarios } from '#shared/missions/index.ts'
 import { COUNT_START, cast } from '#shared/missions/lease/state.ts'
 import type { Message, Self } from '#shared/missions/lease/types.ts'
 import { actionOf } from '#shared/seat/action.ts'
-import { nodeIds, turnIn } from '#shared/sim/create.ts'
+import { nodeIds, specialSeatOf } from '#shared/sim/create.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { CANVASES } from '#shared/sim/model/shown/drawing.ts'
 import type { Json } from '#shared/sim/model/types.ts'
-import { start } from '#shared/sim/simulation.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
 import { draws, seedsTo } from '../../../draws.ts'
 import { sit } from '../../reveal/students.ts'
 
@@ -27,7 +27,12 @@ function office(students: readonly string[]) {
   const facts: Fact[] = []
   const scenario: Mission = {
     ...mission,
-    workload: { ...mission.workload, clientCount: () => 6, gapMs: () => [1_000, 1_000], firstByMs: () => null },
+    workload: {
+      ...mission.workload,
+      clientCount: () => 6,
+      thinkTimeMs: () => [1_000, 1_000],
+      firstRequestByMs: () => null,
+    },
   }
   const playedBy = IDS.map(id => (students.includes(id) ? ('student' as const) : ('bot' as const)))
   const settings = {
@@ -39,9 +44,9 @@ function office(students: readonly string[]) {
   const earned = watchEarned(scenario, { seed: 1, settings })
   const sink = (fact: Fact): void => {
     facts.push(fact)
-    earned.take(fact)
+    earned.onFact(fact)
   }
-  const sim = start({ mission: scenario, faults, sink }, 1, settings)
+  const sim = startSimulation({ mission: scenario, faults, sink }, 1, settings)
   const self = (id: string) => sim.self(IDS.indexOf(id)) as Self
   const wait = (ms: number): void => sim.runUntil(sim.world.nowMs + ms)
   const keys = (id: string) => {
@@ -293,7 +298,7 @@ test('as the turn goes round each seat has the lock and the file once, and each 
 
 test('the plan puts a lone student to sleep at work, and brings the file a write that is too old', () => {
   for (const seed of seedsTo(draws({ test: 3, soak: 100 }))) {
-    const seat = (turnIn({ seed, settings: { nodes: 5, level: 'L2' } }) + 1) % 5
+    const seat = (specialSeatOf({ seed, settings: { nodes: 5, level: 'L2' } }) + 1) % 5
     const seen = new Set<string>()
     sit(mission, {
       seed,

@@ -12,7 +12,7 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { RecordedAction } from '#shared/sim/model/inputs.ts'
 import { toGlobalMessageId } from '#shared/sim/engine/inbox.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { start } from '#shared/sim/simulation.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
 import { chanceOf } from '../../sim/wild.ts'
 import type { Chance } from '../../sim/wild.ts'
 import { offers, refusal, warning } from './laid.ts'
@@ -110,7 +110,7 @@ export function playByHand(seed: Seed, mission = scenarios['logical-clocks'] as 
   let typed = 0
   const leaders = watchLeaders(mission)
   const sink = (fact: Fact): void => {
-    leaders.take(fact)
+    leaders.onFact(fact)
     observer.take(fact)
     if (fact.node !== sim.ids[seat] || pending === null) return
     if (fact.kind === 'acted' && fact.rule === null) {
@@ -122,7 +122,7 @@ export function playByHand(seed: Seed, mission = scenarios['logical-clocks'] as 
       pending = null
     }
   }
-  const sim = start({ mission, faults, sink }, seed, settings)
+  const sim = startSimulation({ mission, faults, sink }, seed, settings)
   const observer = watch(sim.ids)
   const plan = new RunningPlan(
     stepsOf(mission, {
@@ -142,7 +142,7 @@ export function playByHand(seed: Seed, mission = scenarios['logical-clocks'] as 
       sim.submit(input)
       plan.took(input)
     }
-    if (!node.up || node.pausedAtMs !== null || pending !== null) continue
+    if (!node.isUp || node.pausedAtMs !== null || pending !== null) continue
     const self = sim.self(seat) as unknown as Self
     const move = nextMove(
       self,

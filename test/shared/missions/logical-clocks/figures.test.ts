@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { metrics } from '#shared/missions/logical-clocks/figures.ts'
 import { logicalClocks } from '#shared/missions/logical-clocks/index.ts'
 import { nodeIds } from '#shared/sim/create.ts'
-import type { Draft, Fact } from '#shared/sim/model/facts.ts'
+import type { FactDraft, Fact } from '#shared/sim/model/facts.ts'
 import type { Metric } from '#shared/sim/model/figure.ts'
 import { entry } from './laid.ts'
 
@@ -12,7 +12,7 @@ const cluster = { nodes: nodeIds(3), timings: logicalClocks.timings('L2'), major
 function valueOf(metric: Metric, drafts: readonly [atMs: number, draft: object][], nowMs: number): number | null {
   const state = metric.init(cluster)
   drafts.forEach(([atMs, draft], n) =>
-    metric.fold(state, { ...(draft as Draft), before: [], because: [], n, atMs } as Fact),
+    metric.fold(state, { ...(draft as FactDraft), before: [], because: [], n, atMs } as Fact),
   )
   return metric.value(state, nowMs)
 }

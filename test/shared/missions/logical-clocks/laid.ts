@@ -10,9 +10,9 @@ import type {
   Stamp,
 } from '#shared/missions/logical-clocks/types.ts'
 import { MIN_RNG } from '#shared/sim/engine/dice.ts'
-import type { ActionSpec, Out } from '#shared/sim/model/scenario.ts'
+import type { ActionSpec, Effects } from '#shared/sim/model/scenario.ts'
 import { NODE_IDS } from '#shared/sim/model/types.ts'
-import type { InboxMessage, NodeEvent, OpenRequest } from '#shared/sim/model/types.ts'
+import type { InboxMessage, NodeEvent, PendingRequest } from '#shared/sim/model/types.ts'
 
 /** Nodes of this mission as a test lays them out, and what comes of their actions. */
 
@@ -52,13 +52,13 @@ export const got = (n: number, from: string, name: string): InboxMessage<Message
 export const place = (
   n: number,
   after: Extract<Operation, { kind: 'place' }>['after'] = null,
-): OpenRequest<Operation> => ({
+): PendingRequest<Operation> => ({
   n,
   operation: { kind: 'place', verb: 'pay', order: 2, after },
   atMs: 90_000,
   deadlineAtMs: 130_000,
 })
-export const compare = (n: number): OpenRequest<Operation> => ({
+export const compare = (n: number): PendingRequest<Operation> => ({
   n,
   operation: { kind: 'compare' },
   atMs: 90_000,
@@ -100,7 +100,7 @@ const specOf = (action: Action): ActionSpec<LogicalClocks, Action> =>
 /** Performs an action, whatever its refusal says. */
 export function perform(self: Self, action: Action): Done[] {
   const done: Done[] = []
-  const out: Out<LogicalClocks> = {
+  const out: Effects<LogicalClocks> = {
     send: (to, message) => {
       done.push([to, message])
     },
@@ -126,11 +126,11 @@ export const warning = (self: Self, action: Action): string | null => specOf(act
 export const filled = (
   self: Self,
   kind: Action['kind'],
-  on: InboxMessage<Message> | OpenRequest<Operation>,
-): object | undefined => specOf({ kind } as Action).fill?.(self, on)
+  on: InboxMessage<Message> | PendingRequest<Operation>,
+): object | undefined => specOf({ kind } as Action).autofill?.(self, on)
 /** Kinds of actions that a card, a request or (null) the dock offers. */
-export const offers = (self: Self, on: InboxMessage<Message> | OpenRequest<Operation> | null): string[] =>
-  Object.keys(logicalClocks.actions).filter(kind => specOf({ kind } as Action).offered(self, on))
+export const offers = (self: Self, on: InboxMessage<Message> | PendingRequest<Operation> | null): string[] =>
+  Object.keys(logicalClocks.actions).filter(kind => specOf({ kind } as Action).isOffered(self, on))
 
 /** What a rule decides at an event; null if it is not its turn. */
 export function decides(

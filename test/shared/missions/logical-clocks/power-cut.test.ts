@@ -7,7 +7,7 @@ import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { ChaosPlan } from '#shared/chaos/plan.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import { notAllowed, wrongStart } from '#shared/sim/fault-check.ts'
+import { checkFaultAllowed, validateFaultStart } from '#shared/sim/fault-check.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 
@@ -32,16 +32,16 @@ test('power cuts make bots that play well break clock-condition, so neither a pe
       if (fact.kind === 'breached') broken.add(fact.claim)
     })
   expect(broken).toContain('clock-condition')
-  expect(wrongStart(faults['power-cut'], all, 2_000, all.nodes, mission)).toEqual(refusal)
+  expect(validateFaultStart(faults['power-cut'], all, 2_000, all.nodes, mission)).toEqual(refusal)
   expect(refusalOf(faults['power-cut'], all, all.nodes, mission)).toBe(words)
   expect(readPlan(plan, { mission })).toEqual({
     ok: false,
     error: { code: 'refused', path: 'steps[0].type', refusal },
   })
   for (const type of ['crash', 'restart'] as const)
-    expect(wrongStart(faults[type], all, 2_000, all.nodes, mission)).toBeNull()
+    expect(validateFaultStart(faults[type], all, 2_000, all.nodes, mission)).toBeNull()
   expect(
-    Object.keys(scenarios).filter(id => notAllowed(faults['power-cut'], all, scenarios[id] as Mission) !== null),
+    Object.keys(scenarios).filter(id => checkFaultAllowed(faults['power-cut'], all, scenarios[id] as Mission) !== null),
   ).toEqual(['logical-clocks'])
 })
 

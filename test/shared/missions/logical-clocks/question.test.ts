@@ -12,7 +12,7 @@ test('"which came first?" keeps its two operations while the book grows', () => 
     onFact({ atMs }, sim) {
       const self = sim.self(0)
       const request = self.requests.find(({ operation }) => operation.kind === 'compare')
-      if (request === undefined || atMs < 30_000 || sim.world.nodes[0]?.up !== true) return
+      if (request === undefined || atMs < 30_000 || sim.world.nodes[0]?.isUp !== true) return
       const seen = asked.get(request.n) ?? { commands: new Set(), books: new Set() }
       seen.commands.add(mission.describeRequest(self, request).command)
       seen.books.add(mission.view(self).role)

@@ -6,7 +6,7 @@ import { settingsFor } from '#shared/recording/header.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { actionOf } from '#shared/seat/action.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import { start } from '#shared/sim/simulation.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
 
 const mission = scenarios['logical-clocks']!
 /** With more customers than L1 has, so that several keys wait at once. */
@@ -19,7 +19,7 @@ test.each([0, 4_000])(
     let clicks = 0
     for (let seed = 1; seed <= 10; seed++) {
       const facts: Fact[] = []
-      const sim = start(
+      const sim = startSimulation(
         {
           mission: scenario,
           faults,

@@ -6,13 +6,13 @@ import type { Action, LogicalClocks, Message, Operation, Reply, Self } from '#sh
 import { scenarios } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { MIN_RNG } from '#shared/sim/engine/dice.ts'
-import type { InboxMessage, NodeEvent, OpenRequest } from '#shared/sim/model/types.ts'
+import type { InboxMessage, NodeEvent, PendingRequest } from '#shared/sim/model/types.ts'
 import { compare, decides, entry, got, node, op, perform, place } from './laid.ts'
 
 /** When a node that plays well acts, what it chooses, and which choices the judge of decisions lets pass. */
 type Event = NodeEvent<LogicalClocks>
 const came = (message: InboxMessage<Message>): Event => ({ on: 'message', letter: message })
-const asked = (request: OpenRequest<Operation>): Event => ({ on: 'request', request })
+const asked = (request: PendingRequest<Operation>): Event => ({ on: 'request', request })
 const rang = (name: string): Event => ({ on: 'alarm', name, dueMs: 100_000 })
 
 const A1 = entry('A1', [1, 1, 0, 0])
@@ -42,7 +42,7 @@ describe('a bot', () => {
 
   test('lets a customer wait for what it builds on, and files it then with a stamp above what it brought', () => {
     const self = node({ requests: [place(1, before), place(2)] })
-    const [waits, free] = self.requests as [OpenRequest<Operation>, OpenRequest<Operation>]
+    const [waits, free] = self.requests as [PendingRequest<Operation>, PendingRequest<Operation>]
     expect(decides(self, 'stamp', asked(waits))).toBeNull()
     expect(decides(self, 'stamp', asked(free))).toEqual([{ kind: 'stamp', request: 2, stamp: [1, 1, 0, 0] }])
     self.disk = { ...self.disk, stamp: [3, 1, 1, 0], log: [B1] }

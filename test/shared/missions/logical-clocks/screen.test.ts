@@ -16,7 +16,7 @@ const before = { name: 'B1', stamp: B1.stamp }
 
 describe('the page', () => {
   test('has the clock, the orders and what is not everywhere on its plate, and all of it is on disk', () => {
-    const { plate, role } = logicalClocks.view(
+    const { statePanel: plate, role } = logicalClocks.view(
       node({ stamp: [5, 2, 4, 0], log: [A1, B1], outbox: [{ name: 'A1', acks: ['B'] }] }),
     )
     expect(role).toBe('2 in the book')
@@ -61,7 +61,7 @@ describe('the page', () => {
   })
 
   test('says of each peer what it may lack, and when an own operation is sent again', () => {
-    const { peers, ring } = logicalClocks.view(
+    const { peers, countdown: ring } = logicalClocks.view(
       node({
         log: [A1],
         outbox: [
@@ -72,18 +72,18 @@ describe('the page', () => {
       }),
     )
     expect([peers['B'], peers['C']]).toMatchObject([
-      { note: 'may lack 1', belief: 'alive', heardAtMs: 90_000 },
-      { note: 'may lack 2', belief: 'silent', heardAtMs: null },
+      { note: 'may lack 1', belief: 'alive', lastHeardAtMs: 90_000 },
+      { note: 'may lack 2', belief: 'silent', lastHeardAtMs: null },
     ])
     expect(ring).toEqual({ label: 'send again', fromMs: 99_000, dueMs: 107_000 })
-    expect(logicalClocks.view(node())).toMatchObject({ role: 'an empty book', ring: null, now: null })
+    expect(logicalClocks.view(node())).toMatchObject({ role: 'an empty book', countdown: null, prompt: null })
   })
 
   test('counts what can be applied, not what is there already, was answered, or has to be held back', () => {
     const inbox = [op(1, 'B', B1), op(2, 'C', C1), op(3, 'C', entry('C2', [9, 0, 4, 4]), { handled: true })]
-    expect(logicalClocks.view(node({ inbox })).now).toBe('1 operation waits to be applied.')
-    expect(logicalClocks.view(node({ inbox, log: [B1] })).now).toBe('1 operation waits to be applied.')
-    expect(logicalClocks.view(node({ inbox: inbox.slice(1) })).now).toMatch(/^You hold back 1 operation: /)
+    expect(logicalClocks.view(node({ inbox })).prompt).toBe('1 operation waits to be applied.')
+    expect(logicalClocks.view(node({ inbox, log: [B1] })).prompt).toBe('1 operation waits to be applied.')
+    expect(logicalClocks.view(node({ inbox: inbox.slice(1) })).prompt).toMatch(/^You hold back 1 operation: /)
   })
 })
 

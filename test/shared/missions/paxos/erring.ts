@@ -32,6 +32,6 @@ export function playedFrom(mission: Mission, position: string, seed: number) {
   const watch = mission.positions![position]!.closing.watch()
   const onFact = (fact: Fact): void => void facts.push(fact)
   const { recording } = sit(mission, { seed, seats: [0], position, durationMs: 120_000, keyS: [2, 12], onFact })
-  for (const fact of facts) watch.take(fact)
-  return { recording, facts, ending: watch.ending() }
+  for (const fact of facts) watch.onFact(fact)
+  return { recording, facts, ending: watch.outcome() }
 }

@@ -14,7 +14,7 @@ import { MIN_RNG } from '#shared/sim/engine/dice.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { ActionSpec, Mission } from '#shared/sim/model/scenario.ts'
 import { CANVASES } from '#shared/sim/model/shown/drawing.ts'
-import { start } from '#shared/sim/simulation.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
 import { draws, seedsTo } from '../../../draws.ts'
 import { sit } from '../../reveal/students.ts'
 
@@ -97,13 +97,13 @@ test('a ticket says to wait, then who beat it, and whether its customer outlasts
   const { self, gets } = proposer()
   const no = (from: string) => gets(from, { kind: 'no', to: 'prepare', flight, number: 13, promised: 25 })
   for (const from of 'AB') no(from)
-  expect(ticketOf(self)).toMatchObject({ hold: expect.stringMatching(/Wait for 3.$/), early: true })
-  expect(paxos.view(self).ring?.label).toBe('your try for flight 7 ends')
+  expect(ticketOf(self)).toMatchObject({ waitReason: expect.stringMatching(/Wait for 3.$/), isEarly: true })
+  expect(paxos.view(self).countdown?.label).toBe('your try for flight 7 ends')
   no('D')
-  expect(ticketOf(self).hold).toBe('25 beat your 13. Rest, so that your rival can finish.')
-  expect(paxos.view(self).ring?.label).toBe('your rest for flight 7 ends')
+  expect(ticketOf(self).waitReason).toBe('25 beat your 13. Rest, so that your rival can finish.')
+  expect(paxos.view(self).countdown?.label).toBe('your rest for flight 7 ends')
   self.requests[0]!.deadlineAtMs = 16_000
-  expect(ticketOf(self).hold).toContain('even if this customer leaves')
+  expect(ticketOf(self).waitReason).toContain('even if this customer leaves')
 })
 
 test('the drawing is of the letter in hand, unless a customer has something to decide', () => {
@@ -172,7 +172,7 @@ test('no number is used twice, though the power fails everywhere again and again
   const sink = (fact: Fact): void => {
     if (fact.kind === 'sent' && fact.body.kind === 'prepare') numbers.push((fact.body as Message).number)
   }
-  const sim = start({ mission: oneFlight, faults, sink }, 1, {
+  const sim = startSimulation({ mission: oneFlight, faults, sink }, 1, {
     ...settingsFor(oneFlight, 1, 3, 200_000, 'L2', ['bot', 'bot', 'bot']),
     // No prepare arrives: only its own disk tells a node which numbers it has used.
     latency: { shape: 'constant', ms: 60_000 },

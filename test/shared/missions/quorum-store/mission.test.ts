@@ -8,8 +8,8 @@ import type { Coordination, Copy, QuorumStore, Self } from '#shared/missions/quo
 import { english } from '#shared/missions/quorum-store/words/en.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
-import type { Out, Mission } from '#shared/sim/model/scenario.ts'
-import { timingsOf } from '#shared/sim/create.ts'
+import type { Effects, Mission } from '#shared/sim/model/scenario.ts'
+import { initialTimings } from '#shared/sim/create.ts'
 
 const store = scenarios['quorum-store'] as Mission
 const cut: RoundPlan['chaos'] = {
@@ -106,7 +106,7 @@ describe('a coordinator', () => {
     id: 'A',
     peers: ['B', 'C', 'D', 'E'],
     clockMs: 50_000,
-    timings: timingsOf(store, 'L2', 5),
+    timings: initialTimings(store, 'L2', 5),
     disk: { copies: {} },
     inbox: [],
     requests: [
@@ -127,7 +127,7 @@ describe('a coordinator', () => {
     sync: () => {
       sent.push('sync')
     },
-  } as unknown as Out<QuorumStore>
+  } as unknown as Effects<QuorumStore>
 
   test('of versions with the same counter the name decides, and only copies as new as the newest count as holding it', () => {
     const one = made({ answers: { A: copy(4, 'B2'), B: copy(4, 'C1'), C: copy(3, 'E9'), D: copy(4, 'C1') } }).memory

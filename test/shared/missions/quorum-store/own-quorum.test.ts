@@ -7,7 +7,7 @@ import type { QuorumStore } from '#shared/missions/quorum-store/types.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Settings } from '#shared/sim/model/types.ts'
-import { start } from '#shared/sim/simulation.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import { draws, seedsTo } from '../../../draws.ts'
 
@@ -25,7 +25,7 @@ interface Round {
 }
 const begin = (seed: number): Round => {
   const facts: Fact[] = []
-  const sim = start(
+  const sim = startSimulation(
     {
       mission: store,
       faults,
@@ -116,7 +116,7 @@ function changing(seed: number, own: { first: [number, number]; then: [number, n
     () => {},
   )
   const settings: Settings = { ...sim.world.settings, chosen: { read: own.first[0], write: own.first[1] } }
-  const again = start({ mission: store, faults, sink: fact => facts.push(fact) }, seed, settings)
+  const again = startSimulation({ mission: store, faults, sink: fact => facts.push(fact) }, seed, settings)
   const [read, write] = own.then
   let isSet = false
   for (const input of inputs) {

@@ -4,7 +4,7 @@ import { replicatedLog } from '#shared/missions/replicated-log/index.ts'
 import type { Action, Append, Entry, Message, ReplicatedLog, Self } from '#shared/missions/replicated-log/types.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import { MIN_RNG } from '#shared/sim/engine/dice.ts'
-import type { ActionSpec, Out } from '#shared/sim/model/scenario.ts'
+import type { ActionSpec, Effects } from '#shared/sim/model/scenario.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 
 export const mission = scenarios['replicated-log']!
@@ -39,7 +39,7 @@ export function node(terms: readonly number[], term = terms.at(-1) ?? 0, nodes =
   }
   const sent: [to: string, message: Message][] = []
   const nothing = (): void => undefined
-  const out: Out<ReplicatedLog> = {
+  const out: Effects<ReplicatedLog> = {
     send: (to, message) => void sent.push([to, message]),
     reply: nothing,
     redirect: nothing,

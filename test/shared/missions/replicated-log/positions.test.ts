@@ -6,7 +6,7 @@ import type { RoundPlan } from '#shared/recording/play-headless.ts'
 import { english } from '#shared/missions/replicated-log/positions/words-en.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import type { Ending } from '#shared/sim/model/shown/position.ts'
+import type { PositionOutcome } from '#shared/sim/model/shown/position.ts'
 import { draws, seedsTo } from '../../../draws.ts'
 import { sit } from '../../reveal/students.ts'
 import type { Sitting } from '../../reveal/students.ts'
@@ -24,7 +24,7 @@ import { parRounds } from '#shared/report/par.ts'
 const positions = mission.positions!
 const { verdicts } = english.figure8
 
-interface Seen extends Ending {
+interface Seen extends PositionOutcome {
   broken: string[]
 }
 
@@ -33,10 +33,10 @@ function seen(position: string, play: (take: (fact: Fact) => void) => unknown): 
   const watch = positions[position]!.closing.watch()
   const broken = new Set<string>()
   play(fact => {
-    watch.take(fact)
+    watch.onFact(fact)
     if (fact.kind === 'breached') broken.add(fact.claim)
   })
-  return { ...watch.ending(), broken: [...broken] }
+  return { ...watch.outcome(), broken: [...broken] }
 }
 
 const planOf = (position: string, own: Partial<RoundPlan>): RoundPlan => ({
@@ -165,7 +165,7 @@ describe('figure 8', () => {
 
 describe('figure 7', () => {
   /** Where each node is cut, from 0, by who wins: worked out by hand from the figure. */
-  const CUT_BY: { readonly [winner: string]: Ending['lostFrom'] } = {
+  const CUT_BY: { readonly [winner: string]: PositionOutcome['lostFrom'] } = {
     A: { D: 10, E: 10, F: 5, G: 3 },
     B: { A: 9, D: 9, E: 9, F: 5, G: 3 },
     D: { E: 10, F: 5, G: 3 },

@@ -3,7 +3,7 @@ import { waitsFor } from '#shared/analysis/decisions/waiting.ts'
 import { replicatedLog } from '#shared/missions/replicated-log/index.ts'
 import type { ReplicatedLog, Self } from '#shared/missions/replicated-log/types.ts'
 import { CANVASES } from '#shared/sim/model/shown/drawing.ts'
-import type { Truth } from '#shared/sim/model/shown/screen.ts'
+import type { GlobalState } from '#shared/sim/model/shown/screen.ts'
 import { inSpanish } from '../in-spanish.ts'
 import { misfitsIn } from '../misfits.ts'
 import { append, mission, node } from './node.ts'
@@ -96,8 +96,11 @@ describe('the desk', () => {
     a.does({ kind: 'cut', letter: a.hears('B', append(2, [cutAt - 1, 1], 1)), durable: true })
     expect(a.desk().view).toMatchObject(
       cutAt === 2
-        ? { now: 'You told a customer that “put x=59” was done. It is gone.', untrue: ['put x=59: ok, entry 2'] }
-        : { now: null, untrue: [] },
+        ? {
+            prompt: 'You told a customer that “put x=59” was done. It is gone.',
+            incorrectReplies: ['put x=59: ok, entry 2'],
+          }
+        : { prompt: null, incorrectReplies: [] },
     )
     expect(wordsOf(a.self).includes('was committed, is gone')).toBe(cutAt === 2)
   })
@@ -148,7 +151,7 @@ describe('the drawing', () => {
 })
 
 describe('the reveal', () => {
-  const truthOf = (...selves: Self[]): Truth<ReplicatedLog> => ({
+  const truthOf = (...selves: Self[]): GlobalState<ReplicatedLog> => ({
     nodes: selves.map((self, seat) => ({ self: { ...self, id: 'ABCDE'.charAt(seat) }, state: 'ok' })),
     link: () => 'open',
   })
@@ -159,8 +162,8 @@ describe('the reveal', () => {
     const message = a.hears('B', { kind: 'ask-vote', term: 2, last: { index: 1, term: 1 } })
     a.self.memory.commit = 2
     expect(review(a.self, { kind: 'grant', letter: message }, truthOf(a.self, node([1]).self))).toMatchObject({
-      was: 'Your log was more up to date: 3 entries, last term 1. B lacked the committed entry 2.',
-      fitted: false,
+      actual: 'Your log was more up to date: 3 entries, last term 1. B lacked the committed entry 2.',
+      suitedActual: false,
     })
   })
 

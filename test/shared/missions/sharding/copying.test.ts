@@ -9,7 +9,7 @@ import { RANGES, rangeOf } from '#shared/missions/sharding/state.ts'
 import type { Reply } from '#shared/missions/sharding/types.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import type { Served } from '#shared/sim/model/shown/counterfactual.ts'
+import type { ReplyCounts } from '#shared/sim/model/shown/counterfactual.ts'
 import { draws } from '../../../draws.ts'
 import { sit } from '../../reveal/students.ts'
 import { inSpanish } from '../in-spanish.ts'
@@ -24,11 +24,11 @@ const plan: RoundPlan = {
   chaos: 'default',
 }
 
-function played(mission: Mission): { facts: Fact[]; served: Served } {
+function played(mission: Mission): { facts: Fact[]; served: ReplyCounts } {
   const facts: Fact[] = []
   const earned = watchEarned(mission, startOf(plan))
   playRound(mission, plan, fact => facts.push(fact))
-  for (const fact of facts) earned.take(fact)
+  for (const fact of facts) earned.onFact(fact)
   const { right, wrong } = earned.result(plan.durationMs)
   return { facts, served: { right, wrong } }
 }
@@ -50,7 +50,7 @@ test('with copies nothing moves: one node writes a range, two read it, and some 
 
 test('the fork has the seed and the faults of its round, and rounds add up', () => {
   const recording = recordRound(sharding, plan)
-  const twice = ({ right, wrong }: Served): Served => ({ right: 2 * right, wrong: 2 * wrong })
+  const twice = ({ right, wrong }: ReplyCounts): ReplyCounts => ({ right: 2 * right, wrong: 2 * wrong })
   expect(runThrough(counterfactualSteps(sharding, copying, [recording, recording]))).toEqual({
     round: twice(moved.served),
     fork: twice(copied.served),

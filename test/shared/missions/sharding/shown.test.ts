@@ -16,7 +16,7 @@ function screenOf({ self }: Cluster, seat: number): { now: string | null; drawn:
   const node = self(seat)
   const desk = deskOf(sharding, node, 'L2', NOTHING_PICKED, null)
   return {
-    now: desk.view.now,
+    now: desk.view.prompt,
     drawn: sharding.drawing!(node, CANVASES[0], null).summary,
     hints: hintsOf(sharding, 'L2', node, desk),
   }
@@ -44,8 +44,8 @@ test('of an only range that is hot, screen, hint and end say that no move helps'
     const give = { kind: 'give', to }
     expect(sharding.allows(self(A), { on: 'alarm', name: 'picked', dueMs: 0 }, give)).toBe(false)
     expect(sharding.debrief!.review(self(A), give, truthOf(sim))).toMatchObject({
-      was: `It was your only range: the line only moved to ${to}.`,
-      fitted: false,
+      actual: `It was your only range: the line only moved to ${to}.`,
+      suitedActual: false,
     })
   }
 })
@@ -77,7 +77,7 @@ test('where the own map was behind, the end gives both counts', () => {
   const { sim, self, give } = students()
   const offer = { kind: 'offer', to: 'B' }
   give(3)
-  expect(sharding.debrief!.review(self(A), offer, truthOf(sim))?.was).toContain('B owned 4 ranges (your map said 5)')
+  expect(sharding.debrief!.review(self(A), offer, truthOf(sim))?.actual).toContain('B owned 4 ranges (your map said 5)')
 })
 
 test('before and after a move it is said what it does for the line, and why no second one can be made', () => {
@@ -99,7 +99,7 @@ test('before and after a move it is said what it does for the line, and why no s
     drawn: expect.stringContaining('helps only later'),
   })
   const noRelief = sharding.debrief!.review(self(B), toE, truthOf(sim))!
-  expect(noRelief.was).toContain('your line stayed')
+  expect(noRelief.actual).toContain('your line stayed')
   expect(noRelief.weight).toBeLessThan(relief.weight)
 
   act(B, toE)

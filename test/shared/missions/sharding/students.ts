@@ -7,7 +7,7 @@ import { nodeIds } from '#shared/sim/create.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { RecordedAction } from '#shared/sim/model/inputs.ts'
 import type { Level, PlayedBy } from '#shared/sim/model/types.ts'
-import { start } from '#shared/sim/simulation.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
 
 export const sharding = scenarios['sharding']!
 export const NOTHING_PICKED = { letter: null, request: null, taken: null, last: null }
@@ -19,7 +19,7 @@ export const E = 4
 export function students(nodes = 5, seed = 3, others: PlayedBy = 'student', level: Level = 'L2') {
   const facts: Fact[] = []
   const playedBy = nodeIds(nodes).map((_, seat) => (seat === A ? 'student' : others))
-  const sim = start(
+  const sim = startSimulation(
     { mission: sharding, faults, sink: fact => facts.push(fact) },
     seed,
     settingsFor(sharding, seed, nodes, 300_000, level, playedBy),

@@ -24,7 +24,7 @@ function textOf(
   facts: readonly Fact[],
   told: readonly Fact[] = facts,
 ): string {
-  const { idea, heldBy } = mission.misconceptions[plan.rules] ?? { idea: '', heldBy: 'one' }
+  const { statement: idea, heldBy } = mission.misconceptions[plan.rules] ?? { statement: '', heldBy: 'one' }
   return [
     `${mission.title} ${heldBy === 'one' ? 'One who believes' : 'All believe'} "${idea}" ${what}`,
     `plan: seed ${plan.seed}, ${plan.nodes} nodes, chaos ${String(plan.chaos)}, ${plan.durationMs} ms${plan.position === undefined ? '' : `, from ${plan.position}`}`,
@@ -83,7 +83,7 @@ const SEARCH_MS = 300_000
 const expected: string[] = []
 for (const [id, mission] of Object.entries(scenarios)) {
   describe(id, () => {
-    for (const [rules, { breaks, misses }] of Object.entries(mission.misconceptions)) {
+    for (const [rules, { violates: breaks, missesObjective: misses }] of Object.entries(mission.misconceptions)) {
       for (const invariant of breaks) {
         const name = nameOf(id, rules, invariant)
         expected.push(name)

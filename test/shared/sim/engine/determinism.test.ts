@@ -6,8 +6,8 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import { cloneJson } from '#shared/sim/model/json.ts'
 import type { Rule, Mission } from '#shared/sim/model/scenario.ts'
-import { resume, start } from '#shared/sim/simulation.ts'
-import type { Settings, Shape } from '#shared/sim/model/types.ts'
+import { resumeSimulation, startSimulation } from '#shared/sim/simulation.ts'
+import type { Settings, MissionTypes } from '#shared/sim/model/types.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import { draws } from '../../../draws.ts'
 import { physics } from '../physics.ts'
@@ -26,14 +26,14 @@ type Play = (mission: Mission, seed: number, settings: Settings, inputs: readonl
 /** Advances the simulation only by submitting inputs. */
 const leap: Play = (mission, seed, settings, inputs) => {
   const facts: Fact[] = []
-  const sim = start({ mission, faults, sink: fact => facts.push(fact) }, seed, settings)
+  const sim = startSimulation({ mission, faults, sink: fact => facts.push(fact) }, seed, settings)
   for (const input of inputs) sim.submit(input)
   return { facts, digest: sim.digest(), world: JSON.stringify(sim.world) }
 }
 
 const steps: Play = (mission, seed, settings, inputs) => {
   const facts: Fact[] = []
-  const sim = start({ mission, faults, sink: fact => facts.push(fact) }, seed, settings)
+  const sim = startSimulation({ mission, faults, sink: fact => facts.push(fact) }, seed, settings)
   for (const input of inputs) {
     for (let atMs = sim.world.nowMs + 37; atMs < input.atMs; atMs += 37) sim.runUntil(atMs)
     sim.submit(input)
@@ -51,9 +51,9 @@ const clones: Play = (mission, seed, settings, inputs) => {
       facts.push(fact)
     },
   }
-  let sim = start(parts, seed, settings)
+  let sim = startSimulation(parts, seed, settings)
   const renew = (): void => {
-    sim = resume(parts, cloneJson(sim.world))
+    sim = resumeSimulation(parts, cloneJson(sim.world))
   }
   for (const input of inputs) {
     for (let atMs = sim.nextAtMs(); atMs !== null && atMs < input.atMs; atMs = sim.nextAtMs()) {
@@ -135,9 +135,9 @@ test.each(Object.entries(missions))(
 )
 
 test('detects a mission that keeps state outside the world', () => {
-  const serve = probe.rules['serve']! as unknown as Rule<Shape>
+  const serve = probe.rules['serve']! as unknown as Rule<MissionTypes>
   const callCounts = new WeakMap<object, number>()
-  const act: Rule<Shape>['act'] = (self, event, rng) => {
+  const act: Rule<MissionTypes>['act'] = (self, event, rng) => {
     const times = (callCounts.get(self.memory) ?? 0) + 1
     callCounts.set(self.memory, times)
     return times === 5 ? [] : serve.act(self, event, rng)

@@ -3,7 +3,7 @@ import { scenarios } from '#shared/missions/index.ts'
 import { faults } from '#shared/faults/index.ts'
 import { digestHex, mixValue } from '#shared/sim/engine/digest.ts'
 import { settingsFor } from '#shared/recording/header.ts'
-import { start } from '#shared/sim/simulation.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
 import { bench } from '../probe.ts'
 
 const election = scenarios['election']
@@ -40,7 +40,7 @@ describe('the digest', () => {
 
 test("reading a node's `self` does not change the world", () => {
   const make = () =>
-    start({ mission: election, faults }, 3, settingsFor(election, 3, 3, 60_000, 'L2', ['bot', 'bot', 'bot']))
+    startSimulation({ mission: election, faults }, 3, settingsFor(election, 3, 3, 60_000, 'L2', ['bot', 'bot', 'bot']))
   const looked = make()
   const left = make()
   for (let atMs = 0; atMs <= 30_000; atMs += 137) {

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { changedDisk, copyDisk, diskChange, isSame } from '#shared/sim/engine/disk.ts'
+import { applyDiskChange, snapshotDisk, diffDisk, isDeepEqual } from '#shared/sim/engine/disk.ts'
 import type { Disk } from '#shared/sim/engine/disk.ts'
 import { cloneJson } from '#shared/sim/model/json.ts'
 import type { Json } from '#shared/sim/model/types.ts'
@@ -24,9 +24,9 @@ const disks = fc
 test('applying a diff reproduces the new disk, and equal disks have an empty diff', () => {
   fc.assert(
     fc.property(disks, ([before, now]) => {
-      expect(changedDisk(before, diskChange(before, now))).toEqual(now)
-      expect(changedDisk({}, diskChange({}, now))).toEqual(now)
-      expect(diskChange(before, cloneJson(before))).toEqual({ set: {}, lists: {} })
+      expect(applyDiskChange(before, diffDisk(before, now))).toEqual(now)
+      expect(applyDiskChange({}, diffDisk({}, now))).toEqual(now)
+      expect(diffDisk(before, cloneJson(before))).toEqual({ set: {}, lists: {} })
     }),
     { seed: 1, numRuns: 2_000 },
   )
@@ -34,13 +34,13 @@ test('applying a diff reproduces the new disk, and equal disks have an empty dif
 
 test('the diff of an insertion into a long log contains only the new entry', () => {
   const log = Array.from({ length: 1_000 }, (_, n) => ({ n }))
-  expect(diskChange({ log }, { log: cloneJson([...log, { n: 9_999 }]) })).toEqual({
+  expect(diffDisk({ log }, { log: cloneJson([...log, { n: 9_999 }]) })).toEqual({
     set: {},
-    lists: { log: { at: 1_000, gone: 0, now: [{ n: 9_999 }] } },
+    lists: { log: { start: 1_000, deleteCount: 0, items: [{ n: 9_999 }] } },
   })
-  expect(diskChange({ log }, { log: cloneJson(log.toSpliced(500, 0, { n: -1 })) })).toEqual({
+  expect(diffDisk({ log }, { log: cloneJson(log.toSpliced(500, 0, { n: -1 })) })).toEqual({
     set: {},
-    lists: { log: { at: 500, gone: 0, now: [{ n: -1 }] } },
+    lists: { log: { start: 500, deleteCount: 0, items: [{ n: -1 }] } },
   })
 })
 
@@ -49,7 +49,7 @@ test('a snapshot equals a deep copy and shares unchanged values with the previou
     fc.property(disks, ([before, now]) => {
       const previous = cloneJson(before)
       const was = cloneJson(now)
-      const copy = copyDisk(now, previous)
+      const copy = snapshotDisk(now, previous)
       expect(copy).toEqual(was)
       expect(previous).toEqual(before)
       expect(JSON.stringify(copy)).toBe(JSON.stringify(was))
@@ -58,7 +58,7 @@ test('a snapshot equals a deep copy and shares unchanged values with the previou
   )
   const earlier = { log: [{ n: 1 }, { n: 2 }] }
   const now = { log: [{ n: 1 }, { n: 5 }, { n: 2 }] }
-  const copy = copyDisk(now, earlier)
+  const copy = snapshotDisk(now, earlier)
   expect(
     (copy['log'] as object[]).map((entry, at) => entry === [earlier.log[0], undefined, earlier.log[1]][at]),
   ).toEqual([true, false, true])
@@ -69,32 +69,32 @@ test('a snapshot equals a deep copy and shares unchanged values with the previou
 test('a snapshot shares the entries of an immutable list, and reuses an unchanged list', () => {
   fc.assert(
     fc.property(disks, ([before, now]) => {
-      expect(copyDisk(now, cloneJson(before), Object.keys(now))).toEqual(now)
+      expect(snapshotDisk(now, cloneJson(before), Object.keys(now))).toEqual(now)
     }),
     { seed: 4, numRuns: 2_000 },
   )
   const log = [{ n: 1 }, { n: 2 }]
-  const first = copyDisk({ log }, {}, ['log'])
-  const second = copyDisk({ log }, first, ['log'])
+  const first = snapshotDisk({ log }, {}, ['log'])
+  const second = snapshotDisk({ log }, first, ['log'])
   expect([first['log'] === log, second['log'] === first['log']]).toEqual([false, true])
   log.push({ n: 3 })
   expect(first['log']).toEqual([{ n: 1 }, { n: 2 }])
-  expect((copyDisk({ log }, first, ['log'])['log'] as object[]).every((entry, at) => entry === log[at])).toBe(true)
+  expect((snapshotDisk({ log }, first, ['log'])['log'] as object[]).every((entry, at) => entry === log[at])).toBe(true)
 })
 
 test('isDeepEqual agrees with comparing canonical JSON', () => {
   fc.assert(
     fc.property(json, json, (one, other) => {
-      expect(isSame(one, other)).toBe(JSON.stringify(one, ordered) === JSON.stringify(other, ordered))
+      expect(isDeepEqual(one, other)).toBe(JSON.stringify(one, ordered) === JSON.stringify(other, ordered))
     }),
     { seed: 3, numRuns: 2_000 },
   )
   expect([
-    isSame({ a: 1, b: undefined }, { a: 1 }),
-    isSame({ a: 1 }, { a: 1, b: undefined }),
-    isSame([], {}),
-    isSame(null, {}),
-    isSame({ a: null }, {}),
+    isDeepEqual({ a: 1, b: undefined }, { a: 1 }),
+    isDeepEqual({ a: 1 }, { a: 1, b: undefined }),
+    isDeepEqual([], {}),
+    isDeepEqual(null, {}),
+    isDeepEqual({ a: null }, {}),
   ]).toEqual([true, true, false, false, false])
 })
 const ordered = (_key: string, value: unknown): unknown =>

@@ -2,23 +2,23 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { cloneJson } from '#shared/sim/model/json.ts'
 import { pop, push } from '#shared/sim/engine/event-queue.ts'
-import type { Queued } from '#shared/sim/engine/event-queue.ts'
+import type { HeapEntry } from '#shared/sim/engine/event-queue.ts'
 
 test('pops by time and then by sequence number, like a sorted list, also across clones', () => {
   const step = fc.oneof(fc.record({ push: fc.nat(20) }), fc.constant('pop' as const), fc.constant('clone' as const))
   fc.assert(
     fc.property(fc.array(step, { maxLength: 200 }), steps => {
-      let heap: Queued[] = []
-      let list: Queued[] = []
+      let heap: HeapEntry[] = []
+      let list: HeapEntry[] = []
       let order = 0
-      const popped: [Queued | undefined, Queued | undefined][] = []
+      const popped: [HeapEntry | undefined, HeapEntry | undefined][] = []
       for (const one of steps) {
         if (one === 'clone') heap = cloneJson(heap)
         else if (one === 'pop') popped.push([pop(heap), list.shift()])
         else {
-          const item = { atMs: one.push, order: order++ }
+          const item = { atMs: one.push, sequence: order++ }
           push(heap, item)
-          list = [...list, item].toSorted((a, b) => a.atMs - b.atMs || a.order - b.order)
+          list = [...list, item].toSorted((a, b) => a.atMs - b.atMs || a.sequence - b.sequence)
         }
         expect(heap[0]).toEqual(list[0])
         expect(heap).toHaveLength(list.length)

@@ -1,16 +1,16 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { latestOfMajority } from '#shared/missions/voting/ballots.ts'
-import { countAttempt, noAttempts } from '#shared/sim/network/attempts.ts'
+import { countAttempt, createAttemptCounters } from '#shared/sim/network/attempts.ts'
 import { createRng } from '#shared/sim/engine/dice.ts'
 import { mixAction, mixMessage, mixValue } from '#shared/sim/engine/digest.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
-import { finish, hashOnce, hashParts, hashText, mix } from '#shared/sim/engine/hash.ts'
-import { hashOfWhat, identity, openingOf } from '#shared/sim/network/message-id.ts'
-import type { Openings } from '#shared/sim/model/run.ts'
-import { placeOf } from '#shared/sim/engine/inbox.ts'
-import { ATTEMPTS_MAX, FIRED_MAX } from '#shared/sim/model/limits.ts'
-import { hasFired, noteFired } from '#shared/sim/node/alarms.ts'
+import { finalizeHash, hashOnce, hashParts, hashText, mix } from '#shared/sim/engine/hash.ts'
+import { attemptKey, buildMessageId, getIdPrefix } from '#shared/sim/network/message-id.ts'
+import type { MessageIdPrefixCache } from '#shared/sim/model/run.ts'
+import { findInboxIndex } from '#shared/sim/engine/inbox.ts'
+import { ATTEMPT_COUNTERS_MAX, TIMER_HISTORY_MAX } from '#shared/sim/model/limits.ts'
+import { hasFired, recordFired } from '#shared/sim/node/alarms.ts'
 import { bench } from '../probe.ts'
 import { runs } from '../../../draws.ts'
 
@@ -20,7 +20,7 @@ import { runs } from '../../../draws.ts'
 function slowHash(text: string): number {
   let h = text.length
   for (const unit of text.split('')) h = mix(h, unit.charCodeAt(0))
-  return finish(h)
+  return finalizeHash(h)
 }
 
 describe('hashes', () => {
@@ -43,19 +43,19 @@ describe('hashes', () => {
 
   test('a message id is built from its parts and has the hash of the whole string', () => {
     const ids = ['A', 'B', 'C']
-    const openings: Openings = ids.flatMap(() => ids.map(() => new Map()))
+    const openings: MessageIdPrefixCache = ids.flatMap(() => ids.map(() => new Map()))
     for (const [from, to, kind, about, attempt] of [
       [0, 1, 'beat', '3.17', 1],
       [0, 1, 'beat', '3.18', 2],
       [2, 0, 'ask-vote', '4', 12],
       [0, 1, 'beat', '3.17', 1],
     ] as const) {
-      const message = identity(openingOf(openings, ids, from, to, kind), about, attempt)
+      const message = buildMessageId(getIdPrefix(openings, ids, from, to, kind), about, attempt)
       expect(message).toBe(`${ids[from]}>${ids[to]} ${kind} ${about} #${attempt}`)
       expect(hashOnce(message)).toBe(slowHash(message))
     }
     const what = (to: number, kind: string, about: string): number =>
-      hashOfWhat(openingOf(openings, ids, 0, to, kind), about)
+      attemptKey(getIdPrefix(openings, ids, 0, to, kind), about)
     expect(
       new Set([
         what(1, 'beat', '1'),
@@ -131,7 +131,7 @@ describe('attempt counters', () => {
     const hash = fc.integer({ min: -40, max: 40 }).map(n => Math.imul(n, 0x9e3779b1))
     fc.assert(
       fc.property(fc.array(hash, { maxLength: 300 }), hashes => {
-        const attempts = noAttempts()
+        const attempts = createAttemptCounters()
         const counts = new Map<number, number>()
         for (const what of hashes) {
           counts.set(what, (counts.get(what) ?? 0) + 1)
@@ -142,12 +142,12 @@ describe('attempt counters', () => {
   })
 
   test('stay within their size limit and retain recent messages', () => {
-    const attempts = noAttempts()
-    for (let n = 0; n < 5 * ATTEMPTS_MAX; n++) {
-      expect(countAttempt(attempts, finish(n) | 0)).toBe(1)
-      expect(countAttempt(attempts, finish(Math.max(0, n - 500)) | 0)).toBeGreaterThan(1)
+    const attempts = createAttemptCounters()
+    for (let n = 0; n < 5 * ATTEMPT_COUNTERS_MAX; n++) {
+      expect(countAttempt(attempts, finalizeHash(n) | 0)).toBe(1)
+      expect(countAttempt(attempts, finalizeHash(Math.max(0, n - 500)) | 0)).toBeGreaterThan(1)
     }
-    expect(attempts.reduce((total, bucket) => total + bucket.length, 0)).toBeLessThanOrEqual(2 * ATTEMPTS_MAX)
+    expect(attempts.reduce((total, bucket) => total + bucket.length, 0)).toBeLessThanOrEqual(2 * ATTEMPT_COUNTERS_MAX)
   })
 })
 
@@ -161,11 +161,11 @@ test('a generator with cached purposes gives the same draws as drawBetween', () 
 
 test('hasFired is true exactly for the recorded due times', () => {
   fc.assert(
-    fc.property(fc.array(fc.integer({ min: 0, max: 12 }), { maxLength: FIRED_MAX }), dues => {
+    fc.property(fc.array(fc.integer({ min: 0, max: 12 }), { maxLength: TIMER_HISTORY_MAX }), dues => {
       const node = bench().sim.world.nodes[0]
       if (node === undefined) throw new Error('the first node is gone')
       dues.forEach((dueMs, n) => {
-        noteFired(node, 'beat', dueMs)
+        recordFired(node, 'beat', dueMs)
         for (let ms = -1; ms < 14; ms++) expect(hasFired(node, 'beat', ms)).toBe(dues.slice(0, n + 1).includes(ms))
         expect(hasFired(node, 'stand', dueMs)).toBe(false)
       })
@@ -176,8 +176,8 @@ test('hasFired is true exactly for the recorded due times', () => {
 
 test('findInboxIndex agrees with a forward search', () => {
   const inbox = [3, 4, 5, 9].map(n => ({ n, from: 'A', body: { kind: 'x' }, atMs: 0, handled: false }))
-  for (let n = 0; n < 12; n++) expect(placeOf(inbox, n)).toBe(inbox.findIndex(one => one.n === n))
-  expect(placeOf([], 1)).toBe(-1)
+  for (let n = 0; n < 12; n++) expect(findInboxIndex(inbox, n)).toBe(inbox.findIndex(one => one.n === n))
+  expect(findInboxIndex([], 1)).toBe(-1)
 })
 
 test('latestOfMajority agrees with sorting', () => {

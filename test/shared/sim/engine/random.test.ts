@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { draw, drawBetween, spread, threefry } from '#shared/sim/engine/random.ts'
-import { finish, hashOnce, hashText, hexOfText } from '#shared/sim/engine/hash.ts'
+import { draw, drawBetween, scaleToRange, threefry } from '#shared/sim/engine/random.ts'
+import { finalizeHash, hashOnce, hashText, checksumHex } from '#shared/sim/engine/hash.ts'
 
 /** The known-answer vectors of Random123 1.14 (`kat_vectors`, threefry2x32, 20 rounds). */
 const known = [
@@ -30,10 +30,10 @@ test('a draw depends on each of seed, purpose, key and n, and on nothing else', 
 })
 
 test('draws stay within their range, reach both ends and are uniform', () => {
-  expect(spread(0, -5, 5)).toBe(-5)
-  expect(spread(2 ** 32 - 1, -5, 5)).toBe(5)
-  expect(spread(2 ** 32 - 1, 0, 2 ** 21 - 1)).toBe(2 ** 21 - 1)
-  expect(spread(12_345, 3, 3)).toBe(3)
+  expect(scaleToRange(0, -5, 5)).toBe(-5)
+  expect(scaleToRange(2 ** 32 - 1, -5, 5)).toBe(5)
+  expect(scaleToRange(2 ** 32 - 1, 0, 2 ** 21 - 1)).toBe(2 ** 21 - 1)
+  expect(scaleToRange(12_345, 3, 3)).toBe(3)
   const counts = Array.from({ length: 10 }, () => 0)
   for (let n = 0; n < 20_000; n++)
     counts[drawBetween(1, 'die', 0, n, 0, 9)] = (counts[drawBetween(1, 'die', 0, n, 0, 9)] ?? 0) + 1
@@ -53,7 +53,7 @@ test('hashes are the same with a warm, cold or evicted cache', () => {
   expect(texts.map(text => hashText(text))).toEqual(first)
   expect(texts.map(text => hashOnce(text))).toEqual(first)
   expect(new Set(first).size).toBeGreaterThan(9_990)
-  expect(hexOfText('')).toMatch(/^[0-9a-f]{8}$/)
+  expect(checksumHex('')).toMatch(/^[0-9a-f]{8}$/)
   // MurmurHash3's finaliser, from its published definition.
-  expect([finish(0), finish(1), finish(0xffffffff)]).toEqual([0, 0x514e28b7, 0x81f16f39])
+  expect([finalizeHash(0), finalizeHash(1), finalizeHash(0xffffffff)]).toEqual([0, 0x514e28b7, 0x81f16f39])
 })

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { createWorld, wrongSettings } from '#shared/sim/create.ts'
+import { createWorld, validateSettings } from '#shared/sim/create.ts'
 import type { Invariant, ClusterInfo } from '#shared/sim/model/claim.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { bench, probe } from '../probe.ts'
@@ -29,7 +29,7 @@ describe('a cluster', () => {
         return {}
       },
       folds: {},
-      trials: { init: () => ({ tried: 0 }), folds: {} },
+      coverage: { init: () => ({ exercisedCount: 0 }), folds: {} },
     } as unknown as Invariant
     const dealt = (seed: number) =>
       bench({ seed, mission: { cast, invariants: { invariant } } }).sim.world.nodes.map(({ self }) => self.role ?? '')
@@ -64,7 +64,7 @@ describe('a cluster', () => {
       ['stored', 'B', { value: 7 }],
       ['stored', 'C', { value: 7 }],
     ])
-    expect(wrongSettings(probe as unknown as Mission, 1, { ...sim.world.settings, position: 'eight' })).toMatch(
+    expect(validateSettings(probe as unknown as Mission, 1, { ...sim.world.settings, position: 'eight' })).toMatch(
       /has no start position eight/,
     )
   })
@@ -129,5 +129,5 @@ test("initial clock offsets stay within the mission's bound, and larger ones are
   const furthestMs = Math.max(...seedsTo(50).flatMap(seed => settingsAt(seed).clockOffsetsMs.map(Math.abs)))
   expect(furthestMs).toBeGreaterThan(150)
   expect(furthestMs).toBeLessThanOrEqual(200)
-  expect(wrongSettings(mission, 1, { ...settingsAt(1), clockOffsetsMs: [0, -201, 0] })).toMatch(/at most 200 ms/)
+  expect(validateSettings(mission, 1, { ...settingsAt(1), clockOffsetsMs: [0, -201, 0] })).toMatch(/at most 200 ms/)
 })

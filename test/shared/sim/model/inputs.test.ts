@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
-import { createWorld, nodeIds, wrongSettings } from '#shared/sim/create.ts'
+import { createWorld, nodeIds, validateSettings } from '#shared/sim/create.ts'
 import { cloneJson } from '#shared/sim/model/json.ts'
 import { TIME_MS_MAX } from '#shared/sim/model/limits.ts'
 import { parseFields } from '#shared/sim/model/fields.ts'
 import type { Json } from '#shared/sim/model/json.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { describeRefusal } from '#shared/describe/refusals.ts'
-import { fork, resume, start } from '#shared/sim/simulation.ts'
+import { forkSimulation, resumeSimulation, startSimulation } from '#shared/sim/simulation.ts'
 import type { Settings } from '#shared/sim/model/types.ts'
 import { bench, probe } from '../probe.ts'
 
@@ -118,14 +118,14 @@ describe('settings', () => {
     ['a belief on no seat', { beliefs: { 3: 'silent' } }],
   ])('with %s are rejected with an error message, and createWorld throws', (_what, change) => {
     const settings = { ...good, ...change }
-    expect(wrongSettings(mission, 1, settings)).toMatch(/^\w.* .*\.$/)
+    expect(validateSettings(mission, 1, settings)).toMatch(/^\w.* .*\.$/)
     expect(() => createWorld(mission, 1, settings)).toThrow('')
   })
 
   test.each([-1, 1.5, NaN, 2 ** 53])('the seed %s is refused', seed =>
-    expect(wrongSettings(mission, seed, good)).toMatch(/seed/),
+    expect(validateSettings(mission, seed, good)).toMatch(/seed/),
   )
-  test('that are valid are accepted', () => expect(wrongSettings(mission, 2 ** 53 - 1, good)).toBeNull())
+  test('that are valid are accepted', () => expect(validateSettings(mission, 2 ** 53 - 1, good)).toBeNull())
   test('nodes are named by seat, skipping H and I', () =>
     expect(nodeIds(9)).toEqual(['A', 'B', 'C', 'D', 'E', 'F', 'G', 'J', 'K']))
 })
@@ -136,7 +136,7 @@ describe('a fork', () => {
     act(1_000, 0, { kind: 'say', to: 'B', text: 'x' })
     sim.runUntil(10_000)
     const seen: string[] = []
-    const other = fork({ mission, faults, sink: fact => seen.push(JSON.stringify(fact)) }, sim)
+    const other = forkSimulation({ mission, faults, sink: fact => seen.push(JSON.stringify(fact)) }, sim)
     const from = facts.length
     other.runUntil(30_000)
     sim.runUntil(30_000)
@@ -157,9 +157,9 @@ describe('a fork', () => {
   })
 
   test('of a world of another mission throws', () => {
-    expect(() => resume({ mission: { ...mission, id: 'other' }, faults }, cloneJson(bench().sim.world))).toThrow(
-      /mission probe/,
-    )
+    expect(() =>
+      resumeSimulation({ mission: { ...mission, id: 'other' }, faults }, cloneJson(bench().sim.world)),
+    ).toThrow(/mission probe/)
   })
 
   test('the world is plain JSON at any time', () => {
@@ -172,7 +172,7 @@ describe('a fork', () => {
   })
 
   test('the sink is optional', () => {
-    const sim = start({ mission, faults }, 1, bench().sim.world.settings)
+    const sim = startSimulation({ mission, faults }, 1, bench().sim.world.settings)
     sim.runUntil(1_000)
     expect(sim.digest()).toMatch(/^[0-9a-f]{16}$/)
   })

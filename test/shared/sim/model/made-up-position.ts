@@ -1,8 +1,8 @@
-import type { Position } from '#shared/sim/model/shown/position.ts'
-import type { Shape } from '#shared/sim/model/types.ts'
+import type { StartPosition } from '#shared/sim/model/shown/position.ts'
+import type { MissionTypes } from '#shared/sim/model/types.ts'
 
 /** Returns a three-node start position that equals the mission's initial state, apart from the overrides. */
-export const madeUp = <S extends Shape = Shape>(own: Partial<Position<S>>): Position<S> => ({
+export const madeUp = <S extends MissionTypes = MissionTypes>(own: Partial<StartPosition<S>>): StartPosition<S> => ({
   title: 'Made up',
   brief: 'Play.',
   runbook: [],
@@ -15,7 +15,7 @@ export const madeUp = <S extends Shape = Shape>(own: Partial<Position<S>>): Posi
     question: 'What happened?',
     answer: 'Nothing.',
     picture: { legend: '', lost: '', rows: {} },
-    watch: () => ({ take: () => {}, ending: () => ({ verdict: 'Nothing.', story: '', lostFrom: {} }) }),
+    watch: () => ({ onFact: () => {}, outcome: () => ({ verdict: 'Nothing.', story: '', lostFrom: {} }) }),
   },
   ...own,
 })

@@ -7,7 +7,7 @@ import type { RoundPlan } from '#shared/recording/play-headless.ts'
 import { verdictsOf } from '#shared/reveal/ending.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
-import { wrongPosition } from '#shared/sim/model/shown/position.ts'
+import { validatePosition } from '#shared/sim/model/shown/position.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { missionOf } from '../../missions/contract/rounds.ts'
 import { madeUp } from './made-up-position.ts'
@@ -64,7 +64,7 @@ describe('a start position', () => {
     [mission, 'toString', 3, 'election has no start position toString. It has late.'],
     [election, 'late', 3, 'election has no start position late, nor any other.'],
   ])('is rejected if it is unknown or needs another cluster size (%#)', (of, id, nodes, errorText) => {
-    expect(wrongPosition(of, id, nodes)).toBe(errorText)
+    expect(validatePosition(of, id, nodes)).toBe(errorText)
   })
 
   test('is selected for a misconception that needs it', () => {

@@ -3,11 +3,11 @@ import { faults } from '#shared/faults/index.ts'
 import { settingsFor } from '#shared/recording/header.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
-import { CAUGHT_HOW } from '#shared/sim/model/inputs.ts'
-import type { CaughtHow } from '#shared/sim/model/inputs.ts'
-import { CAUGHT_MS } from '#shared/sim/model/limits.ts'
-import { canDouble, inTheAir } from '#shared/sim/network/caught-messages.ts'
-import { start } from '#shared/sim/simulation.ts'
+import { INTERCEPT_MODES } from '#shared/sim/model/inputs.ts'
+import type { InterceptMode } from '#shared/sim/model/inputs.ts'
+import { INTERCEPT_DELAY_MS } from '#shared/sim/model/limits.ts'
+import { canDuplicate, findInFlight } from '#shared/sim/network/caught-messages.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 
 /** Tests the manual interception of a message in flight. */
@@ -18,7 +18,7 @@ const heartbeat = scenarios['heartbeat']!
 function inFlight(): { sim: Simulation; facts: Fact[]; sent: FactOf<'sent'>; dueMs: number } {
   const facts: Fact[] = []
   const bots = ['bot', 'bot', 'bot'] as const
-  const sim = start(
+  const sim = startSimulation(
     { mission: heartbeat, faults, sink: fact => facts.push(fact) },
     5,
     settingsFor(heartbeat, 5, 3, 300_000, 'L2', bots),
@@ -31,7 +31,7 @@ function inFlight(): { sim: Simulation; facts: Fact[]; sent: FactOf<'sent'>; due
       return { sim, facts, sent, dueMs: sent.atMs + (sent.arrivals[0] ?? 0) }
   }
 }
-const caught = (how: CaughtHow) => {
+const caught = (how: InterceptMode) => {
   const round = inFlight()
   const { sim, facts, sent } = round
   const atMs = sim.world.nowMs
@@ -52,7 +52,7 @@ describe('an intercepted message', () => {
       message: lost.sent.message,
     })
     const held = caught('hold')
-    expect(held.arrivedMs).toEqual([held.dueMs + CAUGHT_MS])
+    expect(held.arrivedMs).toEqual([held.dueMs + INTERCEPT_DELAY_MS])
     const hurried = caught('hurry')
     expect(hurried.arrivedMs).toEqual([hurried.atMs + 300])
     const doubled = caught('double')
@@ -62,8 +62,8 @@ describe('an intercepted message', () => {
   test('cannot be intercepted after it has arrived, or duplicated twice', () => {
     const { sim, facts, sent, arrivedMs } = caught('double')
     const before = facts.length
-    expect(inTheAir(sim.world, sent.message, 0)).toBeUndefined()
-    for (const how of CAUGHT_HOW)
+    expect(findInFlight(sim.world, sent.message, 0)).toBeUndefined()
+    for (const how of INTERCEPT_MODES)
       sim.submit({ kind: 'catch', atMs: sim.world.nowMs, message: sent.message, copy: 0, how })
     expect(facts.slice(before).filter(({ kind }) => kind === 'caught')).toEqual([])
     expect(arrivedMs).toHaveLength(2)
@@ -79,10 +79,10 @@ describe('an intercepted message', () => {
       })
     catchIt(0)
     const copies = again.sim.world.queue.flatMap(({ event }) =>
-      event.kind === 'deliver' && event.flight.message === again.sent.message ? [event] : [],
+      event.kind === 'deliver' && event.packet.message === again.sent.message ? [event] : [],
     )
-    expect(copies.map(canDouble)).toEqual([false, false])
-    for (const { flight } of copies) catchIt(flight.copy)
+    expect(copies.map(canDuplicate)).toEqual([false, false])
+    for (const { packet: flight } of copies) catchIt(flight.copy)
     expect(again.facts.filter(({ kind }) => kind === 'caught')).toHaveLength(1)
   })
 

@@ -7,7 +7,7 @@ import type { FaultRegistry } from '#shared/sim/model/fault.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { start } from '#shared/sim/simulation.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { draws } from '../../../draws.ts'
 import { engineMissions, thresholds } from '../../../missions.ts'
@@ -53,7 +53,7 @@ function fatesOf(
       })
     }
   }
-  const sim = start({ mission, faults: registry, sink }, plan.seed, botSettings(mission, plan))
+  const sim = startSimulation({ mission, faults: registry, sink }, plan.seed, botSettings(mission, plan))
   for (const input of inputs) sim.submit(input)
   return { fates, deliveries }
 }

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import { draw } from '#shared/sim/engine/random.ts'
-import { LOG_NORMAL_QUANTILES, latencyMs } from '#shared/sim/network/latency.ts'
-import type { LatencyShape } from '#shared/sim/model/types.ts'
+import { LOG_NORMAL_QUANTILES, sampleLatencyMs } from '#shared/sim/network/latency.ts'
+import type { LatencyDistribution } from '#shared/sim/model/types.ts'
 
-const human: LatencyShape = { shape: 'log-normal', medianMs: 2_500, leastMs: 1_500, mostMs: 6_000 }
-const shapes: Exclude<LatencyShape, { shape: 'tail' }>[] = [
+const human: LatencyDistribution = { shape: 'log-normal', medianMs: 2_500, leastMs: 1_500, mostMs: 6_000 }
+const shapes: Exclude<LatencyDistribution, { shape: 'tail' }>[] = [
   human,
   { shape: 'uniform', leastMs: 200, mostMs: 600 },
   { shape: 'constant', ms: 40 },
@@ -16,17 +16,17 @@ describe.each(shapes)('$shape', shape => {
 
   test('gives whole ms within its range, including for extreme draws', () => {
     for (const bits of [0, 1, 2 ** 31, 2 ** 32 - 2, 2 ** 32 - 1]) {
-      const ms = latencyMs(shape, bits)
+      const ms = sampleLatencyMs(shape, bits)
       expect(Number.isInteger(ms) && ms >= min && ms <= max, `${bits} gives ${ms}`).toBe(true)
     }
-    expect(latencyMs(shape, 0)).toBe(min)
-    expect(latencyMs(shape, 2 ** 32 - 1)).toBe(max)
+    expect(sampleLatencyMs(shape, 0)).toBe(min)
+    expect(sampleLatencyMs(shape, 2 ** 32 - 1)).toBe(max)
   })
 
   test('is monotonic in the draw, as an inverse distribution function must be', () => {
     let last = -1
     for (let bits = 0; bits < 2 ** 32; bits += 999_983) {
-      const ms = latencyMs(shape, bits)
+      const ms = sampleLatencyMs(shape, bits)
       expect(ms).toBeGreaterThanOrEqual(last)
       last = ms
     }
@@ -34,7 +34,7 @@ describe.each(shapes)('$shape', shape => {
 })
 
 test('the human-scale latency has a median near 2.5 s and log-normal tails', () => {
-  const drawn = Array.from({ length: 20_000 }, (_, n) => latencyMs(human, draw(3, 'latency', 0, n))).toSorted(
+  const drawn = Array.from({ length: 20_000 }, (_, n) => sampleLatencyMs(human, draw(3, 'latency', 0, n))).toSorted(
     (a, b) => a - b,
   )
   const at = (share: number): number => drawn[Math.floor(drawn.length * share)] ?? 0

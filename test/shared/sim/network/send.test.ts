@@ -241,6 +241,6 @@ describe('faults', () => {
       ['f', 12_000, true],
       ['h', 12_000, true],
     ])
-    expect(one.sim.world.nodes.every(node => node.up && node.pausedAtMs === null)).toBe(true)
+    expect(one.sim.world.nodes.every(node => node.isUp && node.pausedAtMs === null)).toBe(true)
   })
 })

@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest'
-import { clockAt, trueAt, trueClock } from '#shared/sim/engine/clock.ts'
-import { FIRED_MAX } from '#shared/sim/model/limits.ts'
+import { clockAt, trueTimeAt, createClock } from '#shared/sim/engine/clock.ts'
+import { TIMER_HISTORY_MAX } from '#shared/sim/model/limits.ts'
 import { bench } from '../probe.ts'
 
 test('converts between true time and an offset clock in both directions', () => {
   for (const offsetMs of [-5_000, 0, 1, 5_000]) {
     for (const atMs of [0, 1, 299_999]) {
-      expect(trueAt(trueClock(offsetMs), clockAt(trueClock(offsetMs), atMs))).toBe(atMs)
-      expect(clockAt(trueClock(offsetMs), atMs)).toBeGreaterThanOrEqual(0)
+      expect(trueTimeAt(createClock(offsetMs), clockAt(createClock(offsetMs), atMs))).toBe(atMs)
+      expect(clockAt(createClock(offsetMs), atMs)).toBeGreaterThanOrEqual(0)
     }
   }
-  expect(clockAt(trueClock(250), 1_000) - clockAt(trueClock(-250), 1_000)).toBe(500)
+  expect(clockAt(createClock(250), 1_000) - clockAt(createClock(-250), 1_000)).toBe(500)
 })
 
 test("a timer follows the node's clock, so it fires earlier on a clock that is ahead", () => {
@@ -168,12 +168,12 @@ test('after a clock is set back, a timer fires again for the same time only if i
 
 test('a timer set for a time before all remembered firings fires once', () => {
   const { sim, act, of } = bench()
-  for (let n = 0; n < FIRED_MAX + 3; n++) act(1_000 + n * 1_000, 0, { kind: 'wind', inMs: 500 })
+  for (let n = 0; n < TIMER_HISTORY_MAX + 3; n++) act(1_000 + n * 1_000, 0, { kind: 'wind', inMs: 500 })
   act(50_000, 0, { kind: 'aim', atMs: 5_000 })
   sim.runUntil(60_000)
   expect(
     of('timer')
-      .slice(FIRED_MAX + 3)
+      .slice(TIMER_HISTORY_MAX + 3)
       .map(fact => [fact.atMs, fact.dueMs]),
   ).toEqual([[50_000, 5_000]])
 })

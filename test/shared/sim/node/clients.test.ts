@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { HOPS_MAX } from '#shared/sim/model/limits.ts'
+import { REDIRECTS_MAX } from '#shared/sim/model/limits.ts'
 import { bench, probe } from '../probe.ts'
 import type { Bench } from '../probe.ts'
 
@@ -83,13 +83,13 @@ test('a redirected request keeps its deadline and follows the redirect causally'
 test('a redirect loop ends with an `unreached` fact after the maximum number of hops', () => {
   const one = bench({ customers: true })
   one.sim.runUntil(2_000)
-  for (let n = 0; n <= HOPS_MAX; n++) {
+  for (let n = 0; n <= REDIRECTS_MAX; n++) {
     const at = one.of('requested').at(-1)?.node ?? ''
     const seat = one.sim.ids.indexOf(at)
     one.act(2_100 + 100 * n, seat, { kind: 'pass', request: 'c0/1', to: one.sim.ids[(seat + 1) % 3] ?? '' })
     one.sim.runUntil(2_160 + 100 * n)
   }
-  expect(one.of('redirected')).toHaveLength(HOPS_MAX + 1)
+  expect(one.of('redirected')).toHaveLength(REDIRECTS_MAX + 1)
   expect(one.of('unreached')).toMatchObject([{ request: 'c0/1', node: null }])
   expect(Object.keys(one.of('unreached')[0] ?? {}).toSorted()).toEqual([
     'atMs',

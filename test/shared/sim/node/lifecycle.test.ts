@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import { FactsDigest } from '#shared/sim/engine/digest.ts'
-import { HELD_MAX } from '#shared/sim/model/limits.ts'
+import { BACKLOG_MAX } from '#shared/sim/model/limits.ts'
 import { faults } from '#shared/faults/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { cloneJson } from '#shared/sim/model/json.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { resume, start } from '#shared/sim/simulation.ts'
+import { resumeSimulation, startSimulation } from '#shared/sim/simulation.ts'
 import { bench, probe } from '../probe.ts'
 
 describe('a power failure', () => {
@@ -68,7 +68,7 @@ describe('a power failure', () => {
     act(7_000, 0, { kind: 'write', value: 9, to: 'B', durable: true })
     sim.runUntil(10_000)
     const digest = new FactsDigest()
-    for (const fact of facts) digest.take(fact)
+    for (const fact of facts) digest.observe(fact)
     expect(digest.hex).toBe(sim.digest())
   })
 })
@@ -159,10 +159,10 @@ describe('a pause', () => {
   test('drops messages when the backlog is full', () => {
     const { sim, act, fault, of } = bench()
     fault(1_000, 'p', 'pause', { nodes: ['A'] }, 45_000)
-    for (let n = 0; n < HELD_MAX + 5; n++) act(2_000 + n, 1, { kind: 'say', to: 'A', text: 'x' })
+    for (let n = 0; n < BACKLOG_MAX + 5; n++) act(2_000 + n, 1, { kind: 'say', to: 'A', text: 'x' })
     sim.runUntil(60_000)
     expect(of('lost').filter(fact => fact.reason === 'overflow')).toHaveLength(5)
-    expect(of('delivered')).toHaveLength(HELD_MAX)
+    expect(of('delivered')).toHaveLength(BACKLOG_MAX)
   })
 })
 
@@ -200,9 +200,9 @@ describe('a durable write', () => {
     const { sim, act, fault, of } = bench({ syncMs: 5_000 })
     act(1_000, 0, { kind: 'write', value: 7, to: 'B', durable: true })
     fault(2_000, 'p', 'pause', { nodes: ['A'] }, 8_000)
-    for (let n = 0; n < HELD_MAX + 5; n++) act(3_000 + n, 0, { kind: 'mark' })
+    for (let n = 0; n < BACKLOG_MAX + 5; n++) act(3_000 + n, 0, { kind: 'mark' })
     sim.runUntil(11_000)
-    expect(of('acted').filter(fact => fact.action.kind === 'mark')).toHaveLength(HELD_MAX)
+    expect(of('acted').filter(fact => fact.action.kind === 'mark')).toHaveLength(BACKLOG_MAX)
     expect(of('stored').map(fact => [fact.atMs, fact.disk])).toEqual([[10_000, { value: 7 }]])
     expect(of('sent').map(fact => [fact.node, fact.to])).toEqual([['A', 'B']])
   })
@@ -279,7 +279,7 @@ test('a slow node fires no timer before its start event, also in a clone', () =>
   }
   const facts: Fact[] = []
   const cloned: Fact[] = []
-  const sim = start({ mission, faults, sink: fact => facts.push(fact) }, 1, bench().sim.world.settings)
+  const sim = startSimulation({ mission, faults, sink: fact => facts.push(fact) }, 1, bench().sim.world.settings)
   sim.submit({
     kind: 'fault',
     atMs: 1_000,
@@ -290,7 +290,7 @@ test('a slow node fires no timer before its start event, also in a clone', () =>
   })
   sim.submit({ kind: 'fault', atMs: 2_000, id: 'c', type: 'crash', params: { nodes: ['A'] }, durationMs: 1_000 })
   sim.runUntil(3_000)
-  const clone = resume({ mission, faults, sink: fact => cloned.push(fact) }, cloneJson(sim.world))
+  const clone = resumeSimulation({ mission, faults, sink: fact => cloned.push(fact) }, cloneJson(sim.world))
   facts.length = 0
   for (const one of [sim, clone]) one.runUntil(10_000)
   expect(facts).toMatchObject([{ kind: 'timer', node: 'A', atMs: 6_000, dueMs: 1 }])

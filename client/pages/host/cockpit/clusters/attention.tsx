@@ -1,7 +1,7 @@
 import { and } from '#shared/i18n/format.ts'
 import { saidAt } from '#shared/missions/said-at.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { positionOf } from '#shared/sim/model/shown/position.ts'
+import { findPosition } from '#shared/sim/model/shown/position.ts'
 import type { IdleSeat } from '#shared/wire/messages.ts'
 import { needsOf } from '../../../../model/cluster/attention.ts'
 import type { Need } from '../../../../model/cluster/attention.ts'
@@ -29,7 +29,7 @@ export function needsNow({ session, lobby }: InRound): Need[] {
         session.idle.value,
         cluster => cluster.clock.at(wallMs),
         away,
-        positionOf(mission, lobby.position),
+        findPosition(mission, lobby.position),
       )
 }
 

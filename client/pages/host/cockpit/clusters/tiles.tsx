@@ -84,7 +84,7 @@ function stateOf(cluster: ClusterSeen, nowMs: number, idle: number): { text: str
   if (idle > 0 && cluster.leaders().length < 2) return { text: texts.tiles.idle(idle), bad: false }
   // The leader of a start position was elected before the first fact.
   const isUntold = cluster.leadersSinceMs === 0 && cluster.leaders().length === 0
-  const leads = (isUntold ? cluster.nodes.filter((_, seat) => cluster.badges[seat]?.pennant) : cluster.leaders()).map(
+  const leads = (isUntold ? cluster.nodes.filter((_, seat) => cluster.badges[seat]?.isLeader) : cluster.leaders()).map(
     node => texts.tiles.leads(node, cluster.badges[cluster.nodes.indexOf(node)]?.tab ?? ''),
   )
   const active = cluster.above.faultsAt(nowMs).length

@@ -10,8 +10,8 @@ const HEAD_TOP = 62
 /** Draws a column header: a mission's name, and the protocol's name in the literature. */
 const head = (column: number, name: string, known: string): CardMark[] => [
   box([columnX(column) - TABLE.column / 2 + 2, HEAD_TOP], TABLE.column - 4, TABLE.headHeight - HEAD_TOP, 'told'),
-  text([columnX(column), HEAD_TOP + 13], name, { sizePx: 15, ink: 'on-told' }),
-  text([columnX(column), HEAD_TOP + 31], known, { sizePx: 13, ink: 'on-told' }),
+  text([columnX(column), HEAD_TOP + 13], name, { sizePx: 15, color: 'on-told' }),
+  text([columnX(column), HEAD_TOP + 31], known, { sizePx: 13, color: 'on-told' }),
 ]
 
 /**
@@ -29,10 +29,10 @@ function hop(from: number, to: number, caption: string, y = 42, inset = 24): Car
         [toX, y],
         [toX, y + 1],
       ],
-      { ink: 'strong' },
+      { color: 'strong' },
     ),
     ...arrow([toX, y], [toX, HEAD_TOP - 2]),
-    note([(fromX + toX) / 2, y - 11], caption, { sizePx: 15, ink: 'strong' }),
+    note([(fromX + toX) / 2, y - 11], caption, { sizePx: 15, color: 'strong' }),
   ]
 }
 

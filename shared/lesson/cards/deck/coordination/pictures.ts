@@ -36,7 +36,7 @@ const step = (x: number, top: number, name: string, wait: number): CardMark[] =>
 
 /** Draws a link from A to B with a circuit breaker. `calls` holds the x positions of the calls in flight. */
 const breaker = (y: number, isOpen: boolean, calls: readonly number[], callee: NodeLook): CardMark[] => [
-  line([[352, y], [440, y], isOpen ? [512, y - 42] : [524, y]], { ink: 'strong' }),
+  line([[352, y], [440, y], isOpen ? [512, y - 42] : [524, y]], { color: 'strong' }),
   ...(isOpen
     ? [
         line(
@@ -68,7 +68,7 @@ export const pictures: Pictures<typeof english> = {
         [RIGHT, 124],
         [RIGHT, 330],
       ],
-      { ink: 'strong' },
+      { color: 'strong' },
     ),
     node([84, 186], 'A', { radius: 30 }),
     node([280, 186], 'B', { radius: 30 }),
@@ -96,7 +96,7 @@ export const pictures: Pictures<typeof english> = {
         [690, 280],
         [860, 280],
       ],
-      { ink: 'strong' },
+      { color: 'strong' },
     ),
     ...[220, 280].map(y =>
       line(
@@ -104,7 +104,7 @@ export const pictures: Pictures<typeof english> = {
           [864, y],
           [RIGHT, y],
         ],
-        { ink: 'strong', dash: 'dashed' },
+        { color: 'strong', dash: 'dashed' },
       ),
     ),
     heading([712, 250], labels.read, { anchor: 'start', sizePx: 28 }),
@@ -162,7 +162,7 @@ export const pictures: Pictures<typeof english> = {
           [450, bank],
           [550, 140],
         ],
-        { ink: 'strong' },
+        { color: 'strong' },
       ),
       packet([497, 210], 'answer', 'K', 34),
       lost([550, 140]),

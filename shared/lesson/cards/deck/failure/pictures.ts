@@ -50,7 +50,7 @@ export const pictures: Pictures<typeof english> = {
           [xAt(seconds), 76],
           [xAt(seconds), 264],
         ],
-        { ink: 'strong', dash: 'dashed' },
+        { color: 'strong', dash: 'dashed' },
       ),
       heading([xAt(seconds), 52], name),
     ]
@@ -88,7 +88,7 @@ export const pictures: Pictures<typeof english> = {
           [650, 40],
           [650, 326],
         ],
-        { ink: 'strong', dash: 'dashed' },
+        { color: 'strong', dash: 'dashed' },
       ),
       ...rows.flatMap(([y, name]) => [
         heading([LEFT, y], name, { anchor: 'start' }),

@@ -69,7 +69,7 @@ export const pictures: Pictures<typeof english> = {
         const y = 44 + row * 45
         return [
           ...labelled([LEFT, y - 28], 38, 36, 'empty', '?', { sizePx: 22 }),
-          curve(y, row, upAndDown, upAndDown[0] === beginX ? { ink: 'strong' } : {}),
+          curve(y, row, upAndDown, upAndDown[0] === beginX ? { color: 'strong' } : {}),
         ]
       }),
       ...timeLine(304),

@@ -5,7 +5,7 @@ import type { Seed, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { start } from '#shared/sim/simulation.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import { chanceOf } from '../../../sim/wild.ts'
 import type { Chance } from '../../../sim/wild.ts'
@@ -107,16 +107,19 @@ export function hunt(mission: Mission, seed: Seed): FactOf<'breached'>[] {
   const crowded: Mission =
     mission.leading === undefined
       ? mission
-      : { ...mission, workload: { ...mission.workload, clientCount: nodes => 2 * nodes, gapMs: () => [500, 2_000] } }
+      : {
+          ...mission,
+          workload: { ...mission.workload, clientCount: nodes => 2 * nodes, thinkTimeMs: () => [500, 2_000] },
+        }
   const chance = chanceOf(seed, 'hunt')
   const violations: FactOf<'breached'>[] = []
   const leaders = watchLeaders(mission)
-  const sim = start(
+  const sim = startSimulation(
     {
       mission: crowded,
       faults,
       sink: fact => {
-        leaders.take(fact)
+        leaders.onFact(fact)
         if (fact.kind === 'breached') violations.push(fact)
       },
     },
