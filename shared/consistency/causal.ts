@@ -1,58 +1,63 @@
-import { decideCausal, reasonsOf, suspectsOf } from './causal/decide.ts'
-import type { CausalBreak } from './causal/decide.ts'
-import type { Level } from './causal/patterns.ts'
+import { decideCausal, toWitnessEdges, involvedOperations } from './causal/decide.ts'
+import type { CausalViolation } from './causal/decide.ts'
+import type { CausalLevel } from './causal/patterns.ts'
 import { describeCausalViolation } from './causal/words.ts'
 import type { History, Operation } from './history.ts'
-import { ofOneClient } from './linearizable/order.ts'
-import { fewest } from './register-witness.ts'
-import { refuseRegisters } from './registers.ts'
-import type { Registers } from './registers.ts'
-import { Meter } from './verdict.ts'
+import { programOrder } from './linearizable/order.ts'
+import { minimiseRegisterWitness } from './register-witness.ts'
+import { registerUnsupportedReason } from './registers.ts'
+import type { RegisterHistory } from './registers.ts'
+import { StepMeter } from './verdict.ts'
 import type { Budget, Check, Verdict, Witness } from './verdict.ts'
 
-function witnessOf(
+function buildWitness(
   history: History,
-  whole: { registers: Registers; found: CausalBreak },
-  level: Level,
-  promised: string,
-  meter: Meter,
+  original: { registers: RegisterHistory; violation: CausalViolation },
+  level: CausalLevel,
+  propertyName: string,
+  meter: StepMeter,
 ): Witness {
   const { model } = history
-  const look = (some: readonly Operation[]) => decideCausal(some, model.init, level, meter)
-  const suspects = suspectsOf(whole.registers, whole.found)
-  const few = fewest(history, suspects, ofOneClient, some => look(some).verdict === 'violated')
-  const again = look(few)
+  const recheck = (subset: readonly Operation[]) => decideCausal(subset, model.init, level, meter)
+  const suspects = involvedOperations(original.registers, original.violation)
+  const minimal = minimiseRegisterWitness(
+    history,
+    suspects,
+    programOrder,
+    subset => recheck(subset).verdict === 'violated',
+  )
+  const rechecked = recheck(minimal)
   // If the budget runs out here, fall back to the original violation, which is larger but equally valid.
-  const { operations, registers, found } =
-    again.verdict === 'violated' ? { ...again, operations: few } : { ...whole, operations: suspects }
+  const { operations, registers, violation } =
+    rechecked.verdict === 'violated' ? { ...rechecked, operations: minimal } : { ...original, operations: suspects }
   return {
     operations,
     partition: null,
     from: [model.init],
-    edges: reasonsOf(registers, found),
-    shape: found.kind,
-    sentence: describeCausalViolation(registers, found, promised),
+    edges: toWitnessEdges(registers, violation),
+    anomaly: violation.kind,
+    sentence: describeCausalViolation(registers, violation, propertyName),
   }
 }
 
-function check(level: Level, title: string, statement: string, promised: string): Check {
+function createCheck(level: CausalLevel, title: string, statement: string, propertyName: string): Check {
   return {
     title,
     statement,
     concept: 'causal consistency',
     prevention: 'Send with each write what its writer had seen, and show it nowhere before that is there.',
     run(history: History, budget: Budget): Verdict {
-      const refused = refuseRegisters(history, 'Causal consistency')
-      if (refused !== null) return { verdict: 'unknown', why: refused }
-      const meter = new Meter(budget)
-      const decided = decideCausal(history.operations, history.model.init, level, meter)
-      switch (decided.verdict) {
+      const unsupportedReason = registerUnsupportedReason(history, 'Causal consistency')
+      if (unsupportedReason !== null) return { verdict: 'unknown', why: unsupportedReason }
+      const meter = new StepMeter(budget)
+      const decision = decideCausal(history.operations, history.model.init, level, meter)
+      switch (decision.verdict) {
         case 'fine':
-          return decided
+          return decision
         case 'unknown':
-          return decided
+          return decision
         case 'violated':
-          return { verdict: 'violated', witness: witnessOf(history, decided, level, promised, meter) }
+          return { verdict: 'violated', witness: buildWitness(history, decision, level, propertyName, meter) }
       }
     },
   }
@@ -78,19 +83,19 @@ function check(level: Level, title: string, statement: string, promised: string)
  * a result is ignored.
  */
 export const causalChecks = {
-  'weak-causal': check(
+  'weak-causal': createCheck(
     'weak',
     'Weak causal consistency',
     'Nobody reads a value when it knows of a newer one.',
     'weak causal consistency',
   ),
-  causal: check(
+  causal: createCheck(
     'memory',
     'Causal memory',
     'Each client sees the writes in one order, in which causes come before effects.',
     'causal memory',
   ),
-  'causal-convergence': check(
+  'causal-convergence': createCheck(
     'convergence',
     'Causal convergence',
     'All clients agree on one order of the writes, in which causes come before effects.',

@@ -1,8 +1,8 @@
 /** Groups items by the key that `keyOf` returns, preserving their order. */
-export function grouped<T, K>(items: Iterable<T>, of: (item: T) => K): Map<K, T[]> {
+export function groupBy<T, K>(items: Iterable<T>, keyOf: (item: T) => K): Map<K, T[]> {
   const groups = new Map<K, T[]>()
   for (const item of items) {
-    const key = of(item)
+    const key = keyOf(item)
     const group = groups.get(key)
     if (group === undefined) groups.set(key, [item])
     else group.push(item)

@@ -32,7 +32,7 @@ export interface Operation {
    * The `call` and `ret` of the source file as digit strings, if they were timestamps rather than positions. Used only
    * in tables.
    */
-  stamps?: readonly [call: string, ret: string | null]
+  timestamps?: readonly [call: string, ret: string | null]
 }
 
 /** Operations in call order, with the name and initial state of the object's model. */

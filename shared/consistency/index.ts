@@ -1,10 +1,10 @@
 import type { History } from './history.ts'
 import { linearizable } from './linearizable/index.ts'
-import { orders } from './orders.ts'
+import { weakerChecks } from './orders.ts'
 import type { Budget, Check, Verdict } from './verdict.ts'
 
 /** Registry of the checks that run on complete histories, by the name that users give. Register a new check here. */
-export const checks: { readonly [id: string]: Check } = { linearizable, ...orders }
+export const checks: { readonly [id: string]: Check } = { linearizable, ...weakerChecks }
 
 /**
  * Runs one check. Every operation must be valid for the history's model. Returns `unknown` if `checkId` is not in the

@@ -5,7 +5,7 @@ export function sameJson(a: Json | undefined, b: Json | undefined): boolean {
   if (a === b) return true
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false
   if (Array.isArray(a))
-    return Array.isArray(b) && a.length === b.length && a.every((one: Json, at) => sameJson(one, b[at] as Json))
+    return Array.isArray(b) && a.length === b.length && a.every((item: Json, index) => sameJson(item, b[index] as Json))
   if (Array.isArray(b)) return false
   const left = a as { readonly [key: string]: Json | undefined }
   const right = b as { readonly [key: string]: Json | undefined }
@@ -17,14 +17,14 @@ export function sameJson(a: Json | undefined, b: Json | undefined): boolean {
 }
 
 const mix = (hash: number, word: number): number => {
-  const once = Math.imul(hash ^ word, 0x9e3779b1)
-  return once ^ (once >>> 15)
+  const product = Math.imul(hash ^ word, 0x9e3779b1)
+  return product ^ (product >>> 15)
 }
 
 function hashText(hash: number, text: string): number {
-  let now = mix(hash, text.length)
-  for (let at = 0; at < text.length; at++) now = Math.imul(now ^ text.charCodeAt(at), 0x01000193)
-  return mix(now, 0x5bd1e995)
+  let result = mix(hash, text.length)
+  for (let index = 0; index < text.length; index++) result = Math.imul(result ^ text.charCodeAt(index), 0x01000193)
+  return mix(result, 0x5bd1e995)
 }
 
 /** Returns a 32-bit hash that is consistent with `sameJson`. */
@@ -36,55 +36,55 @@ export function hashOf(value: Json | undefined): number {
   if (typeof value === 'string') return hashText(0x1b873593, value)
   if (value === null || value === undefined) return 0x3c6ef372
   if (typeof value === 'boolean') return value ? 0x6a09e667 : 0x510e527f
-  if (Array.isArray(value)) return value.reduce((hash: number, one: Json) => mix(hash, hashOf(one)), 0x1f83d9ab)
+  if (Array.isArray(value)) return value.reduce((hash: number, item: Json) => mix(hash, hashOf(item)), 0x1f83d9ab)
   // A sum makes the hash independent of key order.
   let sum = 0x7ed55d16
-  for (const [key, one] of Object.entries(value as { readonly [key: string]: Json | undefined }))
-    sum = (sum + mix(hashText(0x165667b1, key), hashOf(one))) | 0
+  for (const [key, item] of Object.entries(value as { readonly [key: string]: Json | undefined }))
+    sum = (sum + mix(hashText(0x165667b1, key), hashOf(item))) | 0
   return sum
 }
 
 /** The only key of an object that wraps an EDN literal. */
-export const EDN_MARK = '#edn'
+export const EDN_KEY = '#edn'
 
 /** Wraps the EDN text of a value that JSON cannot represent, such as `:a`, `42.0` or `#{1 2}`. */
-export const literal = (text: string): Json => ({ [EDN_MARK]: text })
+export const ednLiteral = (text: string): Json => ({ [EDN_KEY]: text })
 
-export type Members = { readonly [name: string]: Json | undefined }
+export type JsonObject = { readonly [name: string]: Json | undefined }
 
-export const isObject = (value: Json | undefined): value is Members =>
+export const isObject = (value: Json | undefined): value is JsonObject =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
 /** Returns the text that `ednLiteral` wrapped, or null for any other value. */
-export function literalText(value: Json | undefined): string | null {
+export function ednLiteralText(value: Json | undefined): string | null {
   if (!isObject(value)) return null
-  const text = value[EDN_MARK]
+  const text = value[EDN_KEY]
   return typeof text === 'string' && Object.keys(value).length === 1 ? text : null
 }
 
 /**
  * Formats a value as JSON for display. EDN literals appear as in their file, with control characters replaced by `?`.
  */
-export function valueText(value: Json | undefined): string {
-  if (Array.isArray(value)) return `[${value.map(valueText).join(',')}]`
+export function formatJson(value: Json | undefined): string {
+  if (Array.isArray(value)) return `[${value.map(formatJson).join(',')}]`
   if (!isObject(value)) return JSON.stringify(value ?? null)
-  const members = Object.entries(value).map(([name, one]) => `${JSON.stringify(name)}:${valueText(one)}`)
-  return literalText(value)?.replace(/\p{Cc}/gu, '?') ?? `{${members.join(',')}}`
+  const members = Object.entries(value).map(([name, item]) => `${JSON.stringify(name)}:${formatJson(item)}`)
+  return ednLiteralText(value)?.replace(/\p{Cc}/gu, '?') ?? `{${members.join(',')}}`
 }
 
 /** Returns a `Map` key. Two values have the same key exactly when they are equal by `sameJson`. */
-export function identityOf(value: Json | undefined): string | number {
+export function jsonKey(value: Json | undefined): string | number {
   if (typeof value === 'number') return value
-  if (Array.isArray(value)) return `[${value.map(identityOf).join(',')}]`
+  if (Array.isArray(value)) return `[${value.map(jsonKey).join(',')}]`
   if (!isObject(value)) return JSON.stringify(value ?? null)
-  const members = Object.entries(value).map(([name, one]) => `${JSON.stringify(name)}:${identityOf(one)}`)
+  const members = Object.entries(value).map(([name, item]) => `${JSON.stringify(name)}:${jsonKey(item)}`)
   return `{${members.sort().join(',')}}`
 }
 
 /** Compares two values in a total order: numbers first, ascending, then all other values. */
 export function compareJson(a: Json, b: Json): number {
-  const left = identityOf(a)
-  const right = identityOf(b)
+  const left = jsonKey(a)
+  const right = jsonKey(b)
   if (typeof left !== typeof right) return typeof left === 'number' ? -1 : 1
   return left < right ? -1 : left > right ? 1 : 0
 }

@@ -34,13 +34,13 @@ export interface Model<S extends Json = Json> {
    * Returns whether the operation is read-only in every state and with any result. A write of the current value does
    * not qualify.
    */
-  pure(operation: Operation): boolean
+  isReadOnly(operation: Operation): boolean
   /**
    * Returns whether the operation is read-only given its result: it changes no state in which that result is possible.
    * A rejected compare-and-set is an example. Such an operation can be linearized as soon as it matches the state.
    * Defaults to `isReadOnly`. Must not be called for a pending operation.
    */
-  still?(operation: Operation): boolean
+  isReadOnlyGivenResult?(operation: Operation): boolean
   /**
    * Returns the state that the operation sets, if that depends only on the operation, such as the value of a write.
    * Returns undefined otherwise. `always` is true if the operation certainly sets the state, and false if it may change
@@ -52,13 +52,13 @@ export interface Model<S extends Json = Json> {
    * through an operation for which `sets` is defined. An example is an append-only string that is not a prefix of the
    * result. This only prunes the search, so it is always safe to return false or to omit the method.
    */
-  hopeless?(state: S, read: Operation): boolean
+  cannotSatisfy?(state: S, read: Operation): boolean
   /**
    * Returns an unobserved operation that would make the result of `operation` possible in `state`, such as a write of 3
    * for a read of 3. Returns null if there is no simple one. The online check uses it to continue after a violation
    * without reporting the effects of the same fault again.
    */
-  amend?(state: S, operation: Operation): Pick<Operation, 'f' | 'arg'> | null
+  synthesize?(state: S, operation: Operation): Pick<Operation, 'f' | 'arg'> | null
   /**
    * True if every operation that is not read-only is possible in every state, and `sets` always reports `always`.
    * States that are never read again are then interchangeable. Does not cover updates that return the previous value.
@@ -78,11 +78,11 @@ export interface ModelKind {
   /** The default `init` for a file that gives none. */
   defaultInit: Json
   /** Creates the model with an initial state. Does not throw: `init` must already have been validated. */
-  make(init: Json): Model
+  create(init: Json): Model
   /** Returns the default `arg` for an operation that gives none. Without this method, the default is null. */
   defaultArg?(operation: Operation): Json
   /** Returns an error message if `init` is invalid, otherwise null. */
-  refuseInit(init: Json): string | null
+  validateInit(init: Json): string | null
   /** Returns an error message if the operation is invalid for this model, otherwise null. */
-  refuse(operation: Pick<Operation, 'f' | 'arg' | 'result' | 'status' | 'key'>): string | null
+  validate(operation: Pick<Operation, 'f' | 'arg' | 'result' | 'status' | 'key'>): string | null
 }

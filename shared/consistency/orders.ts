@@ -4,6 +4,6 @@ import { sessionChecks } from './sessions.ts'
 import type { Check } from './verdict.ts'
 
 /** The checks for consistency models weaker than linearizability. */
-export const orders = { sequential, ...causalChecks, ...sessionChecks } as const satisfies {
+export const weakerChecks = { sequential, ...causalChecks, ...sessionChecks } as const satisfies {
   readonly [id: string]: Check
 }

@@ -1,6 +1,6 @@
-import { OPEN } from './registers.ts'
-import type { Registers } from './registers.ts'
-import type { Meter } from './verdict.ts'
+import { UNASSIGNED } from './registers.ts'
+import type { RegisterHistory } from './registers.ts'
+import type { StepMeter } from './verdict.ts'
 
 /**
  * For each operation, the index of the write that it read from, `INITIAL` or `UNASSIGNED`. Writes are always
@@ -9,13 +9,13 @@ import type { Meter } from './verdict.ts'
 export type ReadsFrom = Int32Array
 
 /** Assigns the reads that have exactly one candidate write, and leaves the others `UNASSIGNED`. */
-export function certainReads({ sources }: Registers): ReadsFrom {
-  return Int32Array.from(sources, from => (from.length === 1 ? from[0]! : OPEN))
+export function certainReads({ sources }: RegisterHistory): ReadsFrom {
+  return Int32Array.from(sources, from => (from.length === 1 ? from[0]! : UNASSIGNED))
 }
 
 /** Assigns every read to its most likely write. */
-export function likelyReads({ sources }: Registers): ReadsFrom {
-  return Int32Array.from(sources, from => from[0] ?? OPEN)
+export function likelyReads({ sources }: RegisterHistory): ReadsFrom {
+  return Int32Array.from(sources, from => from[0] ?? UNASSIGNED)
 }
 
 /**
@@ -28,39 +28,40 @@ export function likelyReads({ sources }: Registers): ReadsFrom {
  * The search explores the same assignments as it would one read at a time.
  */
 export function assignReads(
-  { sources }: Registers,
+  { sources }: RegisterHistory,
   reads: readonly number[],
-  given: ReadsFrom,
-  breaks: (given: ReadsFrom) => boolean,
-  meter: Meter,
+  assignment: ReadsFrom,
+  violates: (assignment: ReadsFrom) => boolean,
+  meter: StepMeter,
 ): 'fine' | 'violated' | 'unknown' {
-  const broken = breaks(given)
+  const isViolated = violates(assignment)
   if (!meter.step()) return 'unknown'
-  if (broken) return 'violated'
+  if (isViolated) return 'violated'
   // The candidate that each read tries next. An explicit stack, because recursion could overflow on a long history.
   const next = reads.map(() => 0)
-  let at = 0
-  for (let stride = 1; at < reads.length;) {
-    const end = Math.min(reads.length, at + stride)
-    if (next[at]! >= sources[reads[at]!]!.length) {
-      given[reads[at]!] = OPEN
-      next[at] = 0
-      if (at === 0) return 'violated'
-      at--
-      next[at]!++
+  let index = 0
+  for (let stride = 1; index < reads.length;) {
+    const end = Math.min(reads.length, index + stride)
+    if (next[index]! >= sources[reads[index]!]!.length) {
+      assignment[reads[index]!] = UNASSIGNED
+      next[index] = 0
+      if (index === 0) return 'violated'
+      index--
+      next[index]!++
       stride = 1
       continue
     }
-    for (let one = at; one < end; one++) given[reads[one]!] = sources[reads[one]!]![next[one]!]!
-    const breaksNow = breaks(given)
+    for (let position = index; position < end; position++)
+      assignment[reads[position]!] = sources[reads[position]!]![next[position]!]!
+    const isViolatedNow = violates(assignment)
     if (!meter.step()) return 'unknown'
-    if (!breaksNow) {
-      at = end
+    if (!isViolatedNow) {
+      index = end
       stride *= 2
-    } else if (end - at === 1) next[at]!++
+    } else if (end - index === 1) next[index]!++
     else {
-      for (let one = at; one < end; one++) given[reads[one]!] = OPEN
-      stride = (end - at) >> 1
+      for (let position = index; position < end; position++) assignment[reads[position]!] = UNASSIGNED
+      stride = (end - index) >> 1
     }
   }
   return 'fine'

@@ -1,43 +1,46 @@
-import { decideCausal, reasonsOf, suspectsOf } from './causal/decide.ts'
-import type { CausalBreak, CausalVerdict } from './causal/decide.ts'
-import type { Level } from './causal/patterns.ts'
+import { decideCausal, toWitnessEdges, involvedOperations } from './causal/decide.ts'
+import type { CausalViolation, CausalVerdict } from './causal/decide.ts'
+import type { CausalLevel } from './causal/patterns.ts'
 import { describeCausalViolation } from './causal/words.ts'
-import { grouped } from './grouped.ts'
+import { groupBy } from './grouped.ts'
 import type { History, Operation } from './history.ts'
-import { inTime, ofOneClient } from './linearizable/order.ts'
+import { realTimeOrder, programOrder } from './linearizable/order.ts'
 import { relax } from './linearizable/relax.ts'
-import type { Rules } from './linearizable/relax.ts'
-import { decide } from './linearizable/decide/index.ts'
-import { explain } from './linearizable/explain/anomalies.ts'
-import { rulesFor } from './linearizable/useless.ts'
+import type { RelaxationRules } from './linearizable/relax.ts'
+import { decidePartition } from './linearizable/decide/index.ts'
+import { explainViolation } from './linearizable/explain/anomalies.ts'
+import { relaxationRulesFor } from './linearizable/useless.ts'
 import type { Model } from './model.ts'
 import { models } from './models/index.ts'
-import { refuseRegisters } from './registers.ts'
-import type { Registers } from './registers.ts'
-import { isSequential } from './sequential/search.ts'
+import { registerUnsupportedReason } from './registers.ts'
+import type { RegisterHistory } from './registers.ts'
+import { isSequentiallyConsistent } from './sequential/search.ts'
 import { describeByClient } from './tell.ts'
-import { spendOf } from './verdict.ts'
-import type { Budget, Check, Spend, Verdict, Witness } from './verdict.ts'
+import { createSharedBudget } from './verdict.ts'
+import type { Budget, Check, RunMetered, Verdict, Witness } from './verdict.ts'
 
 /** Step budget of a quick check. There can be one per partition, and a few more. */
-const STEPS_QUICK = 200_000
+const QUICK_CHECK_STEPS = 200_000
 /** Step budget for deriving constraints from the reads-from relation. */
-const STEPS_REASONS = 2_000_000
+const CONSTRAINT_STEPS = 2_000_000
 /** Step budgets for minimising a witness: per candidate, and in total. Minimisation stops when the total is used up. */
-const STEPS_QUESTION = 20_000
-const STEPS_QUESTIONS = 2_000_000
+const CANDIDATE_STEPS_MAX = 20_000
+const MINIMISE_STEPS_MAX = 2_000_000
 
-interface Case {
+interface CheckContext {
   history: History
   model: Model
-  rules: Rules
+  rules: RelaxationRules
   budget: Budget
-  spend: Spend
+  spend: RunMetered
 }
-function breaksOf({ model, budget }: Case): (operations: readonly Operation[]) => boolean | 'unknown' {
-  const spend = spendOf({ ...budget, steps: STEPS_QUESTIONS })
+function createViolationTest({
+  model,
+  budget,
+}: CheckContext): (operations: readonly Operation[]) => boolean | 'unknown' {
+  const spend = createSharedBudget({ ...budget, steps: MINIMISE_STEPS_MAX })
   return operations => {
-    const outcome = spend(STEPS_QUESTION, meter => isSequential(model, operations, meter))
+    const outcome = spend(CANDIDATE_STEPS_MAX, meter => isSequentiallyConsistent(model, operations, meter))
     return outcome === 'unknown' ? 'unknown' : outcome === 'violated'
   }
 }
@@ -46,43 +49,43 @@ function breaksOf({ model, budget }: Case): (operations: readonly Operation[]) =
  * Builds a witness from operations that violate sequential consistency. The caller passes only a few if it knows the
  * cause. If the minimised operations are all in one partition, they are explained as a single-object anomaly.
  */
-function witness(here: Case, operations: readonly Operation[]): Witness {
+function buildWitness(context: CheckContext, operations: readonly Operation[]): Witness {
   const {
     history: {
       model: { type, init },
     },
     model,
     rules,
-  } = here
-  const breaks = breaksOf(here)
-  let few = relax(operations, breaks, rules)
+  } = context
+  const violates = createViolationTest(context)
+  let minimal = relax(operations, violates, rules)
   // An operation may become useless only after others are removed, and dropping it can allow further relaxation.
-  for (let next = rules.helpful(few); next.length < few.length; next = rules.helpful(few))
-    few = relax(next, breaks, rules)
-  few = few.toSorted((a, b) => a.call - b.call)
-  const [partition, ...others] = grouped(few, one => model.partition(one)).keys()
+  for (let next = rules.dropUseless(minimal); next.length < minimal.length; next = rules.dropUseless(minimal))
+    minimal = relax(next, violates, rules)
+  minimal = minimal.toSorted((a, b) => a.call - b.call)
+  const [partition, ...others] = groupBy(minimal, op => model.partition(op)).keys()
   if (partition !== undefined && others.length === 0) {
-    const { shape, sentence } = explain(type, { operations: few, from: [init], before: ofOneClient })
-    return { operations: few, partition, from: [init], edges: [], shape, sentence }
+    const { anomaly, sentence } = explainViolation(type, { operations: minimal, from: [init], before: programOrder })
+    return { operations: minimal, partition, from: [init], edges: [], anomaly, sentence }
   }
-  const whole = { operations: few, partition: null, from: [init] }
-  const known = againstCausality({
-    ...here,
-    history: { ...here.history, operations: few },
-    spend: spendOf({ steps: STEPS_QUICK }),
+  const base = { operations: minimal, partition: null, from: [init] }
+  const causal = findCausalViolation({
+    ...context,
+    history: { ...context.history, operations: minimal },
+    spend: createSharedBudget({ steps: QUICK_CHECK_STEPS }),
   })
-  if (known === null || known.found.kind === 'no-assignment')
+  if (causal === null || causal.violation.kind === 'no-assignment')
     return {
-      ...whole,
+      ...base,
       edges: [],
-      shape: 'no-order',
-      sentence: `No one order of all operations explains their answers and keeps each client's own: ${describeByClient(few)}.`,
+      anomaly: 'no-order',
+      sentence: `No one order of all operations explains their answers and keeps each client's own: ${describeByClient(minimal)}.`,
     }
   return {
-    ...whole,
-    edges: reasonsOf(known.registers, known.found),
-    shape: known.found.kind,
-    sentence: describeCausalViolation(known.registers, known.found, 'sequential consistency'),
+    ...base,
+    edges: toWitnessEdges(causal.registers, causal.violation),
+    anomaly: causal.violation.kind,
+    sentence: describeCausalViolation(causal.registers, causal.violation, 'sequential consistency'),
   }
 }
 
@@ -91,49 +94,60 @@ function witness(here: Case, operations: readonly Operation[]): Witness {
  * nothing, or if this is not a register history. A violation of causal convergence also violates sequential
  * consistency, and is returned instead if it involves fewer operations.
  */
-function againstCausality({ history, spend }: Case): { registers: Registers; found: CausalBreak } | null {
-  if (refuseRegisters(history, 'Causality') !== null) return null
-  const decideAt = (level: Level): CausalVerdict =>
-    spend(STEPS_REASONS, meter => decideCausal(history.operations, history.model.init, level, meter))
-  const one = decideAt('one')
-  if (one.verdict !== 'violated') return null
-  const settled = decideAt('convergence')
-  return settled.verdict === 'violated' &&
-    suspectsOf(settled.registers, settled.found).length < suspectsOf(one.registers, one.found).length
-    ? settled
-    : one
+function findCausalViolation({
+  history,
+  spend,
+}: CheckContext): { registers: RegisterHistory; violation: CausalViolation } | null {
+  if (registerUnsupportedReason(history, 'Causality') !== null) return null
+  const decideAt = (level: CausalLevel): CausalVerdict =>
+    spend(CONSTRAINT_STEPS, meter => decideCausal(history.operations, history.model.init, level, meter))
+  const singleView = decideAt('one')
+  if (singleView.verdict !== 'violated') return null
+  const convergence = decideAt('convergence')
+  return convergence.verdict === 'violated' &&
+    involvedOperations(convergence.registers, convergence.violation).length <
+      involvedOperations(singleView.registers, singleView.violation).length
+    ? convergence
+    : singleView
 }
 
 /**
  * Returns whether real-time order implies program order. It does not if a response and the client's next call have the
  * same time.
  */
-const timeKeepsClients = (operations: readonly Operation[]): boolean =>
-  [...grouped(operations, ({ client }) => client).values()].every(own =>
-    own.every((one, at) => one.status !== 'ok' || at + 1 === own.length || inTime(one, own[at + 1]!)),
+const realTimeImpliesProgramOrder = (operations: readonly Operation[]): boolean =>
+  [...groupBy(operations, ({ client }) => client).values()].every(clientOps =>
+    clientOps.every(
+      (op, index) => op.status !== 'ok' || index + 1 === clientOps.length || realTimeOrder(op, clientOps[index + 1]!),
+    ),
   )
 
 function run(history: History, budget: Budget): Verdict {
   const { type, init } = history.model
   const kind = Object.hasOwn(models, type) ? models[type] : undefined
   if (kind === undefined) return { verdict: 'unknown', why: `There is no model called "${type}".` }
-  const model = kind.make(init)
-  const rules = rulesFor(type, model, ofOneClient)
-  const spend = spendOf(budget)
-  const helpful = rules.helpful(history.operations.filter(({ status }) => status !== 'fail'))
-  const here: Case = { history: { ...history, operations: helpful }, model, rules, budget, spend }
+  const model = kind.create(init)
+  const rules = relaxationRulesFor(type, model, programOrder)
+  const spend = createSharedBudget(budget)
+  const relevant = rules.dropUseless(history.operations.filter(({ status }) => status !== 'fail'))
+  const context: CheckContext = { history: { ...history, operations: relevant }, model, rules, budget, spend }
   // If every key is linearizable, so is the history (Herlihy and Wing, theorem 1), which makes it sequential.
-  const suspects = [...grouped(helpful, one => model.partition(one)).values()].filter(
-    some => spend(STEPS_QUICK, meter => decide(type, model, some, meter).outcome) !== 'fine',
+  const suspects = [...groupBy(relevant, op => model.partition(op)).values()].filter(
+    partitionOps =>
+      spend(QUICK_CHECK_STEPS, meter => decidePartition(type, model, partitionOps, meter).outcome) !== 'fine',
   )
-  if (suspects.length === 0 && timeKeepsClients(helpful)) return { verdict: 'fine' }
-  const known = againstCausality(here)
-  if (known !== null) return { verdict: 'violated', witness: witness(here, suspectsOf(known.registers, known.found)) }
-  for (const some of suspects)
-    if (spend(STEPS_QUICK, meter => isSequential(model, some, meter)) === 'violated')
-      return { verdict: 'violated', witness: witness(here, some) }
-  const outcome = spend(Infinity, meter => isSequential(model, helpful, meter))
-  if (outcome === 'violated') return { verdict: 'violated', witness: witness(here, helpful) }
+  if (suspects.length === 0 && realTimeImpliesProgramOrder(relevant)) return { verdict: 'fine' }
+  const causal = findCausalViolation(context)
+  if (causal !== null)
+    return {
+      verdict: 'violated',
+      witness: buildWitness(context, involvedOperations(causal.registers, causal.violation)),
+    }
+  for (const partitionOps of suspects)
+    if (spend(QUICK_CHECK_STEPS, meter => isSequentiallyConsistent(model, partitionOps, meter)) === 'violated')
+      return { verdict: 'violated', witness: buildWitness(context, partitionOps) }
+  const outcome = spend(Infinity, meter => isSequentiallyConsistent(model, relevant, meter))
+  if (outcome === 'violated') return { verdict: 'violated', witness: buildWitness(context, relevant) }
   return outcome === 'fine'
     ? { verdict: 'fine' }
     : { verdict: 'unknown', why: 'The search was stopped before it had tried all orders.' }

@@ -1,27 +1,27 @@
-import { grouped } from './grouped.ts'
+import { groupBy } from './grouped.ts'
 import type { History, Operation } from './history.ts'
-import { fewest } from './register-witness.ts'
-import { INITIAL, keyOf, refuseRegisters } from './registers.ts'
-import type { Registers } from './registers.ts'
+import { minimiseRegisterWitness } from './register-witness.ts'
+import { INITIAL, keyOf, registerUnsupportedReason } from './registers.ts'
+import type { RegisterHistory } from './registers.ts'
 import { decideSessions } from './sessions/decide.ts'
-import type { SessionBreak } from './sessions/decide.ts'
+import type { SessionViolation } from './sessions/decide.ts'
 import { GUARANTEES } from './sessions/edges.ts'
 import type { Guarantee, VersionEdge } from './sessions/edges.ts'
 import { describeSessionViolation } from './sessions/words.ts'
-import { Meter } from './verdict.ts'
-import type { Budget, Check, Edge, Verdict, Witness } from './verdict.ts'
+import { StepMeter } from './verdict.ts'
+import type { Budget, Check, WitnessEdge, Verdict, Witness } from './verdict.ts'
 
 /**
  * Returns the operations involved in a violation, including the writes that were read. Returns all operations if the
  * violation was found by trying every reads-from assignment.
  */
-function suspectsOf({ operations }: Registers, found: SessionBreak): readonly Operation[] {
-  switch (found.kind) {
+function involvedOperations({ operations }: RegisterHistory, violation: SessionViolation): readonly Operation[] {
+  switch (violation.kind) {
     case 'thin-air':
-      return [operations[found.read]!]
+      return [operations[violation.read]!]
     case 'circle': {
-      const on = new Set(found.edges.flatMap(({ from, to, first, second }) => [from, to, first, second]))
-      return operations.filter((_, at) => on.has(at))
+      const involved = new Set(violation.edges.flatMap(({ from, to, first, second }) => [from, to, first, second]))
+      return operations.filter((_, index) => involved.has(index))
     }
     case 'no-assignment':
       return operations
@@ -35,10 +35,10 @@ const labelOf = ({ guarantee }: VersionEdge): string => guarantee.replaceAll('-'
  * Converts a cycle of versions to edges between operations. The initial value has no write, so the read that returned
  * it takes its place.
  */
-function reasonsOf({ operations }: Registers, found: SessionBreak): Edge[] {
-  if (found.kind !== 'circle') return []
-  const id = (at: number): number => operations[at]!.id
-  const [only] = found.edges
+function toWitnessEdges({ operations }: RegisterHistory, violation: SessionViolation): WitnessEdge[] {
+  if (violation.kind !== 'circle') return []
+  const id = (index: number): number => operations[index]!.id
+  const [only] = violation.edges
   if (only !== undefined && only.to === INITIAL)
     return [
       { from: id(only.from), to: id(only.second), why: labelOf(only) },
@@ -49,47 +49,47 @@ function reasonsOf({ operations }: Registers, found: SessionBreak): Edge[] {
       { from: id(only.from), to: id(only.first), why: 'its value was read there' },
       { from: id(only.first), to: id(only.from), why: labelOf(only) },
     ]
-  return found.edges.map(edge => ({ from: id(edge.from), to: id(edge.to), why: labelOf(edge) }))
+  return violation.edges.map(edge => ({ from: id(edge.from), to: id(edge.to), why: labelOf(edge) }))
 }
 
-function witnessOf(
+function buildWitness(
   history: History,
   key: string,
-  whole: { registers: Registers; found: SessionBreak },
+  original: { registers: RegisterHistory; violation: SessionViolation },
   chosen: ReadonlySet<Guarantee>,
-  promised: string,
-  meter: Meter,
+  propertyName: string,
+  meter: StepMeter,
 ): Witness {
   const { init } = history.model
-  const look = (some: readonly Operation[]) => decideSessions(some, init, chosen, meter)
+  const recheck = (subset: readonly Operation[]) => decideSessions(subset, init, chosen, meter)
   // Assume no order between operations: each guarantee on its own allows some reads of a value that the client writes
   // only later, so no write can be ruled out in advance.
-  const suspects = suspectsOf(whole.registers, whole.found)
-  const few = fewest(
+  const suspects = involvedOperations(original.registers, original.violation)
+  const minimal = minimiseRegisterWitness(
     history,
     suspects,
     () => false,
-    some => look(some).verdict === 'violated',
+    subset => recheck(subset).verdict === 'violated',
   )
-  const again = look(few)
+  const rechecked = recheck(minimal)
   // If the budget runs out here, fall back to the original violation, which is larger but equally valid.
-  const { operations, registers, found } =
-    again.verdict === 'violated' ? { ...again, operations: few } : { ...whole, operations: suspects }
+  const { operations, registers, violation } =
+    rechecked.verdict === 'violated' ? { ...rechecked, operations: minimal } : { ...original, operations: suspects }
   return {
     operations,
     partition: key,
     from: [init],
-    edges: reasonsOf(registers, found),
-    shape: found.kind,
-    sentence: describeSessionViolation(registers, found, promised),
+    edges: toWitnessEdges(registers, violation),
+    anomaly: violation.kind,
+    sentence: describeSessionViolation(registers, violation, propertyName),
   }
 }
 
-function check(
+function createCheck(
   title: string,
   statement: string,
   guarantees: readonly Guarantee[],
-  promised: string,
+  propertyName: string,
   prevention: string,
 ): Check {
   const chosen = new Set(guarantees)
@@ -99,22 +99,23 @@ function check(
     concept: 'session guarantees',
     prevention,
     run(history: History, budget: Budget): Verdict {
-      const refused = refuseRegisters(history, 'A session guarantee')
-      if (refused !== null) return { verdict: 'unknown', why: refused }
-      const meter = new Meter(budget)
+      const unsupportedReason = registerUnsupportedReason(history, 'A session guarantee')
+      if (unsupportedReason !== null) return { verdict: 'unknown', why: unsupportedReason }
+      const meter = new StepMeter(budget)
       let unknown = false
-      for (const [key, operations] of grouped(history.operations, keyOf)) {
-        const decided = decideSessions(operations, history.model.init, chosen, meter)
-        if (decided.verdict === 'violated')
-          return { verdict: 'violated', witness: witnessOf(history, key, decided, chosen, promised, meter) }
-        if (decided.verdict === 'unknown') unknown = true
+      for (const [key, operations] of groupBy(history.operations, keyOf)) {
+        const decision = decideSessions(operations, history.model.init, chosen, meter)
+        if (decision.verdict === 'violated')
+          return { verdict: 'violated', witness: buildWitness(history, key, decision, chosen, propertyName, meter) }
+        if (decision.verdict === 'unknown') unknown = true
       }
-      return unknown ? { verdict: 'unknown', why: UNKNOWN_WHY } : { verdict: 'fine' }
+      return unknown ? { verdict: 'unknown', why: UNKNOWN_REASON } : { verdict: 'fine' }
     },
   }
 }
 
-const UNKNOWN_WHY = 'Many writes have equal values, and the budget ended before all ways to tell them apart were tried.'
+const UNKNOWN_REASON =
+  'Many writes have equal values, and the budget ended before all ways to tell them apart were tried.'
 
 /**
  * The session guarantees of Terry et al. (1994), for register histories: `read` and `write`, or `get` and `put`. Other
@@ -142,35 +143,35 @@ const UNKNOWN_WHY = 'Many writes have equal values, and the budget ended before 
  * time, except that `read-your-writes` alone is quadratic at worst when clients read their own long-overwritten writes.
  */
 export const sessionChecks = {
-  'read-your-writes': check(
+  'read-your-writes': createCheck(
     'Read your writes',
     'A client that wrote never reads an older version.',
     ['read-your-writes'],
     'read your writes',
     'Remember the version of your last write, and read only from a copy that has it.',
   ),
-  'monotonic-reads': check(
+  'monotonic-reads': createCheck(
     'Monotonic reads',
     'A client never reads an older version than it has read.',
     ['monotonic-reads'],
     'monotonic reads',
     'Remember the newest version that you read, and read only from a copy that has it.',
   ),
-  'monotonic-writes': check(
+  'monotonic-writes': createCheck(
     'Monotonic writes',
     'The writes of a client take effect in its order.',
     ['monotonic-writes'],
     'monotonic writes',
     'Let a copy take a write only when it has the earlier writes of that session.',
   ),
-  'writes-follow-reads': check(
+  'writes-follow-reads': createCheck(
     'Writes follow reads',
     'A write comes after the versions that its client had read.',
     ['writes-follow-reads'],
     'that writes follow reads',
     'Let a copy take a write only when it has what its session had read before.',
   ),
-  sessions: check(
+  sessions: createCheck(
     'Session guarantees',
     'Each object has one order of its versions that no client sees go backwards.',
     GUARANTEES,

@@ -1,5 +1,5 @@
 import type { Operation } from './history.ts'
-import { describeOperation, place, defaultNaming, formatValue } from './linearizable/explain/words.ts'
+import { describeOperation, formatKey, defaultNaming, formatValue } from './linearizable/explain/words.ts'
 import { valueOf } from './registers.ts'
 
 const LISTED_MAX = 8
@@ -19,7 +19,7 @@ export const describeWrite = (operation: Operation): string =>
   `the ${formatAccessValue(operation)} of ${defaultNaming.client(operation.client)}`
 
 /** Formats the operation's key after a preposition such as `of`. Returns an empty string in a single-object history. */
-export const objectOf = (operation: Operation, word: string): string => place(word, operation)
+export const keyPhrase = (operation: Operation, preposition: string): string => formatKey(preposition, operation)
 
 /**
  * Describes a sequence of operations, joining consecutive ones of the same client: `client 1 wrote 2 to x and then
@@ -27,13 +27,13 @@ export const objectOf = (operation: Operation, word: string): string => place(wo
  */
 export function describeSequence(operations: readonly Operation[]): string {
   return operations
-    .map((one, at) => {
-      const before = operations[at - 1]
-      return before === undefined
-        ? describeWithClient(one)
-        : before.client === one.client
-          ? ` and then ${describeWithoutClient(one)}`
-          : `; ${describeWithClient(one)}`
+    .map((op, index) => {
+      const previous = operations[index - 1]
+      return previous === undefined
+        ? describeWithClient(op)
+        : previous.client === op.client
+          ? ` and then ${describeWithoutClient(op)}`
+          : `; ${describeWithClient(op)}`
     })
     .join('')
 }
@@ -45,10 +45,10 @@ export function describeByClient(operations: readonly Operation[]): string {
   const clients = [...new Set(listed.map(({ client }) => client))]
   // An indeterminate operation precedes nothing, so joining it with "and then" would imply an order.
   const rows = clients.flatMap(client => {
-    const own = listed.filter(one => one.client === client)
+    const clientOps = listed.filter(op => op.client === client)
     return [
-      own.filter(({ status }) => status === 'ok'),
-      ...own.filter(({ status }) => status !== 'ok').map(one => [one]),
+      clientOps.filter(({ status }) => status === 'ok'),
+      ...clientOps.filter(({ status }) => status !== 'ok').map(op => [op]),
     ].filter(row => row.length > 0)
   })
   return rows.map(describeSequence).join('; ') + (more > 0 ? `; and ${more} more` : '')

@@ -7,41 +7,42 @@ import type { History, Operation } from './history.ts'
  */
 export interface Budget {
   steps: number
-  spent?(): boolean
+  shouldStop?(): boolean
 }
 
 /** The default step budget. It suffices for any history from a class, and bounds the work on untrusted ones. */
 export const DEFAULT_STEPS = 20_000_000
 
 /** Counts down a budget. */
-export class Meter {
-  private left: number
+export class StepMeter {
+  private remaining: number
   private readonly budget: Budget
   constructor(budget: Budget) {
     this.budget = budget
-    this.left = budget.steps
+    this.remaining = budget.steps
   }
   /** Consumes one step. Returns false once the budget is exhausted, and on every later call. */
   step(): boolean {
-    if (this.left <= 0) return false
-    this.left--
-    if ((this.left & 1023) === 0 && this.budget.spent?.() === true) this.left = 0
-    return this.left > 0
+    if (this.remaining <= 0) return false
+    this.remaining--
+    if ((this.remaining & 1023) === 0 && this.budget.shouldStop?.() === true) this.remaining = 0
+    return this.remaining > 0
   }
   /**
    * Like `step`, but consumes several steps. Callers charge bulk work with it, so that a step represents about the same
    * cost everywhere.
    */
-  take(steps: number): boolean {
-    if (this.left <= 0) return false
-    const before = this.left
-    this.left = Math.max(0, before - steps)
-    if (Math.floor(before / 1024) !== Math.floor(this.left / 1024) && this.budget.spent?.() === true) this.left = 0
-    return this.left > 0
+  consume(steps: number): boolean {
+    if (this.remaining <= 0) return false
+    const before = this.remaining
+    this.remaining = Math.max(0, before - steps)
+    if (Math.floor(before / 1024) !== Math.floor(this.remaining / 1024) && this.budget.shouldStop?.() === true)
+      this.remaining = 0
+    return this.remaining > 0
   }
   /** The number of steps consumed. Equals the whole budget once that is exhausted, even if `shouldStop` ended it. */
   get used(): number {
-    return this.budget.steps - this.left
+    return this.budget.steps - this.remaining
   }
 }
 
@@ -49,20 +50,20 @@ export class Meter {
  * Runs `run` with a meter of at most `steps` steps, charges the steps used to a shared budget, and returns the result
  * of `run`.
  */
-export type Spend = <T>(steps: number, look: (meter: Meter) => T) => T
+export type RunMetered = <T>(steps: number, run: (meter: StepMeter) => T) => T
 
-export function spendOf(budget: Budget): Spend {
-  let left = budget.steps
-  return (steps, look) => {
-    const meter = new Meter({ ...budget, steps: Math.min(steps, left) })
-    const seen = look(meter)
-    left -= meter.used
-    return seen
+export function createSharedBudget(budget: Budget): RunMetered {
+  let remaining = budget.steps
+  return (steps, run) => {
+    const meter = new StepMeter({ ...budget, steps: Math.min(steps, remaining) })
+    const result = run(meter)
+    remaining -= meter.used
+    return result
   }
 }
 
 /** An edge of a cycle in a witness, between operation ids. `why` is a short phrase that completes `1 before 2: ...`. */
-export interface Edge {
+export interface WitnessEdge {
   from: number
   to: number
   why: string
@@ -83,11 +84,11 @@ export interface Witness {
   /** The possible states of the object before these operations. */
   from: readonly Json[]
   /** The edges of the cycle in order, if the check found a cycle of ordering constraints. Otherwise empty. */
-  edges: readonly Edge[]
+  edges: readonly WitnessEdge[]
   /**
    * The name of the anomaly that `sentence` describes, such as `stale-read`. It allows the explanation to be verified.
    */
-  shape: string
+  anomaly: string
   /** An explanation of the violation with clients, values and times. It follows from the witness alone. */
   sentence: string
 }
@@ -97,12 +98,12 @@ export interface Witness {
  * `max`, omits the indeterminate ones: the witness for a set that lost one element has an indeterminate add for every
  * other element.
  */
-export function foremost<T extends Pick<Operation, 'status'>>(
+export function selectForDisplay<T extends Pick<Operation, 'status'>>(
   operations: readonly T[],
   max: number,
 ): { operation: T; number: number }[] {
   return operations
-    .map((operation, at) => ({ operation, number: at + 1 }))
+    .map((operation, index) => ({ operation, number: index + 1 }))
     .filter(({ operation }) => operations.length <= max || operation.status !== 'info')
     .slice(0, max)
 }

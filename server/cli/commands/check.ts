@@ -3,7 +3,7 @@ import { drawWitness } from '#shared/consistency/draw/index.ts'
 import { checks } from '#shared/consistency/index.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import type { ReadOptions } from '#shared/consistency/read/index.ts'
-import { refuseTyped } from '#shared/consistency/read/init.ts'
+import { validateInitText } from '#shared/consistency/read/init.ts'
 import type { Check } from '#shared/consistency/verdict.ts'
 import { judge, reportLines } from './check/report.ts'
 import type { FileReport, Judged } from './check/report.ts'
@@ -105,7 +105,7 @@ export async function runCheck(
   const name = oneOf('check', values.check ?? DEFAULT_CHECK, Object.keys(checks))
   const check = checks[name] as Check
   const model = values.model === undefined ? null : oneOf('model', values.model, Object.keys(models))
-  const wrongInit = values.init === undefined ? null : refuseTyped(values.init)
+  const wrongInit = values.init === undefined ? null : validateInitText(values.init)
   if (wrongInit !== null) throw new UsageError(`--init must be JSON or EDN, e.g. 0, null or :empty: ${wrongInit}`)
   const options: ReadOptions = {
     model,

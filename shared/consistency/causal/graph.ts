@@ -2,77 +2,77 @@
 // read or a write, identified by its index in `RegisterHistory.operations`. The clocks have one component per lane. A
 // lane is either the completed accesses of one client in program order, or a single indeterminate (`info`) write.
 
-import { INITIAL, OPEN, isRead } from '../registers.ts'
-import type { Registers } from '../registers.ts'
+import { INITIAL, UNASSIGNED, isRead } from '../registers.ts'
+import type { RegisterHistory } from '../registers.ts'
 import type { ReadsFrom } from '../reads-from.ts'
 
 /** Indexes of a history that do not depend on the reads-from relation. */
-export interface Layout {
-  registers: Registers
+export interface AccessIndex {
+  registers: RegisterHistory
   laneOf: Int32Array
   /** The position of each access in its lane, from 0. */
-  placeOf: Int32Array
+  positionOf: Int32Array
   /** For each object, the lanes that write it, with the positions of those writes in ascending order. */
-  writesTo: readonly (readonly { lane: number; places: readonly number[] }[])[]
+  writesTo: readonly (readonly { lane: number; positions: readonly number[] }[])[]
   /** For an access, the lanes of the indeterminate writes that directly follow it in program order. */
   branches: ReadonlyMap<number, readonly number[]>
   reads: readonly number[]
 }
 
-export function layoutOf(registers: Registers): Layout {
-  const { operations, keys, lanes, after } = registers
+export function buildAccessIndex(registers: RegisterHistory): AccessIndex {
+  const { operations, keys, lanes, lanePredecessors } = registers
   const laneOf = new Int32Array(operations.length)
-  const placeOf = new Int32Array(operations.length)
-  const writesTo: { lane: number; places: number[] }[][] = []
+  const positionOf = new Int32Array(operations.length)
+  const writesTo: { lane: number; positions: number[] }[][] = []
   const branches = new Map<number, number[]>()
   for (const [lane, accesses] of lanes.entries()) {
-    const from = after[lane]!
+    const from = lanePredecessors[lane]!
     const others = branches.get(from)
     if (others !== undefined) others.push(lane)
     else if (from >= 0) branches.set(from, [lane])
-    for (const [place, at] of accesses.entries()) {
-      laneOf[at] = lane
-      placeOf[at] = place
-      if (isRead(operations[at]!)) continue
-      const writes = (writesTo[keys[at]!] ??= [])
-      if (writes.at(-1)?.lane === lane) writes.at(-1)!.places.push(place)
-      else writes.push({ lane, places: [place] })
+    for (const [position, access] of accesses.entries()) {
+      laneOf[access] = lane
+      positionOf[access] = position
+      if (isRead(operations[access]!)) continue
+      const writes = (writesTo[keys[access]!] ??= [])
+      if (writes.at(-1)?.lane === lane) writes.at(-1)!.positions.push(position)
+      else writes.push({ lane, positions: [position] })
     }
   }
   return {
     registers,
     laneOf,
-    placeOf,
+    positionOf,
     writesTo,
     branches,
-    reads: [...operations.keys()].filter(at => isRead(operations[at]!)),
+    reads: [...operations.keys()].filter(access => isRead(operations[access]!)),
   }
 }
 
 /** Returns the budget cost, in steps, of processing one vector clock. */
-export const stepsFor = ({ registers: { lanes } }: Layout): number => 1 + (lanes.length >> 2)
+export const clockStepCost = ({ registers: { lanes } }: AccessIndex): number => 1 + (lanes.length >> 2)
 
 /** Returns the last of the ascending `positions` that is less than `end`, or -1. */
-function lastBefore(places: readonly number[], end: number): number {
+function lastBefore(positions: readonly number[], end: number): number {
   let low = 0
-  let high = places.length
+  let high = positions.length
   while (low < high) {
     const middle = (low + high) >> 1
-    if (places[middle]! < end) low = middle + 1
+    if (positions[middle]! < end) low = middle + 1
     else high = middle
   }
-  return low === 0 ? -1 : places[low - 1]!
+  return low === 0 ? -1 : positions[low - 1]!
 }
 
 /**
  * A partial order of accesses: program order, reads-from edges and any inferred edges. The vector clock of an access
  * counts its predecessors in each lane, so an ordering query is a single comparison.
  */
-export interface Order {
-  layout: Layout
+export interface CausalOrder {
+  accessIndex: AccessIndex
   readsFrom: ReadsFrom
   /** The vector clocks, as a flat matrix with one row per access and one column per lane. */
-  past: Int32Array
+  clocks: Int32Array
   /** The reads of each write. */
   readers: ReadonlyMap<number, readonly number[]>
 }
@@ -81,48 +81,58 @@ export interface Order {
  * Calls `visit` with each direct successor of `access`: the next access in its lane, the indeterminate writes that
  * branch off after it, and its readers. `isReadsFrom` is true for a reads-from edge.
  */
-export function forEachNext(
-  { layout, readers }: Pick<Order, 'layout' | 'readers'>,
-  at: number,
-  visit: (next: number, reads: boolean) => void,
+export function forEachSuccessor(
+  { accessIndex, readers }: Pick<CausalOrder, 'accessIndex' | 'readers'>,
+  access: number,
+  visit: (next: number, isReadsFrom: boolean) => void,
 ): void {
-  const { lanes } = layout.registers
-  const next = lanes[layout.laneOf[at]!]![layout.placeOf[at]! + 1]
+  const { lanes } = accessIndex.registers
+  const next = lanes[accessIndex.laneOf[access]!]![accessIndex.positionOf[access]! + 1]
   if (next !== undefined) visit(next, false)
-  for (const lane of layout.branches.get(at) ?? []) visit(lanes[lane]![0]!, false)
-  for (const reader of readers.get(at) ?? []) visit(reader, true)
+  for (const lane of accessIndex.branches.get(access) ?? []) visit(lanes[lane]![0]!, false)
+  for (const reader of readers.get(access) ?? []) visit(reader, true)
 }
 
 /** Merges `from` and its vector clock into the clock of `to`. Returns true if that clock changed. */
-export function join({ layout, past }: Pick<Order, 'layout' | 'past'>, from: number, to: number): boolean {
-  const width = layout.registers.lanes.length
-  let news = false
+export function mergeClock(
+  { accessIndex, clocks }: Pick<CausalOrder, 'accessIndex' | 'clocks'>,
+  from: number,
+  to: number,
+): boolean {
+  const width = accessIndex.registers.lanes.length
+  let changed = false
   for (let lane = 0, a = from * width, b = to * width; lane < width; lane++, a++, b++) {
-    if (past[a]! > past[b]!) {
-      past[b] = past[a]!
-      news = true
+    if (clocks[a]! > clocks[b]!) {
+      clocks[b] = clocks[a]!
+      changed = true
     }
   }
-  const own = to * width + layout.laneOf[from]!
-  if (layout.placeOf[from]! >= past[own]!) {
-    past[own] = layout.placeOf[from]! + 1
-    news = true
+  const own = to * width + accessIndex.laneOf[from]!
+  if (accessIndex.positionOf[from]! >= clocks[own]!) {
+    clocks[own] = accessIndex.positionOf[from]! + 1
+    changed = true
   }
-  return news
+  return changed
 }
 
-export const comesBefore = ({ layout, past }: Pick<Order, 'layout' | 'past'>, a: number, b: number): boolean =>
-  past[b * layout.registers.lanes.length + layout.laneOf[a]!]! > layout.placeOf[a]!
+export const comesBefore = (
+  { accessIndex, clocks }: Pick<CausalOrder, 'accessIndex' | 'clocks'>,
+  a: number,
+  b: number,
+): boolean => clocks[b * accessIndex.registers.lanes.length + accessIndex.laneOf[a]!]! > accessIndex.positionOf[a]!
 
 /**
  * Returns, for each lane, the last write to the object of `read` that precedes `read`. Earlier writes in the lane
  * precede that one by transitivity. `read` may be any access.
  */
-export function writesKnown({ layout, past }: Pick<Order, 'layout' | 'past'>, read: number): number[] {
-  const { lanes, keys } = layout.registers
-  return (layout.writesTo[keys[read]!] ?? []).flatMap(({ lane, places }) => {
-    const place = lastBefore(places, past[read * lanes.length + lane]!)
-    return place < 0 ? [] : [lanes[lane]![place]!]
+export function latestPrecedingWrites(
+  { accessIndex, clocks }: Pick<CausalOrder, 'accessIndex' | 'clocks'>,
+  read: number,
+): number[] {
+  const { lanes, keys } = accessIndex.registers
+  return (accessIndex.writesTo[keys[read]!] ?? []).flatMap(({ lane, positions }) => {
+    const position = lastBefore(positions, clocks[read * lanes.length + lane]!)
+    return position < 0 ? [] : [lanes[lane]![position]!]
   })
 }
 
@@ -130,30 +140,38 @@ export function writesKnown({ layout, past }: Pick<Order, 'layout' | 'past'>, re
  * Computes the causal order, the transitive closure of program order and reads-from, by a topological sort. `blocked`
  * lists the accesses on or after a cycle; if there are any, the clocks are invalid. O(accesses × lanes).
  */
-export function causalOrder(layout: Layout, readsFrom: ReadsFrom): { order: Order; stuck: number[] } {
-  const { operations, lanes } = layout.registers
+export function computeCausalOrder(
+  accessIndex: AccessIndex,
+  readsFrom: ReadsFrom,
+): { order: CausalOrder; blocked: number[] } {
+  const { operations, lanes } = accessIndex.registers
   const readers = new Map<number, number[]>()
-  const waits = new Int32Array(operations.length)
-  for (const read of layout.reads) {
+  const inDegree = new Int32Array(operations.length)
+  for (const read of accessIndex.reads) {
     const write = readsFrom[read]!
-    if (write === INITIAL || write === OPEN) continue
+    if (write === INITIAL || write === UNASSIGNED) continue
     const others = readers.get(write)
     if (others === undefined) readers.set(write, [read])
     else others.push(read)
   }
-  const order: Order = { layout, readsFrom, past: new Int32Array(operations.length * lanes.length), readers }
-  for (let at = 0; at < operations.length; at++)
-    forEachNext(order, at, next => {
-      waits[next]!++
+  const order: CausalOrder = {
+    accessIndex,
+    readsFrom,
+    clocks: new Int32Array(operations.length * lanes.length),
+    readers,
+  }
+  for (let access = 0; access < operations.length; access++)
+    forEachSuccessor(order, access, next => {
+      inDegree[next]!++
     })
-  const ready = [...operations.keys()].filter(at => waits[at] === 0)
-  for (let at = ready.pop(); at !== undefined; at = ready.pop()) {
-    const from = at
-    forEachNext(order, from, next => {
-      join(order, from, next)
-      waits[next]!--
-      if (waits[next] === 0) ready.push(next)
+  const ready = [...operations.keys()].filter(access => inDegree[access] === 0)
+  for (let access = ready.pop(); access !== undefined; access = ready.pop()) {
+    const from = access
+    forEachSuccessor(order, from, next => {
+      mergeClock(order, from, next)
+      inDegree[next]!--
+      if (inDegree[next] === 0) ready.push(next)
     })
   }
-  return { order, stuck: [...operations.keys()].filter(at => waits[at]! > 0) }
+  return { order, blocked: [...operations.keys()].filter(access => inDegree[access]! > 0) }
 }

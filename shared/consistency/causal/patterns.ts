@@ -1,22 +1,22 @@
-import type { BadPattern, Inferred } from './bad-pattern.ts'
-import { INITIAL, OPEN } from '../registers.ts'
+import type { BadPattern, InferredEdge } from './bad-pattern.ts'
+import { INITIAL, UNASSIGNED } from '../registers.ts'
 import type { ReadsFrom } from '../reads-from.ts'
-import type { Meter } from '../verdict.ts'
-import { causalOrder, comesBefore, forEachNext, stepsFor, writesKnown } from './graph.ts'
-import type { Layout, Order } from './graph.ts'
-import { clientViews, oneView } from './views.ts'
+import type { StepMeter } from '../verdict.ts'
+import { computeCausalOrder, comesBefore, forEachSuccessor, clockStepCost, latestPrecedingWrites } from './graph.ts'
+import type { AccessIndex, CausalOrder } from './graph.ts'
+import { checkClientViews, checkSingleView } from './views.ts'
 
 /**
  * The consistency level to check. `weak`: weak causal consistency (CC). `memory`: causal memory (CM). `convergence`:
  * causal convergence (CCv). `one`: a necessary condition for sequential consistency, which implies the other three.
  */
-export type Level = 'weak' | 'memory' | 'convergence' | 'one'
+export type CausalLevel = 'weak' | 'memory' | 'convergence' | 'one'
 
-function stale(order: Order): BadPattern | null {
-  for (const read of order.layout.reads) {
+function findStaleRead(order: CausalOrder): BadPattern | null {
+  for (const read of order.accessIndex.reads) {
     const write = order.readsFrom[read]!
-    if (write === OPEN) continue
-    for (const newer of writesKnown(order, read)) {
+    if (write === UNASSIGNED) continue
+    for (const newer of latestPrecedingWrites(order, read)) {
       if (write === INITIAL) return { kind: 'write-co-init-read', order, newer, read }
       if (newer !== write && comesBefore(order, write, newer)) return { kind: 'write-co-read', order, newer, read }
     }
@@ -29,39 +29,39 @@ function stale(order: Order): BadPattern | null {
  * that write in the order on which all replicas converge. These conflict edges and the causal order must not form a
  * cycle.
  */
-function unsettled(order: Order): BadPattern | null {
-  const { layout, readsFrom } = order
-  const inferred: Inferred[] = []
-  const later = new Map<number, number[]>()
-  for (const reader of layout.reads) {
+function findConflictCycle(order: CausalOrder): BadPattern | null {
+  const { accessIndex, readsFrom } = order
+  const inferred: InferredEdge[] = []
+  const conflictEdges = new Map<number, number[]>()
+  for (const reader of accessIndex.reads) {
     const to = readsFrom[reader]!
-    if (to === OPEN || to === INITIAL) continue
-    for (const from of writesKnown(order, reader)) {
+    if (to === UNASSIGNED || to === INITIAL) continue
+    for (const from of latestPrecedingWrites(order, reader)) {
       if (from === to || comesBefore(order, from, to)) continue
-      inferred.push({ from, to, reader, why: 'overwritten' })
-      const others = later.get(from)
-      if (others === undefined) later.set(from, [to])
+      inferred.push({ from, to, reader, reason: 'overwritten' })
+      const others = conflictEdges.get(from)
+      if (others === undefined) conflictEdges.set(from, [to])
       else others.push(to)
     }
   }
-  const waits = new Int32Array(layout.laneOf.length)
-  const each = (at: number, visit: (next: number) => void): void => {
-    forEachNext(order, at, visit)
-    for (const next of later.get(at) ?? []) visit(next)
+  const inDegree = new Int32Array(accessIndex.laneOf.length)
+  const forEachEdge = (access: number, visit: (next: number) => void): void => {
+    forEachSuccessor(order, access, visit)
+    for (const next of conflictEdges.get(access) ?? []) visit(next)
   }
-  for (let at = 0; at < waits.length; at++)
-    each(at, next => {
-      waits[next]!++
+  for (let access = 0; access < inDegree.length; access++)
+    forEachEdge(access, next => {
+      inDegree[next]!++
     })
-  const ready = [...waits.keys()].filter(at => waits[at] === 0)
-  for (let at = ready.pop(); at !== undefined; at = ready.pop()) {
-    each(at, next => {
-      waits[next]!--
-      if (waits[next] === 0) ready.push(next)
+  const ready = [...inDegree.keys()].filter(access => inDegree[access] === 0)
+  for (let access = ready.pop(); access !== undefined; access = ready.pop()) {
+    forEachEdge(access, next => {
+      inDegree[next]!--
+      if (inDegree[next] === 0) ready.push(next)
     })
   }
-  const circling = inferred.filter(({ from, to }) => waits[from]! > 0 && waits[to]! > 0)
-  return circling.length === 0 ? null : { kind: 'cyclic-cf', order, inferred: circling }
+  const cycleEdges = inferred.filter(({ from, to }) => inDegree[from]! > 0 && inDegree[to]! > 0)
+  return cycleEdges.length === 0 ? null : { kind: 'cyclic-cf', order, inferred: cycleEdges }
 }
 
 /**
@@ -73,18 +73,23 @@ function unsettled(order: Order): BadPattern | null {
  * Takes O(accesses × lanes) for `weak` and `convergence`, and that much per client for `memory`. Long chains of
  * inferences make `memory` and `one` slower.
  */
-export function badPattern(layout: Layout, readsFrom: ReadsFrom, level: Level, meter: Meter): BadPattern | null {
-  if (!meter.take(layout.laneOf.length * stepsFor(layout))) return null
-  const { order, stuck } = causalOrder(layout, readsFrom)
-  if (stuck.length > 0) return { kind: 'cyclic-co', order, stuck }
-  const old = stale(order)
-  if (old !== null || level === 'weak') return old
+export function findBadPattern(
+  layout: AccessIndex,
+  readsFrom: ReadsFrom,
+  level: CausalLevel,
+  meter: StepMeter,
+): BadPattern | null {
+  if (!meter.consume(layout.laneOf.length * clockStepCost(layout))) return null
+  const { order, blocked } = computeCausalOrder(layout, readsFrom)
+  if (blocked.length > 0) return { kind: 'cyclic-co', order, blocked }
+  const staleRead = findStaleRead(order)
+  if (staleRead !== null || level === 'weak') return staleRead
   switch (level) {
     case 'memory':
-      return clientViews(order, meter)
+      return checkClientViews(order, meter)
     case 'convergence':
-      return unsettled(order)
+      return findConflictCycle(order)
     case 'one':
-      return oneView(order, meter)
+      return checkSingleView(order, meter)
   }
 }

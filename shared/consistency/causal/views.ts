@@ -1,8 +1,8 @@
-import { INITIAL, OPEN, isRead } from '../registers.ts'
-import type { Meter } from '../verdict.ts'
-import { comesBefore, forEachNext, join, stepsFor, writesKnown } from './graph.ts'
-import type { Order } from './graph.ts'
-import type { BadPattern, Inferred } from './bad-pattern.ts'
+import { INITIAL, UNASSIGNED, isRead } from '../registers.ts'
+import type { StepMeter } from '../verdict.ts'
+import { comesBefore, forEachSuccessor, mergeClock, clockStepCost, latestPrecedingWrites } from './graph.ts'
+import type { CausalOrder } from './graph.ts'
+import type { BadPattern, InferredEdge } from './bad-pattern.ts'
 
 /**
  * Checks causal memory: each client must be able to order the writes in its causal past so that all its reads are
@@ -12,15 +12,15 @@ import type { BadPattern, Inferred } from './bad-pattern.ts'
  *
  * The causal order must be acyclic. Returns null if there is no bad pattern or the budget runs out.
  */
-export function clientViews(order: Order, meter: Meter): BadPattern | null {
-  const { operations, lanes } = order.layout.registers
+export function checkClientViews(order: CausalOrder, meter: StepMeter): BadPattern | null {
+  const { operations, lanes } = order.accessIndex.registers
   for (const lane of lanes) {
-    const reads = lane.filter(at => isRead(operations[at]!) && order.readsFrom[at] !== OPEN)
+    const reads = lane.filter(access => isRead(operations[access]!) && order.readsFrom[access] !== UNASSIGNED)
     const last = lane.at(-1)!
-    if (reads.length === 0 || !meter.take(reads.length)) continue
-    const view = new View(order, meter, at => at === last || comesBefore(order, at, last))
-    const bad = view.grow(reads, read => view.seenBefore(read))
-    if (bad !== null) return bad
+    if (reads.length === 0 || !meter.consume(reads.length)) continue
+    const view = new View(order, meter, access => access === last || comesBefore(order, access, last))
+    const pattern = view.runToFixedPoint(reads, read => view.inferOverwrites(read))
+    if (pattern !== null) return pattern
   }
   return null
 }
@@ -32,9 +32,9 @@ export function clientViews(order: Order, meter: Meter): BadPattern | null {
  *
  * The causal order must be acyclic. Returns null if there is no bad pattern or the budget runs out.
  */
-export function oneView(order: Order, meter: Meter): BadPattern | null {
+export function checkSingleView(order: CausalOrder, meter: StepMeter): BadPattern | null {
   const {
-    layout: {
+    accessIndex: {
       reads,
       writesTo,
       registers: { keys, lanes, operations },
@@ -44,80 +44,83 @@ export function oneView(order: Order, meter: Meter): BadPattern | null {
   const view = new View(order, meter, () => true)
   for (const read of reads) {
     if (readsFrom[read] !== INITIAL) continue
-    for (const { lane, places } of writesTo[keys[read]!] ?? []) {
-      const bad = view.infer({ from: read, to: lanes[lane]![places[0]!]!, reader: read, why: 'missed' }, 'cyclic-view')
-      if (bad !== null) return bad
+    for (const { lane, positions } of writesTo[keys[read]!] ?? []) {
+      const pattern = view.infer(
+        { from: read, to: lanes[lane]![positions[0]!]!, reader: read, reason: 'missed' },
+        'cyclic-view',
+      )
+      if (pattern !== null) return pattern
     }
   }
-  return view.grow(
-    [...operations.keys()].filter(at => !isRead(operations[at]!) || readsFrom[at] !== OPEN),
-    at => (isRead(operations[at]!) ? view.seenBefore(at) : view.missedBy(at)),
+  return view.runToFixedPoint(
+    [...operations.keys()].filter(access => !isRead(operations[access]!) || readsFrom[access] !== UNASSIGNED),
+    access => (isRead(operations[access]!) ? view.inferOverwrites(access) : view.inferMissedWrites(access)),
   )
 }
 
 /** The causal order extended with inferred edges, which a worklist computes up to a fixed point. */
-class View implements Pick<Order, 'layout' | 'past' | 'readers'> {
-  readonly layout: Order['layout']
+class View implements Pick<CausalOrder, 'accessIndex' | 'clocks' | 'readers'> {
+  readonly accessIndex: CausalOrder['accessIndex']
   /** The vector clocks. Shared with the causal order until the first new edge is inferred, which is rare. */
-  past: Int32Array
-  readonly readers: Order['readers']
-  private readonly order: Order
-  private readonly meter: Meter
+  clocks: Int32Array
+  readonly readers: CausalOrder['readers']
+  private readonly order: CausalOrder
+  private readonly meter: StepMeter
   /** Whether an access belongs to this view. */
-  private readonly knows: (at: number) => boolean
-  private readonly inferred: Inferred[] = []
-  private readonly later = new Map<number, number[]>()
+  private readonly includes: (access: number) => boolean
+  private readonly inferred: InferredEdge[] = []
+  private readonly inferredSuccessors = new Map<number, number[]>()
   /** The worklist. An access is queued again whenever it gains a predecessor. */
-  private due: number[] = []
-  private readonly waits = new Set<number>()
-  private looksAt: ReadonlySet<number> = new Set()
+  private worklist: number[] = []
+  private readonly queued = new Set<number>()
+  private watched: ReadonlySet<number> = new Set()
 
-  constructor(order: Order, meter: Meter, knows: (at: number) => boolean) {
+  constructor(order: CausalOrder, meter: StepMeter, includes: (access: number) => boolean) {
     this.order = order
-    this.layout = order.layout
+    this.accessIndex = order.accessIndex
     this.readers = order.readers
-    this.past = order.past
+    this.clocks = order.clocks
     this.meter = meter
-    this.knows = knows
+    this.includes = includes
   }
 
   /**
    * Calls `inferAt` to infer edges at each access, and again whenever the access gains a predecessor. Stops at a fixed
    * point, at the first bad pattern, or when the budget runs out.
    */
-  grow(accesses: readonly number[], look: (at: number) => BadPattern | null): BadPattern | null {
-    this.looksAt = new Set(accesses)
-    this.due = [...accesses]
-    for (const at of accesses) this.waits.add(at)
-    for (let next = 0; next < this.due.length; next++) {
-      const at = this.due[next]!
-      this.waits.delete(at)
-      const bad = look(at)
-      if (bad !== null) return bad
-      if (!this.meter.take(stepsFor(this.layout))) return null
+  runToFixedPoint(accesses: readonly number[], inferAt: (access: number) => BadPattern | null): BadPattern | null {
+    this.watched = new Set(accesses)
+    this.worklist = [...accesses]
+    for (const access of accesses) this.queued.add(access)
+    for (let next = 0; next < this.worklist.length; next++) {
+      const access = this.worklist[next]!
+      this.queued.delete(access)
+      const pattern = inferAt(access)
+      if (pattern !== null) return pattern
+      if (!this.meter.consume(clockStepCost(this.accessIndex))) return null
     }
     return null
   }
 
   /** Infers that the writes to the same object that precede `reader` also precede the write that it returned. */
-  seenBefore(reader: number): BadPattern | null {
+  inferOverwrites(reader: number): BadPattern | null {
     const { order } = this
     const to = order.readsFrom[reader]!
-    for (const from of writesKnown(this, reader)) {
+    for (const from of latestPrecedingWrites(this, reader)) {
       if (to === INITIAL)
         return { kind: 'write-hb-init-read', order, inferred: this.inferred, newer: from, read: reader }
-      const bad = from === to ? null : this.infer({ from, to, reader, why: 'overwritten' }, 'cyclic-hb')
-      if (bad !== null) return bad
+      const pattern = from === to ? null : this.infer({ from, to, reader, reason: 'overwritten' }, 'cyclic-hb')
+      if (pattern !== null) return pattern
     }
     return null
   }
 
   /** Infers that the readers of earlier writes to the same object precede `write`. */
-  missedBy(write: number): BadPattern | null {
-    for (const earlier of writesKnown(this, write)) {
+  inferMissedWrites(write: number): BadPattern | null {
+    for (const earlier of latestPrecedingWrites(this, write)) {
       for (const reader of this.readers.get(earlier) ?? []) {
-        const bad = this.infer({ from: reader, to: write, reader, why: 'missed' }, 'cyclic-view')
-        if (bad !== null) return bad
+        const pattern = this.infer({ from: reader, to: write, reader, reason: 'missed' }, 'cyclic-view')
+        if (pattern !== null) return pattern
       }
     }
     return null
@@ -127,36 +130,40 @@ class View implements Pick<Order, 'layout' | 'past' | 'readers'> {
    * Adds an edge, unless it is already implied, and propagates the clocks. Returns a bad pattern of `kind` if the edge
    * closes a cycle.
    */
-  infer(news: Inferred, kind: 'cyclic-hb' | 'cyclic-view'): BadPattern | null {
-    const { from, to } = news
+  infer(edge: InferredEdge, kind: 'cyclic-hb' | 'cyclic-view'): BadPattern | null {
+    const { from, to } = edge
     if (comesBefore(this, from, to)) return null
-    if (this.past === this.order.past) {
-      this.meter.take(this.past.length >> 4)
-      this.past = this.past.slice()
+    if (this.clocks === this.order.clocks) {
+      this.meter.consume(this.clocks.length >> 4)
+      this.clocks = this.clocks.slice()
     }
-    this.inferred.push(news)
+    this.inferred.push(edge)
     if (comesBefore(this, to, from)) return { kind, order: this.order, inferred: this.inferred }
-    const others = this.later.get(from)
-    if (others === undefined) this.later.set(from, [to])
+    const others = this.inferredSuccessors.get(from)
+    if (others === undefined) this.inferredSuccessors.set(from, [to])
     else others.push(to)
-    join(this, from, to)
-    this.spread(to)
+    mergeClock(this, from, to)
+    this.propagate(to)
     return null
   }
 
-  private spread(start: number): void {
-    const open = [start]
-    for (let at = open.pop(); at !== undefined && this.meter.take(stepsFor(this.layout)); at = open.pop()) {
-      const from = at
-      if (this.looksAt.has(from) && !this.waits.has(from)) {
-        this.waits.add(from)
-        this.due.push(from)
+  private propagate(start: number): void {
+    const stack = [start]
+    for (
+      let access = stack.pop();
+      access !== undefined && this.meter.consume(clockStepCost(this.accessIndex));
+      access = stack.pop()
+    ) {
+      const from = access
+      if (this.watched.has(from) && !this.queued.has(from)) {
+        this.queued.add(from)
+        this.worklist.push(from)
       }
       const visit = (next: number): void => {
-        if (this.knows(next) && join(this, from, next)) open.push(next)
+        if (this.includes(next) && mergeClock(this, from, next)) stack.push(next)
       }
-      forEachNext(this, from, visit)
-      for (const next of this.later.get(from) ?? []) visit(next)
+      forEachSuccessor(this, from, visit)
+      for (const next of this.inferredSuccessors.get(from) ?? []) visit(next)
     }
   }
 }

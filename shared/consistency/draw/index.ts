@@ -2,14 +2,14 @@ import { clockText } from '../../i18n/format.ts'
 import { assert } from '../../sim/model/assert.ts'
 import type { Json } from '../../sim/model/json.ts'
 import type { History } from '../history.ts'
-import { sameJson, valueText } from '../json.ts'
+import { sameJson, formatJson } from '../json.ts'
 import { models } from '../models/index.ts'
 import type { Witness } from '../verdict.ts'
-import { arrows, drawGlyph } from './arrows.ts'
-import { LABEL_ROOM, layoutOf, NUMBER_ROOM } from './layout.ts'
-import type { Bar, Layout } from './layout.ts'
+import { drawArrows, drawGlyph } from './arrows.ts'
+import { LABEL_PADDING, computeLayout, NUMBER_WIDTH } from './layout.ts'
+import type { Bar, DiagramLayout } from './layout.ts'
 import { COLOURS as colour, FONT, MONO } from './paper.ts'
-import { cut, escaped, widthOf, wrapped } from './text.ts'
+import { truncate, escapeXml, estimateWidth, wrapText } from './text.ts'
 
 /** The captions of a diagram. */
 export interface DiagramCaptions {
@@ -45,22 +45,24 @@ const REASONS_IN_ONE_COLUMN = 3
  * drawn, and the others add rows only up to a total of 9. The legend says how many were omitted.
  */
 export function drawWitness(witness: Witness, history: History, captions: DiagramCaptions): string {
-  const model = models[history.model.type]?.make(history.model.init)
+  const model = models[history.model.type]?.create(history.model.init)
   assert(model !== undefined, `a history that was read has a model, not ${history.model.type}`)
-  const layout = layoutOf(witness, history, model, PLOT_FROM, PLOT_TO)
+  const layout = computeLayout(witness, history, model, PLOT_FROM, PLOT_TO)
   const clientName = captions.client ?? ((client: number): string => `client ${client}`)
   const parts: string[] = []
   const text = (x: number, y: number, size: number, fill: string, value: string, more = ''): void => {
-    parts.push(`<text x="${num(x)}" y="${num(y)}" font-size="${size}" fill="${fill}"${more}>${escaped(value)}</text>`)
+    parts.push(
+      `<text x="${formatCoordinate(x)}" y="${formatCoordinate(y)}" font-size="${size}" fill="${fill}"${more}>${escapeXml(value)}</text>`,
+    )
   }
 
   let y = MARGIN + 14
-  text(MARGIN, y, 15, colour.fault, cut(captions.title, 640, 15), ' font-weight="700"')
-  text(WIDTH - MARGIN, y, 13, colour.quiet, cut(captions.source, 460, 13), ' text-anchor="end"')
+  text(MARGIN, y, 15, colour.fault, truncate(captions.title, 640, 15), ' font-weight="700"')
+  text(WIDTH - MARGIN, y, 13, colour.quiet, truncate(captions.source, 460, 13), ' text-anchor="end"')
   y += 14
-  for (const line of wrapped(witness.sentence, WIDTH - 2 * MARGIN, SENTENCE_SIZE, SENTENCE_LINES_MAX))
+  for (const line of wrapText(witness.sentence, WIDTH - 2 * MARGIN, SENTENCE_SIZE, SENTENCE_LINES_MAX))
     text(MARGIN, (y += 27), SENTENCE_SIZE, colour.ink, line, ' font-weight="600"')
-  for (const line of wrapped(aboutLine(witness, history), WIDTH - 2 * MARGIN, 14, 2))
+  for (const line of wrapText(stateCaption(witness, history), WIDTH - 2 * MARGIN, 14, 2))
     text(MARGIN, (y += 24), 14, colour.soft, line)
   y += 28
 
@@ -69,55 +71,64 @@ export function drawWitness(witness: Witness, history: History, captions: Diagra
   const laneHeight = barHeight + (witness.edges.length === 0 ? LANE_GAP : LANE_GAP_ARROWS)
   const heights = layout.rows.map(row => row.lanes * laneHeight + ROW_GAP)
   const bottom = top + heights.reduce((sum, height) => sum + height, 0)
-  parts.push(...guides(layout, top, bottom))
-  const middles = new Map<Bar, number>()
-  const barMarks: string[] = []
+  parts.push(...drawGuides(layout, top, bottom))
+  const centreYs = new Map<Bar, number>()
+  const barElements: string[] = []
   layout.rows.forEach((row, n) => {
     const height = heights[n] ?? 0
     parts.push(
-      `<line x1="${MARGIN}" x2="${WIDTH - MARGIN}" y1="${num(y + height)}" y2="${num(y + height)}" stroke="${colour.line}"/>`,
+      `<line x1="${MARGIN}" x2="${WIDTH - MARGIN}" y1="${formatCoordinate(y + height)}" y2="${formatCoordinate(y + height)}" stroke="${colour.line}"/>`,
     )
     text(
       MARGIN,
       y + ROW_GAP / 2 + laneHeight / 2 + 5,
       15,
       colour.ink,
-      cut(clientName(row.client), PLOT_FROM - MARGIN - 10, 15),
+      truncate(clientName(row.client), PLOT_FROM - MARGIN - 10, 15),
       ' font-weight="600"',
     )
     for (const bar of row.bars) {
       const middle = y + ROW_GAP / 2 + bar.lane * laneHeight + laneHeight / 2
-      middles.set(bar, middle)
-      barMarks.push(barMarkup(bar, middle, barHeight, clientName(row.client), layout.spacing))
+      centreYs.set(bar, middle)
+      barElements.push(barMarkup(bar, middle, barHeight, clientName(row.client), layout.spacing))
     }
     y += height
   })
-  const { lines, labels, reasons } = arrows(witness, layout, middles, barHeight / 2, PLOT_FROM - 10, WIDTH - MARGIN)
-  parts.push(...lines, ...barMarks, ...labels, ...axis(layout, bottom))
+  const { lines, labels, reasons } = drawArrows(
+    witness,
+    layout,
+    centreYs,
+    barHeight / 2,
+    PLOT_FROM - 10,
+    WIDTH - MARGIN,
+  )
+  parts.push(...lines, ...barElements, ...labels, ...drawAxis(layout, bottom))
   y = bottom + 52
   const half = (WIDTH - 2 * MARGIN) / 2
   const columns =
-    reasons.length > REASONS_IN_ONE_COLUMN && reasons.every(({ text: why }) => widthOf(why, 14) < half - 40) ? 2 : 1
+    reasons.length > REASONS_IN_ONE_COLUMN && reasons.every(({ text: reason }) => estimateWidth(reason, 14) < half - 40)
+      ? 2
+      : 1
   const inColumn = Math.ceil(reasons.length / columns)
-  reasons.forEach(({ letter: glyph, text: why }, n) => {
+  reasons.forEach(({ letter: glyph, text: reason }, n) => {
     const x = MARGIN + Math.floor(n / inColumn) * half
     const lineY = y + 24 * ((n % inColumn) + 1)
     parts.push(drawGlyph(glyph, x + 9, lineY - 5))
-    text(x + 28, lineY, 14, colour.ink, cut(why, WIDTH - 2 * MARGIN - 28, 14))
+    text(x + 28, lineY, 14, colour.ink, truncate(reason, WIDTH - 2 * MARGIN - 28, 14))
   })
   y += 24 * inColumn
   y += 4
-  for (const line of legend(layout)) text(MARGIN, (y += 22), 13, colour.quiet, line)
+  for (const line of legendLines(layout)) text(MARGIN, (y += 22), 13, colour.quiet, line)
   const height = y + MARGIN
 
   return [
-    `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${num(height)}" width="${WIDTH}" height="${num(height)}" role="img" aria-labelledby="netsplit-title netsplit-words" font-family="${FONT}">`,
-    `<title id="netsplit-title">${escaped(`${captions.title}. ${witness.sentence}`)}</title>`,
-    `<desc id="netsplit-words">${escaped(describeBars(layout, clientName))}</desc>`,
+    `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${formatCoordinate(height)}" width="${WIDTH}" height="${formatCoordinate(height)}" role="img" aria-labelledby="netsplit-title netsplit-words" font-family="${FONT}">`,
+    `<title id="netsplit-title">${escapeXml(`${captions.title}. ${witness.sentence}`)}</title>`,
+    `<desc id="netsplit-words">${escapeXml(describeBars(layout, clientName))}</desc>`,
     `<defs><linearGradient id="netsplit-open"><stop offset="0.6" stop-color="${colour.wash}"/><stop offset="1" stop-color="${colour.paper}"/></linearGradient>`,
     `<linearGradient id="netsplit-open-quiet"><stop offset="0.6" stop-color="${colour.raised}"/><stop offset="1" stop-color="${colour.paper}"/></linearGradient>`,
     `<marker id="netsplit-arrow" viewBox="0 0 10 10" refX="9" refY="5" markerWidth="7" markerHeight="7" orient="auto"><path d="M0 0 10 5 0 10z" fill="${colour.order}"/></marker></defs>`,
-    `<rect width="${WIDTH}" height="${num(height)}" fill="${colour.paper}"/>`,
+    `<rect width="${WIDTH}" height="${formatCoordinate(height)}" fill="${colour.paper}"/>`,
     ...parts,
     '</svg>',
     '',
@@ -125,60 +136,72 @@ export function drawWitness(witness: Witness, history: History, captions: Diagra
 }
 
 /** Formats a coordinate with at most one decimal. */
-const num = (value: number): string => String(Math.round(value * 10) / 10)
+const formatCoordinate = (value: number): string => String(Math.round(value * 10) / 10)
 
 /** Returns the caption that names the object and its possible states before the witness. */
-function aboutLine({ partition, from }: Witness, { model }: History): string {
+function stateCaption({ partition, from }: Witness, { model }: History): string {
   const which = partition === null || partition === '' ? '' : `Only ${JSON.stringify(partition)} matters here. `
   if (from.length === 0) return which
   const states = from
     .slice(0, STATES_MAX)
-    .map(state => valueText(state))
+    .map(state => formatJson(state))
     .join(' or ')
-  return `${which}State ${isStart(from, model.init) ? 'at the start' : 'just before'}: ${states}${from.length > STATES_MAX ? ` or one of ${from.length - STATES_MAX} more` : ''}.`
+  return `${which}State ${isInitialState(from, model.init) ? 'at the start' : 'just before'}: ${states}${from.length > STATES_MAX ? ` or one of ${from.length - STATES_MAX} more` : ''}.`
 }
 
 /** Returns whether the model's initial state is the witness's only starting state. */
-export const isStart = (from: readonly Json[], init: Json): boolean =>
+export const isInitialState = (from: readonly Json[], init: Json): boolean =>
   from.length === 1 && sameJson(from[0] as Json, init)
 
-function barMarkup(bar: Bar, middle: number, height: number, client: string, spacing: Layout['spacing']): string {
+function barMarkup(
+  bar: Bar,
+  middle: number,
+  height: number,
+  client: string,
+  spacing: DiagramLayout['spacing'],
+): string {
   const { fromX, toX, number, relaxed } = bar
-  const open = bar.ret === null
-  const own = number !== null
+  const isIndeterminate = bar.ret === null
+  const inWitness = number !== null
   const y = middle - height / 2
   const width = Math.max(4, toX - fromX)
-  const edge = own
+  const edge = inWitness
     ? `stroke="${colour.fault}" stroke-width="2.5"${relaxed ? ' stroke-dasharray="6 4"' : ''}`
     : `stroke="${colour.line}" stroke-width="1.5"`
-  const fill = own ? (open ? 'url(#netsplit-open)' : colour.wash) : open ? 'url(#netsplit-open-quiet)' : colour.raised
-  const shape = open
+  const fill = inWitness
+    ? isIndeterminate
+      ? 'url(#netsplit-open)'
+      : colour.wash
+    : isIndeterminate
+      ? 'url(#netsplit-open-quiet)'
+      : colour.raised
+  const shape = isIndeterminate
     ? // A jagged end shows that the operation has no response.
-      `<path d="M${num(toX)} ${num(y)}H${num(fromX)}V${num(y + height)}H${num(toX)}${torn(height)}z" fill="${fill}" ${edge} stroke-linejoin="round"/>`
-    : `<rect x="${num(fromX)}" y="${num(y)}" width="${num(width)}" height="${height}" rx="3" fill="${fill}" ${edge}/>`
-  const size = own ? spacing.label : spacing.neighbour
-  const labelX = fromX + (own ? NUMBER_ROOM + 5 : LABEL_ROOM / 2)
+      `<path d="M${formatCoordinate(toX)} ${formatCoordinate(y)}H${formatCoordinate(fromX)}V${formatCoordinate(y + height)}H${formatCoordinate(toX)}${jaggedEdge(height)}z" fill="${fill}" ${edge} stroke-linejoin="round"/>`
+    : `<rect x="${formatCoordinate(fromX)}" y="${formatCoordinate(y)}" width="${formatCoordinate(width)}" height="${height}" rx="3" fill="${fill}" ${edge}/>`
+  const size = inWitness ? spacing.label : spacing.neighbour
+  const labelX = fromX + (inWitness ? NUMBER_WIDTH + 5 : LABEL_PADDING / 2)
   const line = (text: string, lineY: number, fill: string, weight = ''): string =>
-    `<text x="${num(labelX)}" y="${num(lineY)}" font-size="${size}" font-family="${MONO}" fill="${fill}"${weight}>${escaped(cut(text, toX - labelX - (open ? 12 : 4), size, true))}</text>`
+    `<text x="${formatCoordinate(labelX)}" y="${formatCoordinate(lineY)}" font-size="${size}" font-family="${MONO}" fill="${fill}"${weight}>${escapeXml(truncate(text, toX - labelX - (isIndeterminate ? 12 : 4), size, true))}</text>`
   return [
-    `<g><title>${escaped(describeBar(bar, client))}</title>`,
+    `<g><title>${escapeXml(describeBar(bar, client))}</title>`,
     shape,
-    ...(own
+    ...(inWitness
       ? [
-          `<circle cx="${num(fromX + 15)}" cy="${num(middle)}" r="10" fill="${colour.fault}"/>`,
-          `<text x="${num(fromX + 15)}" y="${num(middle + 4.5)}" font-size="12.5" font-weight="700" fill="${colour.paper}" text-anchor="middle">${number}</text>`,
+          `<circle cx="${formatCoordinate(fromX + 15)}" cy="${formatCoordinate(middle)}" r="10" fill="${colour.fault}"/>`,
+          `<text x="${formatCoordinate(fromX + 15)}" y="${formatCoordinate(middle + 4.5)}" font-size="12.5" font-weight="700" fill="${colour.paper}" text-anchor="middle">${number}</text>`,
         ]
       : []),
-    ...(bar.key === null ? [] : [line(bar.key, middle - 4, own ? colour.soft : colour.quiet)]),
+    ...(bar.key === null ? [] : [line(bar.key, middle - 4, inWitness ? colour.soft : colour.quiet)]),
     line(
       bar.label,
       middle + (bar.key === null ? 4.5 : 13),
-      own ? colour.ink : colour.quiet,
-      own ? ' font-weight="600"' : '',
+      inWitness ? colour.ink : colour.quiet,
+      inWitness ? ' font-weight="600"' : '',
     ),
-    ...(open
+    ...(isIndeterminate
       ? [
-          `<text x="${num(toX + 8)}" y="${num(middle + 4)}" font-size="13" fill="${own ? colour.fault : colour.quiet}">no answer</text>`,
+          `<text x="${formatCoordinate(toX + 8)}" y="${formatCoordinate(middle + 4)}" font-size="13" fill="${inWitness ? colour.fault : colour.quiet}">no answer</text>`,
         ]
       : []),
     '</g>',
@@ -186,8 +209,8 @@ function barMarkup(bar: Bar, middle: number, height: number, client: string, spa
 }
 
 /** Returns the path segments of a bar's jagged right edge, from bottom to top. */
-const torn = (height: number): string =>
-  Array.from({ length: TEETH }, (_, n) => `l${n % 2 === 0 ? -7 : 7} ${num(-height / TEETH)}`).join('')
+const jaggedEdge = (height: number): string =>
+  Array.from({ length: TEETH }, (_, n) => `l${n % 2 === 0 ? -7 : 7} ${formatCoordinate(-height / TEETH)}`).join('')
 
 /** Describes an operation for tooltips and screen readers. */
 function describeBar({ number, key, label, ret, relaxed, operation }: Bar, client: string): string {
@@ -195,22 +218,22 @@ function describeBar({ number, key, label, ret, relaxed, operation }: Bar, clien
   return `${number === null ? '' : `${number}: `}${client}, ${key === null ? '' : `${key}: `}${label}, from ${operation.call} ${end}`
 }
 
-const describeBars = ({ bars }: Layout, client: (n: number) => string): string =>
+const describeBars = ({ bars }: DiagramLayout, client: (n: number) => string): string =>
   bars
     .filter(({ number }) => number !== null)
     .map(bar => `${describeBar(bar, client(bar.operation.client))}.`)
     .join(' ')
 
 /** Draws vertical guides at the start and end of each witness operation, to show which operations overlap. */
-function guides({ bars }: Layout, top: number, bottom: number): string[] {
+function drawGuides({ bars }: DiagramLayout, top: number, bottom: number): string[] {
   const xs = new Set(
     bars
       .flatMap(({ number, ret, fromX, toX }) => (number === null ? [] : ret === null ? [fromX] : [fromX, toX]))
-      .map(num),
+      .map(formatCoordinate),
   )
   return [...xs].map(
     x =>
-      `<line x1="${x}" x2="${x}" y1="${num(top)}" y2="${num(bottom + 6)}" stroke="${colour.line}" stroke-dasharray="2 4"/>`,
+      `<line x1="${x}" x2="${x}" y1="${formatCoordinate(top)}" y2="${formatCoordinate(bottom + 6)}" stroke="${colour.line}" stroke-dasharray="2 4"/>`,
   )
 }
 
@@ -218,36 +241,36 @@ function guides({ bars }: Layout, top: number, bottom: number): string[] {
  * Labels the witness's events below the bars, with times if all are known and otherwise with positions. Skips labels
  * that would overlap.
  */
-function axis({ bars, rows }: Layout, y: number): string[] {
-  const own = bars.filter(({ number }) => number !== null)
-  const moments = own
+function drawAxis({ bars, rows }: DiagramLayout, y: number): string[] {
+  const witnessBars = bars.filter(({ number }) => number !== null)
+  const moments = witnessBars
     .flatMap(({ operation, fromX, toX, ret }) => {
       const call = { x: fromX, position: operation.call, ms: operation.atMs?.[0] ?? null }
       return ret === null ? [call] : [call, { x: toX, position: ret, ms: operation.atMs?.[1] ?? null }]
     })
     .sort((a, b) => a.x - b.x)
   const timed = moments.every(({ ms }) => ms !== null)
-  let free = 0
+  let nextFreeX = 0
   const labels = moments.flatMap(({ x, position, ms }) => {
     const label = timed && ms !== null ? clockText(ms, 'mm:ss.ttt') : String(position)
     const half = label.length * 4
-    if (x - half < free) return []
-    free = x + half + 8
+    if (x - half < nextFreeX) return []
+    nextFreeX = x + half + 8
     return [
-      `<text x="${num(x)}" y="${num(y + 22)}" font-size="12" font-family="${MONO}" fill="${colour.soft}" text-anchor="middle">${label}</text>`,
+      `<text x="${formatCoordinate(x)}" y="${formatCoordinate(y + 22)}" font-size="12" font-family="${MONO}" fill="${colour.soft}" text-anchor="middle">${label}</text>`,
     ]
   })
   if (rows.length === 0) return []
   return [
     ...labels,
-    `<text x="${PLOT_FROM}" y="${num(y + 42)}" font-size="12" fill="${colour.quiet}">${timed ? 'time, minutes and seconds' : 'place in the order of events'}; not to scale</text>`,
+    `<text x="${PLOT_FROM}" y="${formatCoordinate(y + 42)}" font-size="12" fill="${colour.quiet}">${timed ? 'time, minutes and seconds' : 'place in the order of events'}; not to scale</text>`,
   ]
 }
 
 /** Returns the legend: the styles that occur in the diagram, and the number of omitted operations. */
-function legend({ bars, witnessMore, neighboursMore }: Layout): string[] {
-  const more = (many: number, what: string): string =>
-    `And ${many} more ${many === 1 ? 'operation' : 'operations'} ${what}.`
+function legendLines({ bars, witnessOmitted, neighboursOmitted }: DiagramLayout): string[] {
+  const more = (count: number, what: string): string =>
+    `And ${count} more ${count === 1 ? 'operation' : 'operations'} ${what}.`
   return [
     `Numbered, with a thick edge: ${bars.some(({ number }) => number === null) ? 'these alone are wrong already. Grey: what else went on meanwhile.' : 'these alone are wrong already.'}`,
     ...(bars.some(({ relaxed }) => relaxed)
@@ -256,7 +279,7 @@ function legend({ bars, witnessMore, neighboursMore }: Layout): string[] {
     ...(bars.some(({ ret }) => ret === null)
       ? ['Torn end: never answered, so it may take effect at any later time, or never.']
       : []),
-    ...(witnessMore > 0 ? [more(witnessMore, 'that belong to them')] : []),
-    ...(neighboursMore > 0 ? [more(neighboursMore, 'meanwhile')] : []),
+    ...(witnessOmitted > 0 ? [more(witnessOmitted, 'that belong to them')] : []),
+    ...(neighboursOmitted > 0 ? [more(neighboursOmitted, 'meanwhile')] : []),
   ]
 }

@@ -1,9 +1,9 @@
 import { assert } from '../../sim/model/assert.ts'
 import type { History, Operation } from '../history.ts'
 import type { Model } from '../model.ts'
-import { foremost } from '../verdict.ts'
+import { selectForDisplay } from '../verdict.ts'
 import type { Witness } from '../verdict.ts'
-import { widthOf } from './text.ts'
+import { estimateWidth } from './text.ts'
 
 /** Maximum number of witness operations drawn. A diagram with more is unreadable. */
 const WITNESS_BARS_MAX = 30
@@ -11,9 +11,9 @@ const NEIGHBOURS_MAX = 12
 /** Clients outside the witness get rows only up to this total, which fits the projector view without scrolling. */
 const ROWS_MAX = 9
 /** Width reserved for an operation's number before its label, in px. */
-export const NUMBER_ROOM = 26
+export const NUMBER_WIDTH = 26
 /** Total horizontal padding around a label, in px. */
-export const LABEL_ROOM = 14
+export const LABEL_PADDING = 14
 
 /**
  * Sizes in px. `label` and `neighbour` are the font sizes for witness operations and for the others, `gap` is the
@@ -59,29 +59,35 @@ interface Row {
   bars: Bar[]
   lanes: number
 }
-export interface Layout {
+export interface DiagramLayout {
   rows: Row[]
   bars: Bar[]
   spacing: Spacing
-  witnessMore: number
-  neighboursMore: number
+  witnessOmitted: number
+  neighboursOmitted: number
 }
 
 /**
  * Lays out the witness and the operations concurrent with it between `fromX` and `toX`, with one row per client. Events
  * keep their order but are spaced to fit the labels, because a true time scale would hide most of them. O(n log n).
  */
-export function layoutOf(witness: Witness, history: History, model: Model, fromX: number, toX: number): Layout {
+export function computeLayout(
+  witness: Witness,
+  history: History,
+  model: Model,
+  fromX: number,
+  toX: number,
+): DiagramLayout {
   const originals = new Map(history.operations.map(operation => [operation.id, operation]))
   const retOf = (operation: Operation): number | null => (originals.get(operation.id) ?? operation).ret
-  const numbered = foremost(witness.operations, WITNESS_BARS_MAX)
-  const shown = numbered.map(({ operation }) => operation)
+  const numbered = selectForDisplay(witness.operations, WITNESS_BARS_MAX)
+  const drawn = numbered.map(({ operation }) => operation)
   const labelsOf = (operation: Operation): Pick<Bar, 'key' | 'label'> => ({
     key: keyLabel(operation, witness, model),
     label: `${operation.status === 'fail' ? 'failed: ' : ''}${model.describe(operation)}`,
   })
   const place = { fromX: 0, toX: 0, lane: 0 }
-  const own = numbered.map(({ operation, number }): Bar => ({
+  const witnessBars = numbered.map(({ operation, number }): Bar => ({
     operation,
     number,
     ...labelsOf(operation),
@@ -89,9 +95,9 @@ export function layoutOf(witness: Witness, history: History, model: Model, fromX
     relaxed: operation.ret === null && retOf(operation) !== null,
     ...place,
   }))
-  const { chosen, more } = neighboursOf(witness, shown, retOf, history, model)
+  const { chosen, omitted } = selectNeighbours(witness, drawn, retOf, history, model)
   const bars = [
-    ...own,
+    ...witnessBars,
     ...chosen.map((operation): Bar => ({
       operation,
       number: null,
@@ -106,8 +112,8 @@ export function layoutOf(witness: Witness, history: History, model: Model, fromX
     rows: rowsOf(bars),
     bars,
     spacing,
-    witnessMore: witness.operations.length - shown.length,
-    neighboursMore: more,
+    witnessOmitted: witness.operations.length - drawn.length,
+    neighboursOmitted: omitted,
   }
 }
 
@@ -122,15 +128,15 @@ function keyLabel(operation: Operation, { partition }: Pick<Witness, 'partition'
  * Selects other operations on the same object during the witness's time span, nearest first. Failed operations had no
  * effect and are omitted. `omitted` counts the candidates that did not fit.
  */
-function neighboursOf(
+function selectNeighbours(
   witness: Witness,
-  shown: readonly Operation[],
+  drawn: readonly Operation[],
   retOf: (operation: Operation) => number | null,
   history: History,
   model: Model,
-): { chosen: Operation[]; more: number } {
+): { chosen: Operation[]; omitted: number } {
   const ids = new Set(witness.operations.map(({ id }) => id))
-  const spans = shown.map(operation => ({ from: operation.call, to: retOf(operation) ?? operation.call }))
+  const spans = drawn.map(operation => ({ from: operation.call, to: retOf(operation) ?? operation.call }))
   const from = Math.min(...spans.map(span => span.from))
   const to = Math.max(...spans.map(span => span.to))
   const distance = (operation: Operation): number =>
@@ -144,9 +150,9 @@ function neighboursOf(
         (operation.ret ?? operation.call) > from &&
         (witness.partition === null || model.partition(operation) === witness.partition),
     )
-    .map(operation => ({ operation, far: distance(operation) }))
-    .sort((a, b) => a.far - b.far || a.operation.call - b.operation.call)
-  const clients = new Set(shown.map(({ client }) => client))
+    .map(operation => ({ operation, gap: distance(operation) }))
+    .sort((a, b) => a.gap - b.gap || a.operation.call - b.operation.call)
+  const clients = new Set(drawn.map(({ client }) => client))
   const chosen: Operation[] = []
   for (const { operation } of all) {
     if (chosen.length === NEIGHBOURS_MAX) break
@@ -154,11 +160,11 @@ function neighboursOf(
     clients.add(operation.client)
     chosen.push(operation)
   }
-  return { chosen, more: all.length - chosen.length }
+  return { chosen, omitted: all.length - chosen.length }
 }
 
 const textWidth = ({ key, label }: Bar, size: number): number =>
-  Math.max(widthOf(label, size, true), key === null ? 0 : widthOf(key, size, true))
+  Math.max(estimateWidth(label, size, true), key === null ? 0 : estimateWidth(key, size, true))
 
 /**
  * Sets each bar's `fromX` and `toX`, preserving event order and fitting the labels if the width allows. Returns the
@@ -182,23 +188,23 @@ function placeEvents(bars: readonly Bar[], fromX: number, toX: number): Spacing 
     for (const { bar, start, end } of spans) {
       const need =
         bar.number === null
-          ? Math.min(neighbourMax, textWidth(bar, neighbour) + LABEL_ROOM)
-          : textWidth(bar, label) + LABEL_ROOM + NUMBER_ROOM
-      const have = gaps.slice(start, end).reduce((sum, one) => sum + one, 0)
+          ? Math.min(neighbourMax, textWidth(bar, neighbour) + LABEL_PADDING)
+          : textWidth(bar, label) + LABEL_PADDING + NUMBER_WIDTH
+      const have = gaps.slice(start, end).reduce((sum, item) => sum + item, 0)
       for (let n = start; n < end; n++) gaps[n] = (gaps[n] ?? 0) + Math.max(0, need - have) / (end - start)
     }
     return gaps
   }
   const sum = (gaps: readonly number[]): number => gaps.reduce((total, gap) => total + gap, 0)
-  const spacing = SPACINGS.find(one => sum(gapsWith(one)) <= toX - fromX) ?? SPACINGS.at(-1)
+  const spacing = SPACINGS.find(item => sum(gapsWith(item)) <= toX - fromX) ?? SPACINGS.at(-1)
   assert(spacing !== undefined, 'there is a spacing')
   const gaps = gapsWith(spacing)
   const scale = (toX - fromX) / sum(gaps)
-  const places = [fromX]
-  for (const gap of gaps) places.push((places.at(-1) ?? fromX) + gap * scale)
+  const eventXs = [fromX]
+  for (const gap of gaps) eventXs.push((eventXs.at(-1) ?? fromX) + gap * scale)
   for (const { bar, start, end } of spans) {
-    bar.fromX = places[start] ?? fromX
-    bar.toX = places[end] ?? toX
+    bar.fromX = eventXs[start] ?? fromX
+    bar.toX = eventXs[end] ?? toX
   }
   return spacing
 }
@@ -210,10 +216,10 @@ function rowsOf(bars: readonly Bar[]): Row[] {
     const { client } = bar.operation
     const row = rows.get(client) ?? { client, bars: [], lanes: 0 }
     rows.set(client, row)
-    const busyTo = Array.from({ length: row.lanes }, (_, lane) =>
-      Math.max(...row.bars.filter(one => one.lane === lane).map(one => one.toX)),
+    const laneEnds = Array.from({ length: row.lanes }, (_, lane) =>
+      Math.max(...row.bars.filter(item => item.lane === lane).map(item => item.toX)),
     )
-    const free = busyTo.findIndex(x => x <= bar.fromX)
+    const free = laneEnds.findIndex(x => x <= bar.fromX)
     bar.lane = free < 0 ? row.lanes : free
     row.lanes = Math.max(row.lanes, bar.lane + 1)
     row.bars.push(bar)

@@ -11,23 +11,23 @@ export interface Route {
 }
 
 /** An arrow's clearance from the bars that it passes, and its inset from the corners of the bars that it connects. */
-const CLEAR = 11
+const CLEARANCE = 11
 const INSET = 8
 /** Width reserved for the "no answer" label after an open-ended bar. */
-const OPEN_ROOM = 84
+const OPEN_END_WIDTH = 84
 /** The distance between arrows attached to the same side of a bar, and between arrows passing through the same gap. */
-const APART = 16
-const SLOTS_APART = 9
+const ANCHOR_GAP = 16
+const SLOT_GAP = 9
 /** The range of distances between arrows that connect the same two bars. Flatter arrows are further apart. */
 const SPACING_MIN = 24
 const SPACING_MAX = 80
 /** How far an arrow between bars at the same height dips: the base depth, the increment per arrow, and the maximum. */
 const DIP = 26
-const DIP_MORE = 8
+const DIP_STEP = 8
 const DIP_MAX = 42
 /** The cost penalty for passing where another arrow does, high enough to prefer a long detour. */
-const DETOUR = 300
-const STEPS = 24
+const OVERLAP_PENALTY = 300
+const CURVE_SAMPLES = 24
 
 /**
  * Routes arrows between bars, one at a time, so that they cross no other bar. An arrow runs in the space between rows,
@@ -36,38 +36,44 @@ const STEPS = 24
  */
 export class Router {
   private readonly bars: readonly Bar[]
-  private readonly middles: ReadonlyMap<Bar, number>
+  private readonly centreYs: ReadonlyMap<Bar, number>
   private readonly halfBar: number
   private readonly leftX: number
   private readonly rightX: number
   /** The attachment points of the arrows routed so far, and the vertical slots in which they cross rows. */
-  private readonly touched: { bar: Bar; side: number; x: number }[] = []
+  private readonly anchors: { bar: Bar; side: number; x: number }[] = []
   private readonly slots: { x: number; from: number; to: number }[] = []
 
-  constructor(bars: readonly Bar[], middles: ReadonlyMap<Bar, number>, halfBar: number, leftX: number, rightX: number) {
+  constructor(
+    bars: readonly Bar[],
+    centreYs: ReadonlyMap<Bar, number>,
+    halfBar: number,
+    leftX: number,
+    rightX: number,
+  ) {
     this.bars = bars
-    this.middles = middles
+    this.centreYs = centreYs
     this.halfBar = halfBar
     this.leftX = leftX
     this.rightX = rightX
   }
 
   /** Routes arrow number `nth` (from 0) of the `total` arrows between these two bars. */
-  route(a: Bar, b: Bar, nth: number, all: number): Route {
+  route(a: Bar, b: Bar, nth: number, total: number): Route {
     const ya = this.middleOf(a)
     const yb = this.middleOf(b)
     const down = Math.sign(yb - ya)
     const between = this.bars.filter(bar => (this.middleOf(bar) - ya) * (this.middleOf(bar) - yb) < 0)
     const [sideA, sideB] = down === 0 ? [1, 1] : [down, -down]
-    const slot = between.length === 0 ? null : this.slotBy(between, a, b)
-    const xa = this.touch(a, sideA, slot ?? aim(a, b, nth, all, down === 0))
-    const xb = this.touch(b, sideB, slot ?? aim(b, a, nth, all, down === 0))
+    const slot = between.length === 0 ? null : this.reserveSlot(between, a, b)
+    const xa = this.reserveAnchor(a, sideA, slot ?? preferredAnchorX(a, b, nth, total, down === 0))
+    const xb = this.reserveAnchor(b, sideB, slot ?? preferredAnchorX(b, a, nth, total, down === 0))
     const y1 = ya + sideA * this.halfBar
     const y2 = yb + sideB * this.halfBar
-    const dip = Math.min(DIP_MAX, DIP + nth * DIP_MORE)
+    const dip = Math.min(DIP_MAX, DIP + nth * DIP_STEP)
     const bend = down * Math.max(16, Math.abs(y2 - y1) / 2)
     if (slot === null)
-      return curves(
+      return bezierRoute(
         [
           { x: xa, y: y1 },
           { x: xb, y: y2 },
@@ -79,8 +85,8 @@ export class Router {
     const [first, last] =
       down > 0 ? [Math.min(...heights), Math.max(...heights)] : [Math.max(...heights), Math.min(...heights)]
     const past = [first - down * this.halfBar, last + down * this.halfBar] as const
-    return join(
-      curves(
+    return joinRoutes(
+      bezierRoute(
         [
           { x: xa, y: y1 },
           { x: slot, y: past[0] },
@@ -89,7 +95,7 @@ export class Router {
         (y1 - past[0]) * 0.7,
       ),
       [{ x: slot, y: past[1] }],
-      curves(
+      bezierRoute(
         [
           { x: slot, y: past[1] },
           { x: xb, y: y2 },
@@ -101,14 +107,14 @@ export class Router {
   }
 
   private middleOf(bar: Bar): number {
-    return this.middles.get(bar) ?? 0
+    return this.centreYs.get(bar) ?? 0
   }
 
   /** Chooses and reserves the x at which an arrow passes the bars in `between` with the smallest detour. */
-  private slotBy(between: readonly Bar[], a: Bar, b: Bar): number {
+  private reserveSlot(between: readonly Bar[], a: Bar, b: Bar): number {
     const ends = between.map(bar => ({
-      from: bar.fromX - CLEAR,
-      to: (bar.ret === null ? bar.toX + OPEN_ROOM : bar.toX) + CLEAR,
+      from: bar.fromX - CLEARANCE,
+      to: (bar.ret === null ? bar.toX + OPEN_END_WIDTH : bar.toX) + CLEARANCE,
     }))
     const near = (bar: Bar, x: number): number => Math.min(bar.toX - INSET, Math.max(bar.fromX + INSET, x))
     const heights = [this.middleOf(a), this.middleOf(b)]
@@ -116,34 +122,35 @@ export class Router {
     const to = Math.max(...heights)
     const free = [
       this.leftX,
-      aim(a, b, 0, 1),
-      aim(b, a, 0, 1),
-      ...ends.flatMap(end => [end.from, end.to, end.from - SLOTS_APART, end.to + SLOTS_APART]),
+      preferredAnchorX(a, b, 0, 1),
+      preferredAnchorX(b, a, 0, 1),
+      ...ends.flatMap(end => [end.from, end.to, end.from - SLOT_GAP, end.to + SLOT_GAP]),
     ].filter(x => x >= this.leftX && x <= this.rightX && ends.every(end => x <= end.from || x >= end.to))
     const cost = (x: number): number =>
       Math.abs(near(a, x) - x) +
       Math.abs(near(b, x) - x) +
-      this.slots.filter(one => Math.abs(one.x - x) < SLOTS_APART && one.from < to && one.to > from).length * DETOUR
-    const x = free.reduce((best, one) => (cost(one) < cost(best) ? one : best), this.leftX)
+      this.slots.filter(item => Math.abs(item.x - x) < SLOT_GAP && item.from < to && item.to > from).length *
+        OVERLAP_PENALTY
+    const x = free.reduce((best, item) => (cost(item) < cost(best) ? item : best), this.leftX)
     this.slots.push({ x, from, to })
     return x
   }
 
   /** Chooses and reserves the free attachment point nearest to `wanted` on the top (-1) or bottom (1) side of a bar. */
-  private touch(bar: Bar, side: number, wanted: number): number {
+  private reserveAnchor(bar: Bar, side: number, wanted: number): number {
     const min = bar.fromX + INSET
     const max = Math.max(min, bar.toX - INSET)
     const clamped = Math.min(max, Math.max(min, wanted))
     const isFree = (x: number): boolean =>
-      this.touched.every(one => one.bar !== bar || one.side !== side || Math.abs(one.x - x) >= APART)
+      this.anchors.every(item => item.bar !== bar || item.side !== side || Math.abs(item.x - x) >= ANCHOR_GAP)
     let x = clamped
-    for (let by = 0; by <= max - min; by += APART / 2) {
-      const found = [clamped - by, clamped + by].find(one => one >= min && one <= max && isFree(one))
+    for (let offset = 0; offset <= max - min; offset += ANCHOR_GAP / 2) {
+      const found = [clamped - offset, clamped + offset].find(item => item >= min && item <= max && isFree(item))
       if (found === undefined) continue
       x = found
       break
     }
-    this.touched.push({ bar, side, x })
+    this.anchors.push({ bar, side, x })
     return Math.round(x)
   }
 }
@@ -153,41 +160,43 @@ export class Router {
  * else at the end nearest to `other`. Arrows run in parallel, or nested if they `sameRow` between bars at the same
  * height.
  */
-function aim(bar: Bar, other: Bar, nth: number, all: number, hang = false): number {
+function preferredAnchorX(bar: Bar, other: Bar, nth: number, total: number, sameRow = false): number {
   const from = Math.max(bar.fromX, other.fromX)
   const to = Math.min(bar.toX, other.toX)
   const narrow = Math.min(bar.toX - bar.fromX, other.toX - other.fromX) - 2 * INSET
   const side = Math.min(
-    Math.max(SPACING_MIN, Math.min(SPACING_MAX, hang ? 0 : (from - to) / 3)),
-    narrow / Math.max(1, all - 1),
+    Math.max(SPACING_MIN, Math.min(SPACING_MAX, sameRow ? 0 : (from - to) / 3)),
+    narrow / Math.max(1, total - 1),
   )
-  if (from < to) return (from + to) / 2 + ((all - 1) / 2 - nth) * side
-  return bar.toX <= other.fromX ? bar.toX - INSET - nth * side : bar.fromX + INSET + (hang ? nth : all - 1 - nth) * side
+  if (from < to) return (from + to) / 2 + ((total - 1) / 2 - nth) * side
+  return bar.toX <= other.fromX
+    ? bar.toX - INSET - nth * side
+    : bar.fromX + INSET + (sameRow ? nth : total - 1 - nth) * side
 }
 
-const num = (value: number): number => Math.round(value * 10) / 10
+const round = (value: number): number => Math.round(value * 10) / 10
 
 /**
  * Returns a cubic Bézier curve that is vertical at both ends. `startOffset` and `endOffset` are the vertical offsets of
  * its control points.
  */
-function curves([a, b]: readonly [Point, Point], leave: number, reach: number): Route {
-  const c1 = a.y + leave
-  const c2 = b.y + reach
-  const points = Array.from({ length: STEPS + 1 }, (_, n): Point => ({
-    x: bezier(n / STEPS, a.x, a.x, b.x, b.x),
-    y: bezier(n / STEPS, a.y, c1, c2, b.y),
+function bezierRoute([a, b]: readonly [Point, Point], startOffset: number, endOffset: number): Route {
+  const c1 = a.y + startOffset
+  const c2 = b.y + endOffset
+  const points = Array.from({ length: CURVE_SAMPLES + 1 }, (_, n): Point => ({
+    x: bezier(n / CURVE_SAMPLES, a.x, a.x, b.x, b.x),
+    y: bezier(n / CURVE_SAMPLES, a.y, c1, c2, b.y),
   }))
   return {
-    path: `M${num(a.x)} ${num(a.y)}C${num(a.x)} ${num(c1)} ${num(b.x)} ${num(c2)} ${num(b.x)} ${num(b.y)}`,
+    path: `M${round(a.x)} ${round(a.y)}C${round(a.x)} ${round(c1)} ${round(b.x)} ${round(c2)} ${round(b.x)} ${round(b.y)}`,
     points,
   }
 }
 
 /** Joins two curves with straight segments through the given points. */
-function join(first: Route, through: readonly Point[], last: Route): Route {
+function joinRoutes(first: Route, through: readonly Point[], last: Route): Route {
   return {
-    path: `${first.path}${through.map(({ x, y }) => `L${num(x)} ${num(y)}`).join('')}${last.path.replace(/^M[^C]*/, '')}`,
+    path: `${first.path}${through.map(({ x, y }) => `L${round(x)} ${round(y)}`).join('')}${last.path.replace(/^M[^C]*/, '')}`,
     points: [...first.points, ...last.points],
   }
 }

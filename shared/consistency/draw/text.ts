@@ -1,15 +1,15 @@
 /** An upper bound on the average character width in common fonts, as a fraction of the font size. */
-const WIDE = 0.6
-const WIDE_MONO = 0.61
+const CHAR_WIDTH = 0.6
+const CHAR_WIDTH_MONO = 0.61
 
-export const widthOf = (text: string, size: number, mono = false): number =>
-  text.length * size * (mono ? WIDE_MONO : WIDE)
+export const estimateWidth = (text: string, size: number, mono = false): number =>
+  text.length * size * (mono ? CHAR_WIDTH_MONO : CHAR_WIDTH)
 
 /**
  * Escapes text for an SVG element or attribute. Characters that XML forbids, and control and formatting characters such
  * as bidirectional overrides, become `?`.
  */
-export function escaped(text: string): string {
+export function escapeXml(text: string): string {
   return text
     .replace(/[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}\ufffe\uffff]/gu, '?')
     .replaceAll('&', '&amp;')
@@ -22,26 +22,26 @@ export function escaped(text: string): string {
 /**
  * Truncates text with an ellipsis to fit `width`. Returns an empty string if fewer than two characters would remain.
  */
-export function cut(text: string, width: number, size: number, mono = false): string {
-  if (widthOf(text, size, mono) <= width) return text
-  const room = Math.floor(width / (size * (mono ? WIDE_MONO : WIDE))) - 1
-  return room < 2 ? '' : `${Array.from(text).slice(0, room).join('')}…`
+export function truncate(text: string, width: number, size: number, mono = false): string {
+  if (estimateWidth(text, size, mono) <= width) return text
+  const charsMax = Math.floor(width / (size * (mono ? CHAR_WIDTH_MONO : CHAR_WIDTH))) - 1
+  return charsMax < 2 ? '' : `${Array.from(text).slice(0, charsMax).join('')}…`
 }
 
 /** Wraps text to `width`. Text beyond `linesMax` lines is truncated. */
-export function wrapped(text: string, width: number, size: number, linesMax: number): string[] {
+export function wrapText(text: string, width: number, size: number, linesMax: number): string[] {
   const lines: string[] = []
   let line = ''
-  for (const word of text.split(/\s+/)) {
-    const longer = line === '' ? word : `${line} ${word}`
-    if (widthOf(longer, size) <= width) line = longer
+  for (const token of text.split(/\s+/)) {
+    const longer = line === '' ? token : `${line} ${token}`
+    if (estimateWidth(longer, size) <= width) line = longer
     else {
       if (line !== '') lines.push(line)
-      line = cut(word, width, size)
+      line = truncate(token, width, size)
     }
   }
   if (line !== '') lines.push(line)
   if (lines.length <= linesMax) return lines
-  const shown = lines.slice(0, linesMax)
-  return [...shown.slice(0, -1), cut(`${shown.at(-1) ?? ''} ${lines[linesMax] ?? ''} more`, width, size)]
+  const visible = lines.slice(0, linesMax)
+  return [...visible.slice(0, -1), truncate(`${visible.at(-1) ?? ''} ${lines[linesMax] ?? ''} more`, width, size)]
 }

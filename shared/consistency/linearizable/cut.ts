@@ -5,36 +5,36 @@
 import type { Json } from '../../sim/model/json.ts'
 import type { Operation } from '../history.ts'
 import { sameJson } from '../json.ts'
-import type { Broken, Rules } from './relax.ts'
-import { relaxed } from './relax.ts'
-import { textsOnTheWay } from './explain/texts.ts'
-import { leaves, rise } from './useless.ts'
+import type { ViolationOutcome, RelaxationRules } from './relax.ts'
+import { relaxSelected } from './relax.ts'
+import { buildablePrefixes } from './explain/texts.ts'
+import { writtenValue, counterDelta } from './useless.ts'
 
 /** The maximum number of initial states in a witness. More would not help a reader. */
 const STATES_MAX = 64
 /** The number of calls in the first suffix that is tried. */
-const LENGTH_FIRST = 4
+const INITIAL_SUFFIX_LENGTH = 4
 
-type Possible = (operations: readonly Operation[], from: readonly Json[], cut: number) => readonly Json[] | null
+type StatesAtCut = (operations: readonly Operation[], from: readonly Json[], splitAt: number) => readonly Json[] | null
 
 const distinct = (values: readonly Json[]): readonly Json[] =>
-  values.filter((value, at) => values.findIndex(other => sameJson(other, value)) === at)
+  values.filter((value, index) => values.findIndex(other => sameJson(other, value)) === index)
 
-const isOver = ({ status, ret }: Operation, cut: number): boolean => status === 'ok' && ret! < cut
+const returnedBefore = ({ status, ret }: Operation, splitAt: number): boolean => status === 'ok' && ret! < splitAt
 
 /**
  * Returns the initial states and the values left by operations that returned before the cut. Updates that span the cut
  * can take effect just after it instead, starting from one of these states: a write from any of them, and a
  * compare-and-set after the update whose value it found.
  */
-const registerStates: Possible = (operations, from, cut) =>
+const registerStates: StatesAtCut = (operations, from, splitAt) =>
   distinct([
     ...from,
     ...operations
-      .filter(one => isOver(one, cut))
-      .flatMap(one => {
-        const left = leaves(one)
-        return left === undefined ? [] : [left]
+      .filter(op => returnedBefore(op, splitAt))
+      .flatMap(op => {
+        const written = writtenValue(op)
+        return written === undefined ? [] : [written]
       }),
   ])
 
@@ -42,8 +42,8 @@ const registerStates: Possible = (operations, from, cut) =>
  * Returns the initial states plus all updates that returned before the cut. Additions commute, so updates that span the
  * cut can be applied after it.
  */
-const counterStates: Possible = (operations, from, cut) => {
-  const counted = operations.filter(one => isOver(one, cut)).reduce((sum, one) => sum + rise(one), 0)
+const counterStates: StatesAtCut = (operations, from, splitAt) => {
+  const counted = operations.filter(op => returnedBefore(op, splitAt)).reduce((sum, op) => sum + counterDelta(op), 0)
   return from.map(state => Number(state) + counted)
 }
 
@@ -52,23 +52,23 @@ const counterStates: Possible = (operations, from, cut) => {
  * included, so that an explanation that a string cannot be built holds for the whole history. Returns null if a put
  * ends after the cut: without one, no other string can lead to any of the results.
  */
-const textStates: Possible = (operations, from, cut) => {
-  const later = operations.filter(one => !isOver(one, cut))
+const textStates: StatesAtCut = (operations, from, splitAt) => {
+  const later = operations.filter(op => !returnedBefore(op, splitAt))
   if (later.some(({ f }) => f === 'put')) return null
-  const answers = later.flatMap(({ status, result }) => (status === 'ok' && typeof result === 'string' ? [result] : []))
-  return answers.length === 0 ? null : [...new Set(answers)].flatMap(answer => textsOnTheWay(answer, operations, from))
+  const results = later.flatMap(({ status, result }) => (status === 'ok' && typeof result === 'string' ? [result] : []))
+  return results.length === 0 ? null : [...new Set(results)].flatMap(text => buildablePrefixes(text, operations, from))
 }
 
 /** Returns the free state, and every owner that may have acquired the lock more often than it released it. */
-const holderStates: Possible = (operations, from, cut) => {
-  const held = new Map(from.map(owner => [owner, 1]))
-  for (const one of operations)
-    if (one.f === 'acquire' ? one.call < cut : isOver(one, cut))
-      held.set(one.arg, (held.get(one.arg) ?? 0) + (one.f === 'acquire' ? 1 : -1))
-  return [null, ...[...held].flatMap(([owner, times]) => (times > 0 ? [owner] : []))]
+const holderStates: StatesAtCut = (operations, from, splitAt) => {
+  const holdCounts = new Map(from.map(owner => [owner, 1]))
+  for (const op of operations)
+    if (op.f === 'acquire' ? op.call < splitAt : returnedBefore(op, splitAt))
+      holdCounts.set(op.arg, (holdCounts.get(op.arg) ?? 0) + (op.f === 'acquire' ? 1 : -1))
+  return [null, ...[...holdCounts].flatMap(([owner, times]) => (times > 0 ? [owner] : []))]
 }
 
-const possible: { readonly [type: string]: Possible } = {
+const statesAtCutByModel: { readonly [type: string]: StatesAtCut } = {
   register: registerStates,
   'cas-register': registerStates,
   mutex: () => [false, true],
@@ -80,10 +80,10 @@ const possible: { readonly [type: string]: Possible } = {
 /**
  * A deterministic test of whether the operations violate linearizability from every one of the given initial states.
  */
-export type BreaksFrom = (operations: readonly Operation[], from: readonly Json[]) => Broken
+export type ViolatesFrom = (operations: readonly Operation[], from: readonly Json[]) => ViolationOutcome
 
 /** A suffix of a history and its possible initial states. */
-export interface Cut {
+export interface Suffix {
   operations: readonly Operation[]
   from: readonly Json[]
 }
@@ -101,52 +101,52 @@ export interface Cut {
  * suffix is still a violation when read from the history's own start. Extra states can only make a violation harder to
  * show.
  */
-export function cutOff(
+export function findViolatingSuffix(
   type: string,
   operations: readonly Operation[],
   from: readonly Json[],
-  breaks: BreaksFrom,
-  rules: Rules,
-): Cut | null {
-  const statesAt = Object.hasOwn(possible, type) ? possible[type]! : null
+  violates: ViolatesFrom,
+  rules: RelaxationRules,
+): Suffix | null {
+  const statesAt = Object.hasOwn(statesAtCutByModel, type) ? statesAtCutByModel[type]! : null
   if (statesAt === null) return null
   const all = operations.filter(({ status }) => status !== 'fail')
   const calls = all.map(({ call }) => call).sort((a, b) => a - b)
-  let best: Cut | null = null
-  const breaksAt = (place: number): boolean | 'stopped' => {
-    const cut = calls[place]! - 0.5
-    const states = statesAt(all, from, cut)
-    const wider = states === null ? null : distinct([...from, ...states])
-    if (wider === null || wider.length > STATES_MAX) return false
-    const end: Cut = {
-      operations: relaxed(
-        all.filter(one => !isOver(one, cut)),
-        ({ call }) => call < cut,
+  let best: Suffix | null = null
+  const violatesAt = (callIndex: number): boolean | 'stopped' => {
+    const splitAt = calls[callIndex]! - 0.5
+    const states = statesAt(all, from, splitAt)
+    const startStates = states === null ? null : distinct([...from, ...states])
+    if (startStates === null || startStates.length > STATES_MAX) return false
+    const suffix: Suffix = {
+      operations: relaxSelected(
+        all.filter(op => !returnedBefore(op, splitAt)),
+        ({ call }) => call < splitAt,
         rules,
       ),
-      from: wider,
+      from: startStates,
     }
-    const broken = breaks(end.operations, end.from)
-    if (broken === true) best = end
-    return broken === 'stopped' ? 'stopped' : broken === true
+    const outcome = violates(suffix.operations, suffix.from)
+    if (outcome === true) best = suffix
+    return outcome === 'stopped' ? 'stopped' : outcome === true
   }
   // Try short suffixes first, because long ones are slow. Double the length until one is a violation, then binary
   // search between that length and the previous one.
   let high = calls.length - 1
   let low = high + 1
-  for (let length = LENGTH_FIRST; best === null; length *= 2) {
+  for (let length = INITIAL_SUFFIX_LENGTH; best === null; length *= 2) {
     if (low <= 1) return null
-    const place = Math.max(1, calls.length - length)
-    const broken = breaksAt(place)
-    if (broken === 'stopped') return null
-    low = broken ? place + 1 : place
-    if (!broken) high = place - 1
+    const callIndex = Math.max(1, calls.length - length)
+    const outcome = violatesAt(callIndex)
+    if (outcome === 'stopped') return null
+    low = outcome ? callIndex + 1 : callIndex
+    if (!outcome) high = callIndex - 1
   }
   while (low <= high) {
     const middle = (low + high) >> 1
-    const broken = breaksAt(middle)
-    if (broken === 'stopped') break
-    if (broken) low = middle + 1
+    const outcome = violatesAt(middle)
+    if (outcome === 'stopped') break
+    if (outcome) low = middle + 1
     else high = middle - 1
   }
   return best

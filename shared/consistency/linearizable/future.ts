@@ -1,15 +1,15 @@
 import type { Operation } from '../history.ts'
 import type { Model } from '../model.ts'
-import { answersOld } from '../models/replaced.ts'
-import type { Problem } from './problem.ts'
-import { Reach } from './reach.ts'
-import type { States } from './states.ts'
+import { returnsPrevious } from '../models/replaced.ts'
+import type { SearchProblem } from './problem.ts'
+import { SetterIndex } from './reach.ts'
+import type { StateTable } from './states.ts'
 
 /** The number of reads beyond the current candidates that are checked for reachability. */
-const AHEAD = 4
+const LOOKAHEAD_READS = 4
 
 /** The number of reads examined to prove a state dead. If more would be needed, the state counts as live. */
-const SPENT_AHEAD = 32
+const DEAD_STATE_READS_MAX = 32
 
 /**
  * The maximum number of (read, setter) pairs. Thousands of concurrent operations exceed it, which disables lookahead.
@@ -29,10 +29,10 @@ const SETTERS_MAX = 1 << 22
  * setter lie between them in real time, since that would be a later setter. It is therefore a possible setter that is
  * not used up.
  */
-export class Future {
-  private readonly problem: Problem
-  private readonly reach: Reach
-  private readonly states: States
+export class Lookahead {
+  private readonly problem: SearchProblem
+  private readonly setterIndex: SetterIndex
+  private readonly states: StateTable
   /** For each completed operation, the first read with a result at or after it in call order. */
   private readonly nextRead: Int32Array
   /** For each read, the offset of its possible completed setters in `setters`. */
@@ -55,16 +55,16 @@ export class Future {
   private readonly groupsFor = new Map<number, readonly number[]>()
 
   private constructor(
-    problem: Problem,
-    reach: Reach,
-    states: States,
+    problem: SearchProblem,
+    setterIndex: SetterIndex,
+    states: StateTable,
     nextRead: Int32Array,
     settersStart: Int32Array,
     setters: readonly number[],
     setBy: Float64Array | null,
   ) {
     this.problem = problem
-    this.reach = reach
+    this.setterIndex = setterIndex
     this.states = states
     this.nextRead = nextRead
     this.settersStart = settersStart
@@ -77,14 +77,14 @@ export class Future {
     for (let read = 0; read + 1 < settersStart.length; read++) {
       for (let i = settersStart[read] as number; i < (settersStart[read + 1] as number); i++) {
         const setter = setters[i] as number
-        const place = this.readersStart[setter + 1] as number
-        this.readers[place] = read
-        this.readersStart[setter + 1] = place + 1
+        const offset = this.readersStart[setter + 1] as number
+        this.readers[offset] = read
+        this.readersStart[setter + 1] = offset + 1
       }
     }
     this.setBy = setBy
-    this.firstSetBy = new Float64Array(problem.answered.length + 1).fill(Infinity)
-    for (let i = problem.answered.length - 1; i >= 0; i--)
+    this.firstSetBy = new Float64Array(problem.completed.length + 1).fill(Infinity)
+    for (let i = problem.completed.length - 1; i >= 0; i--)
       this.firstSetBy[i] = Math.min(this.firstSetBy[i + 1] as number, setBy?.[i] ?? Infinity)
   }
 
@@ -92,41 +92,43 @@ export class Future {
    * Builds the lookahead. Returns null if the model has no `cannotSatisfy` method or `SETTERS_MAX` is exceeded. Takes
    * O(n log n) times the number of concurrent operations.
    */
-  static of(model: Model, problem: Problem, states: States): Future | null {
-    if (model.hopeless === undefined) return null
-    const { answered, still } = problem
-    const isRead = (i: number): boolean => still[i] === 1 && (answered[i] as Operation).result !== undefined
-    const nextRead = new Int32Array(answered.length + 1).fill(answered.length)
-    for (let i = answered.length - 1; i >= 0; i--) nextRead[i] = isRead(i) ? i : (nextRead[i + 1] as number)
+  static create(model: Model, problem: SearchProblem, states: StateTable): Lookahead | null {
+    if (model.cannotSatisfy === undefined) return null
+    const { completed, readOnly } = problem
+    const isRead = (i: number): boolean => readOnly[i] === 1 && (completed[i] as Operation).result !== undefined
+    const nextRead = new Int32Array(completed.length + 1).fill(completed.length)
+    for (let i = completed.length - 1; i >= 0; i--) nextRead[i] = isRead(i) ? i : (nextRead[i + 1] as number)
 
-    const reach = new Reach(model, problem, states)
-    const start = new Int32Array(answered.length + 1)
+    const setterIndex = new SetterIndex(model, problem, states)
+    const start = new Int32Array(completed.length + 1)
     const setters: number[] = []
-    for (let i = 0; i < answered.length; i++) {
-      if (isRead(i)) reach.settersOf(i, setters)
+    for (let i = 0; i < completed.length; i++) {
+      if (isRead(i)) setterIndex.collectSetters(i, setters)
       if (setters.length > SETTERS_MAX) return null
       start[i + 1] = setters.length
     }
-    const total = model.total === true && !problem.kinds.some(answersOld)
-    return new Future(problem, reach, states, nextRead, start, setters, total ? reach.setBy() : null)
+    const total = model.total === true && !problem.kinds.some(returnsPrevious)
+    return new Lookahead(problem, setterIndex, states, nextRead, start, setters, total ? setterIndex.setBy() : null)
   }
 
   private groupsOf(kind: number): readonly number[] {
     let groups = this.groupsFor.get(kind)
     if (groups === undefined) {
-      const { unanswered } = this.problem
-      groups = [...unanswered.kind.keys()].filter(group => this.reach.mayHelp(unanswered.kind[group] as number, kind))
+      const { indeterminate } = this.problem
+      groups = [...indeterminate.kind.keys()].filter(group =>
+        this.setterIndex.maySatisfy(indeterminate.kind[group] as number, kind),
+      )
       this.groupsFor.set(kind, groups)
     }
     return groups
   }
 
   /** Returns whether any read is unreachable from the outset, such as a read of a value that was never written. */
-  isLostFromStart(state: number, isDone: Uint8Array, usedOf: Int32Array): boolean {
+  hasUnreachableReadAtStart(state: number, isLinearized: Uint8Array, usedCounts: Int32Array): boolean {
     const { nextRead } = this
-    const count = this.problem.answered.length
+    const count = this.problem.completed.length
     for (let read = nextRead[0] as number; read < count; read = nextRead[read + 1] as number)
-      if (this.isOut(state, read, isDone, usedOf)) return true
+      if (this.isUnreachable(state, read, isLinearized, usedCounts)) return true
     return false
   }
 
@@ -135,28 +137,29 @@ export class Future {
    * reads from `next` on, none of which is linearized yet. `isLinearized` flags the linearized completed operations,
    * and `usedCounts` counts the used operations of each indeterminate group.
    */
-  isLost(
+  hasUnreachableRead(
     state: number,
     choices: Int32Array,
     start: number,
     end: number,
     next: number,
-    isDone: Uint8Array,
-    usedOf: Int32Array,
+    isLinearized: Uint8Array,
+    usedCounts: Int32Array,
   ): boolean {
     const { problem, nextRead } = this
-    const count = problem.answered.length
+    const count = problem.completed.length
     for (let i = start; i < end; i++) {
       const operation = choices[i] as number
-      if (nextRead[operation] === operation && this.isOut(state, operation, isDone, usedOf)) return true
+      if (nextRead[operation] === operation && this.isUnreachable(state, operation, isLinearized, usedCounts))
+        return true
     }
     if (next === count) return false
     for (
       let read = nextRead[next] as number, ahead = 0;
-      read < count && ahead < AHEAD;
+      read < count && ahead < LOOKAHEAD_READS;
       read = nextRead[read + 1] as number, ahead++
     ) {
-      if (this.isOut(state, read, isDone, usedOf)) return true
+      if (this.isUnreachable(state, read, isLinearized, usedCounts)) return true
     }
     return false
   }
@@ -166,7 +169,7 @@ export class Future {
    * certainly overwritten. In a total model, two dead states with the same remaining operations are equivalent, because
    * the operations before the next overwrite include no read with a result and so are possible in both.
    */
-  isSpent(state: number, choices: Int32Array, start: number, end: number, next: number): boolean {
+  isDead(state: number, choices: Int32Array, start: number, end: number, next: number): boolean {
     const {
       problem: { kind, call },
       nextRead,
@@ -179,7 +182,7 @@ export class Future {
     for (let i = start; i < end; i++) {
       const operation = choices[i] as number
       if (nextRead[operation] !== operation) horizon = Math.min(horizon, setBy[operation] as number)
-      else if (!states.isHopeless(state, kind[operation] as number)) return false
+      else if (!states.cannotSatisfy(state, kind[operation] as number)) return false
     }
     let read = nextRead[next] as number
     for (
@@ -187,7 +190,7 @@ export class Future {
       read < kind.length && (call[read] as number) < horizon;
       read = nextRead[read + 1] as number, ahead++
     ) {
-      if (ahead === SPENT_AHEAD || !states.isHopeless(state, kind[read] as number)) return false
+      if (ahead === DEAD_STATE_READS_MAX || !states.cannotSatisfy(state, kind[read] as number)) return false
     }
     return true
   }
@@ -197,33 +200,33 @@ export class Future {
    * state of a total model. The candidate can be linearized immediately: no read needs it later, because it is a
    * possible setter for none, and no read needs the current state.
    */
-  spentSetter(choices: Int32Array, start: number, end: number, isDone: Uint8Array): number {
+  findDeadSetter(choices: Int32Array, start: number, end: number, isLinearized: Uint8Array): number {
     const { setBy, readers, readersStart } = this
     for (let i = start; i < end; i++) {
       const operation = choices[i] as number
       if (setBy?.[operation] === Infinity) continue
       let reader = readersStart[operation] as number
-      while (reader < (readersStart[operation + 1] as number) && isDone[readers[reader] as number] === 1) reader++
+      while (reader < (readersStart[operation + 1] as number) && isLinearized[readers[reader] as number] === 1) reader++
       if (reader === readersStart[operation + 1]) return operation
     }
     return -1
   }
 
-  private isOut(state: number, read: number, isDone: Uint8Array, usedOf: Int32Array): boolean {
+  private isUnreachable(state: number, read: number, isLinearized: Uint8Array, usedCounts: Int32Array): boolean {
     const {
-      problem: { kind, ret, unanswered },
+      problem: { kind, ret, indeterminate },
       setters,
       settersStart,
     } = this
     const of = kind[read] as number
-    if (!this.states.isHopeless(state, of)) return false
+    if (!this.states.cannotSatisfy(state, of)) return false
     for (let i = settersStart[read] as number; i < (settersStart[read + 1] as number); i++)
-      if (isDone[setters[i] as number] === 0) return false
+      if (isLinearized[setters[i] as number] === 0) return false
     for (const group of this.groupsOf(of)) {
-      const member = (unanswered.start[group] as number) + (usedOf[group] as number)
+      const member = (indeterminate.start[group] as number) + (usedCounts[group] as number)
       if (
-        member < (unanswered.start[group + 1] as number) &&
-        (unanswered.call[member] as number) < (ret[read] as number)
+        member < (indeterminate.start[group + 1] as number) &&
+        (indeterminate.call[member] as number) < (ret[read] as number)
       )
         return false
     }

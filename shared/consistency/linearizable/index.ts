@@ -1,29 +1,29 @@
-import { grouped } from '../grouped.ts'
+import { groupBy } from '../grouped.ts'
 import type { History, Operation } from '../history.ts'
 import type { Model } from '../model.ts'
 import { models } from '../models/index.ts'
 import type { Budget, Check, Verdict, Witness } from '../verdict.ts'
-import { Meter } from '../verdict.ts'
-import { decide } from './decide/index.ts'
-import { inTime } from './order.ts'
+import { StepMeter } from '../verdict.ts'
+import { decidePartition } from './decide/index.ts'
+import { realTimeOrder } from './order.ts'
 import { isLinearizable } from './search.ts'
-import { linearizabilityText, witnessOf } from './explain/witness.ts'
+import { linearizabilityText, findWitness } from './explain/witness.ts'
 
 /**
  * Step budget of each partition in the first pass, and its growth factor per pass. This keeps one hard partition from
  * starving the others.
  */
-const STEPS_FIRST = 20_000
-const STEPS_FACTOR = 8
+const FIRST_PASS_STEPS = 20_000
+const PASS_GROWTH = 8
 
 /**
  * Step budgets for minimising a witness: per candidate (plus two per operation in it), and in total. Preparing a
  * candidate costs one step per operation. Minimisation stops when the total is used up.
  */
-const STEPS_QUESTION = 10_000
-const STEPS_QUESTIONS = 500_000
+const CANDIDATE_STEPS_MAX = 10_000
+const MINIMISE_STEPS_MAX = 500_000
 /** Extra minimisation steps per operation: enough to halve the history about ten times, which leaves few operations. */
-const STEPS_AN_OPERATION = 40
+const MINIMISE_STEPS_PER_OP = 40
 
 function witnessFor(
   type: string,
@@ -32,19 +32,19 @@ function witnessFor(
   operations: readonly Operation[],
   budget: Budget,
 ): Witness {
-  let stepsLeft = STEPS_QUESTIONS + STEPS_AN_OPERATION * operations.length
-  return witnessOf({
+  let stepsLeft = MINIMISE_STEPS_MAX + MINIMISE_STEPS_PER_OP * operations.length
+  return findWitness({
     type,
     model,
     partition,
     operations,
     from: [model.init],
-    before: inTime,
-    breaks(some, from) {
-      stepsLeft -= some.length
-      if (stepsLeft <= 0 || budget.spent?.() === true) return 'stopped'
-      const meter = new Meter({ ...budget, steps: Math.min(STEPS_QUESTION + 2 * some.length, stepsLeft) })
-      const outcome = isLinearizable(model, some, meter, from)
+    before: realTimeOrder,
+    violates(subset, from) {
+      stepsLeft -= subset.length
+      if (stepsLeft <= 0 || budget.shouldStop?.() === true) return 'stopped'
+      const meter = new StepMeter({ ...budget, steps: Math.min(CANDIDATE_STEPS_MAX + 2 * subset.length, stepsLeft) })
+      const outcome = isLinearizable(model, subset, meter, from)
       stepsLeft -= meter.used
       return outcome === 'unknown' ? 'unknown' : outcome === 'violated'
     },
@@ -54,28 +54,28 @@ function witnessFor(
 function run({ model: { type, init }, operations }: History, budget: Budget): Verdict {
   const kind = Object.hasOwn(models, type) ? models[type] : undefined
   if (kind === undefined) return { verdict: 'unknown', why: `There is no model called "${type}".` }
-  const model = kind.make(init)
-  const partitions = grouped(operations, one => model.partition(one))
-  let open = [...partitions]
+  const model = kind.create(init)
+  const partitions = groupBy(operations, op => model.partition(op))
+  let undecided = [...partitions]
   let stepsLeft = budget.steps
   let tooLarge = 0
-  for (let steps = STEPS_FIRST; open.length > 0; steps *= STEPS_FACTOR) {
-    const again: typeof open = []
-    for (const partition of open) {
-      const given = Math.min(steps, stepsLeft)
-      const meter = new Meter({ ...budget, steps: given })
-      const { outcome, broken } = decide(type, model, partition[1], meter)
+  for (let steps = FIRST_PASS_STEPS; undecided.length > 0; steps *= PASS_GROWTH) {
+    const retry: typeof undecided = []
+    for (const partition of undecided) {
+      const allotted = Math.min(steps, stepsLeft)
+      const meter = new StepMeter({ ...budget, steps: allotted })
+      const { outcome, violating } = decidePartition(type, model, partition[1], meter)
       if (outcome === 'violated')
-        return { verdict: 'violated', witness: witnessFor(type, model, partition[0], broken, budget) }
+        return { verdict: 'violated', witness: witnessFor(type, model, partition[0], violating, budget) }
       // A search that stopped with steps left ran out of memory, and would do so again.
-      if (outcome === 'unknown' && meter.used < given) tooLarge++
-      else if (outcome === 'unknown') again.push(partition)
+      if (outcome === 'unknown' && meter.used < allotted) tooLarge++
+      else if (outcome === 'unknown') retry.push(partition)
       stepsLeft -= meter.used
     }
-    open = again
-    if (stepsLeft <= 0 || budget.spent?.() === true) break
+    undecided = retry
+    if (stepsLeft <= 0 || budget.shouldStop?.() === true) break
   }
-  const unknown = open.length + tooLarge
+  const unknown = undecided.length + tooLarge
   if (unknown === 0) return { verdict: 'fine' }
   const where = partitions.size === 1 ? '' : ` for ${unknown} of ${partitions.size} keys`
   return { verdict: 'unknown', why: `The search was stopped before it had tried all orders${where}.` }

@@ -8,14 +8,14 @@ import type { Model } from '../model.ts'
  * separately. Operations with the same `f`, `arg` and `result` are of the same *kind*. Failed operations and
  * indeterminate read-only operations cannot affect the verdict and are omitted.
  */
-export interface Problem {
+export interface SearchProblem {
   /** The completed operations in call order. The search identifies them by their index here. */
-  answered: readonly Operation[]
+  completed: readonly Operation[]
   call: Float64Array
   ret: Float64Array
   kind: Int32Array
   /** 1 for each operation that is read-only given its result. */
-  still: Uint8Array
+  readOnly: Uint8Array
   /**
    * The interval from `Model.spans` for each operation, unbounded where there is none. Null if no operation has one.
    */
@@ -25,12 +25,12 @@ export interface Problem {
   /** One representative operation of each kind. */
   kinds: readonly Operation[]
   /** The number of completed operations of each kind. */
-  answeredOfKind: Int32Array
-  unanswered: Unanswered
+  completedOfKind: Int32Array
+  indeterminate: IndeterminateGroups
 }
 
 /** The indeterminate operations, grouped by kind. Groups are ordered by their first call. */
-interface Unanswered {
+interface IndeterminateGroups {
   count: number
   /** The kind of each group. */
   kind: Int32Array
@@ -42,7 +42,7 @@ interface Unanswered {
   call: Float64Array
 }
 
-function spansOf(model: Model, operations: readonly Operation[], from: readonly Json[]): Problem['spans'] {
+function spansOf(model: Model, operations: readonly Operation[], from: readonly Json[]): SearchProblem['spans'] {
   const spans = model.spans?.(operations, from)?.filter((_, i) => operations[i]?.status === 'ok')
   if (spans === undefined || spans.every(span => span === null)) return null
   return {
@@ -59,7 +59,7 @@ class Kinds {
    * Value numbers: primitives are keyed directly, other values by their JSON text. Equal values with different texts
    * yield two kinds, which is harmless.
    */
-  private readonly plain = new Map<Json | undefined, number>()
+  private readonly primitives = new Map<Json | undefined, number>()
   private readonly texts = new Map<string, number>()
   private valueCount = 0
   private readonly names: string[] = []
@@ -75,32 +75,32 @@ class Kinds {
 
   numberOf(operation: Operation): number {
     const { f, arg, result } = operation
-    let of = this.names.indexOf(f)
-    if (of === -1) of = this.names.push(f) - 1
-    const name = (of * this.base + this.valueOf(arg)) * this.base + this.valueOf(result)
-    const known = this.numbers.get(name)
+    let nameIndex = this.names.indexOf(f)
+    if (nameIndex === -1) nameIndex = this.names.push(f) - 1
+    const key = (nameIndex * this.base + this.valueNumber(arg)) * this.base + this.valueNumber(result)
+    const known = this.numbers.get(key)
     if (known !== undefined) return known
-    this.numbers.set(name, this.all.length)
+    this.numbers.set(key, this.all.length)
     return this.all.push(operation) - 1
   }
 
-  private valueOf(value: Json | undefined): number {
+  private valueNumber(value: Json | undefined): number {
     if (typeof value === 'object' && value !== null) {
       const text = JSON.stringify(value)
       const known = this.texts.get(text)
       if (known === undefined) this.texts.set(text, this.valueCount)
       return known ?? this.valueCount++
     }
-    const known = this.plain.get(value)
-    if (known === undefined) this.plain.set(value, this.valueCount)
+    const known = this.primitives.get(value)
+    if (known === undefined) this.primitives.set(value, this.valueCount)
     return known ?? this.valueCount++
   }
 }
 
-function unansweredOf(
+function toIndeterminateGroups(
   groups: ReadonlyMap<number, readonly number[]>,
   isDependent: (kind: number) => boolean,
-): Unanswered {
+): IndeterminateGroups {
   const start = [0]
   const kinds = [...groups.keys()]
   for (const calls of groups.values()) start.push((start.at(-1) ?? 0) + calls.length)
@@ -117,49 +117,52 @@ function unansweredOf(
  * Builds the search problem from operations in any order. Takes O(n) if they are already in call order. `from` lists
  * the possible initial states.
  */
-export function problemOf(model: Model, operations: readonly Operation[], from: readonly Json[]): Problem {
+export function buildProblem(model: Model, operations: readonly Operation[], from: readonly Json[]): SearchProblem {
   let inOrder = true
   for (let i = 1; i < operations.length && inOrder; i++)
     inOrder = (operations[i - 1] as Operation).call < (operations[i] as Operation).call
   const sorted = inOrder ? operations : [...operations].sort((a, b) => a.call - b.call)
-  const answered = sorted.filter(({ status }) => status === 'ok')
-  const count = answered.length
-  const open = sorted.filter(operation => operation.status === 'info' && !model.pure(operation))
+  const completed = sorted.filter(({ status }) => status === 'ok')
+  const count = completed.length
+  const indeterminateOps = sorted.filter(operation => operation.status === 'info' && !model.isReadOnly(operation))
 
-  const kinds = new Kinds(answered.length + open.length)
+  const kinds = new Kinds(completed.length + indeterminateOps.length)
   const call = new Float64Array(count)
   const ret = new Float64Array(count)
   const kind = new Int32Array(count)
-  const still = new Uint8Array(count)
-  const word = new Int32Array(count)
+  const readOnly = new Uint8Array(count)
+  const zobristKeys = new Int32Array(count)
   for (let i = 0; i < count; i++) {
-    const operation = answered[i] as Operation
+    const operation = completed[i] as Operation
     call[i] = operation.call
     ret[i] = operation.ret ?? Infinity
     kind[i] = kinds.numberOf(operation)
-    still[i] = (model.still?.(operation) ?? model.pure(operation)) ? 1 : 0
-    word[i] = finalizeHash(mix(0x3c6ef372, i))
+    readOnly[i] = (model.isReadOnlyGivenResult?.(operation) ?? model.isReadOnly(operation)) ? 1 : 0
+    zobristKeys[i] = finalizeHash(mix(0x3c6ef372, i))
   }
   const groups = new Map<number, number[]>()
-  for (const operation of open) {
-    const of = kinds.numberOf(operation)
-    const calls = groups.get(of)
-    if (calls === undefined) groups.set(of, [operation.call])
+  for (const operation of indeterminateOps) {
+    const kindId = kinds.numberOf(operation)
+    const calls = groups.get(kindId)
+    if (calls === undefined) groups.set(kindId, [operation.call])
     else calls.push(operation.call)
   }
-  const answeredOfKind = new Int32Array(kinds.all.length)
-  for (const of of kind) answeredOfKind[of] = (answeredOfKind[of] as number) + 1
-  const unanswered = unansweredOf(groups, of => model.sets?.(kinds.all[of] as Operation)?.always !== true)
+  const completedOfKind = new Int32Array(kinds.all.length)
+  for (const kindId of kind) completedOfKind[kindId] = (completedOfKind[kindId] as number) + 1
+  const indeterminate = toIndeterminateGroups(
+    groups,
+    kindId => model.sets?.(kinds.all[kindId] as Operation)?.always !== true,
+  )
   return {
-    answered,
+    completed,
     kinds: kinds.all,
     kind,
-    answeredOfKind,
+    completedOfKind,
     call,
     ret,
-    still,
-    word,
+    readOnly,
+    word: zobristKeys,
     spans: spansOf(model, sorted, from),
-    unanswered,
+    indeterminate,
   }
 }

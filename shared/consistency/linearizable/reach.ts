@@ -1,13 +1,13 @@
 import type { Model } from '../model.ts'
-import type { Problem } from './problem.ts'
-import type { States } from './states.ts'
+import type { SearchProblem } from './problem.ts'
+import type { StateTable } from './states.ts'
 
 /** An index for finding the possible setters of a read. A setter is an operation for which `Model.sets` is defined. */
-export class Reach {
-  private readonly problem: Problem
-  private readonly states: States
+export class SetterIndex {
+  private readonly problem: SearchProblem
+  private readonly states: StateTable
   /** For each kind, the number of the state that it sets, or -1. */
-  private readonly setsOf: Int32Array
+  private readonly stateSetByKind: Int32Array
   /** The completed setters in call order. */
   private readonly byCall: readonly number[]
   /** A segment tree over `byCall` with the latest return below each node. The leaves start at index `leaves`. */
@@ -18,18 +18,18 @@ export class Reach {
   private readonly lastCall: Float64Array
 
   /** Takes O(n log n). */
-  constructor(model: Model, problem: Problem, states: States) {
+  constructor(model: Model, problem: SearchProblem, states: StateTable) {
     const { kinds, kind, call, ret } = problem
     this.problem = problem
     this.states = states
     const sets = kinds.map(operation => model.sets?.(operation))
-    this.setsOf = Int32Array.from(sets, one => (one === undefined ? -1 : states.numberOf(one.state)))
-    this.byCall = [...kind.keys()].filter(i => this.setsOf[kind[i] as number] !== -1)
+    this.stateSetByKind = Int32Array.from(sets, effect => (effect === undefined ? -1 : states.numberOf(effect.state)))
+    this.byCall = [...kind.keys()].filter(i => this.stateSetByKind[kind[i] as number] !== -1)
     let leaves = 1
     while (leaves < this.byCall.length) leaves *= 2
     this.leaves = leaves
     this.lastRet = new Float64Array(2 * leaves).fill(-1)
-    for (const [at, i] of this.byCall.entries()) this.lastRet[leaves + at] = ret[i] as number
+    for (const [index, i] of this.byCall.entries()) this.lastRet[leaves + index] = ret[i] as number
     for (let node = leaves - 1; node > 0; node--)
       this.lastRet[node] = Math.max(this.lastRet[2 * node] as number, this.lastRet[2 * node + 1] as number)
     this.byRet = this.byCall
@@ -44,15 +44,15 @@ export class Reach {
    * infinity.
    */
   setBy(): Float64Array {
-    const setBy = new Float64Array(this.problem.answered.length).fill(Infinity)
+    const setBy = new Float64Array(this.problem.completed.length).fill(Infinity)
     for (const i of this.byRet) setBy[i] = this.problem.ret[i] as number
     return setBy
   }
 
   /** Returns whether operations of `kind` set a state that may satisfy reads of the kind `read`. */
-  mayHelp(kind: number, read: number): boolean {
-    const state = this.setsOf[kind] as number
-    return state !== -1 && !this.states.isHopeless(state, read)
+  maySatisfy(kind: number, read: number): boolean {
+    const state = this.stateSetByKind[kind] as number
+    return state !== -1 && !this.states.cannotSatisfy(state, read)
   }
 
   /**
@@ -60,11 +60,11 @@ export class Reach {
    * satisfy it. Such an operation was called before the read returned, and no unconditional setter lies entirely
    * between it and the read.
    */
-  settersOf(read: number, found: number[]): void {
+  collectSetters(read: number, setters: number[]): void {
     const { call, ret } = this.problem
-    const over = firstAbove(this.byRet, ret, call[read] as number)
-    const cutoff = over === 0 ? -1 : (this.lastCall[over - 1] as number)
-    this.collect(1, 0, this.leaves, firstAbove(this.byCall, call, ret[read] as number), cutoff, read, found)
+    const returnedCount = firstAbove(this.byRet, ret, call[read] as number)
+    const cutoff = returnedCount === 0 ? -1 : (this.lastCall[returnedCount - 1] as number)
+    this.collect(1, 0, this.leaves, firstAbove(this.byCall, call, ret[read] as number), cutoff, read, setters)
   }
 
   /**
@@ -78,27 +78,27 @@ export class Reach {
     limit: number,
     cutoff: number,
     read: number,
-    found: number[],
+    setters: number[],
   ): void {
     if (first >= limit || (this.lastRet[node] as number) <= cutoff) return
     if (width > 1) {
-      this.collect(2 * node, first, width / 2, limit, cutoff, read, found)
-      this.collect(2 * node + 1, first + width / 2, width / 2, limit, cutoff, read, found)
+      this.collect(2 * node, first, width / 2, limit, cutoff, read, setters)
+      this.collect(2 * node + 1, first + width / 2, width / 2, limit, cutoff, read, setters)
       return
     }
     const setter = this.byCall[first] as number
     const { kind } = this.problem
-    if (this.mayHelp(kind[setter] as number, kind[read] as number)) found.push(setter)
+    if (this.maySatisfy(kind[setter] as number, kind[read] as number)) setters.push(setter)
   }
 }
 
 /** Returns the first index in `order` whose value in `values` exceeds `bound`. `order` must be sorted by that value. */
-function firstAbove(order: readonly number[], of: Float64Array, bound: number): number {
+function firstAbove(order: readonly number[], values: Float64Array, bound: number): number {
   let low = 0
   let high = order.length
   while (low < high) {
     const middle = (low + high) >>> 1
-    if ((of[order[middle] as number] as number) > bound) high = middle
+    if ((values[order[middle] as number] as number) > bound) high = middle
     else low = middle + 1
   }
   return low

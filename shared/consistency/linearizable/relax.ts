@@ -1,26 +1,26 @@
 import type { Operation } from '../history.ts'
 
 /** Returns the operation as an indeterminate one, which may take effect at any time after its call, or never. */
-export function unanswered(operation: Operation): Operation {
+export function toIndeterminate(operation: Operation): Operation {
   if (operation.status === 'info') return operation
   const { atMs, ...rest } = operation
-  const relaxed: Operation = { ...rest, status: 'info', ret: null, result: undefined }
-  return atMs === undefined ? relaxed : { ...relaxed, atMs: [atMs[0], null] }
+  const indeterminate: Operation = { ...rest, status: 'info', ret: null, result: undefined }
+  return atMs === undefined ? indeterminate : { ...indeterminate, atMs: [atMs[0], null] }
 }
 
 /** Rules for dropping operations such that any order that explains a history also explains what remains. */
-export interface Rules {
+export interface RelaxationRules {
   /** Returns whether the operation certainly changed nothing, like a read or a rejected compare-and-set. */
-  idle(operation: Operation): boolean
+  isReadOnly(operation: Operation): boolean
   /** Drops the indeterminate operations that cannot help to explain any response. Keeps all completed ones. */
-  helpful(operations: readonly Operation[]): readonly Operation[]
+  dropUseless(operations: readonly Operation[]): readonly Operation[]
 }
 
 /** Whether operations violate a check. `unknown`: too expensive to decide. `stopped`: so is every later query. */
-export type Broken = boolean | 'unknown' | 'stopped'
+export type ViolationOutcome = boolean | 'unknown' | 'stopped'
 
 /** A deterministic test of whether the operations violate the check. */
-export type Breaks = (operations: readonly Operation[]) => Broken
+export type Violates = (operations: readonly Operation[]) => ViolationOutcome
 
 /**
  * Minimises a list of operations that violates a check, preserving its order. There are three kinds of relaxation step:
@@ -38,28 +38,31 @@ export type Breaks = (operations: readonly Operation[]) => Broken
  */
 export function relax(
   operations: readonly Operation[],
-  breaks: Breaks,
-  rules: Rules,
-  tries = orders.length,
+  violates: Violates,
+  rules: RelaxationRules,
+  attempts = orders.length,
 ): readonly Operation[] {
-  const start = rules.helpful(operations.filter(({ status }) => status !== 'fail'))
+  const start = rules.dropUseless(operations.filter(({ status }) => status !== 'fail'))
   return orders
-    .slice(0, tries)
-    .map(order => shrink(start, breaks, rules, order(start.filter(isAnswered), rules)))
-    .reduce((best, found) => (weight(found) < weight(best) ? found : best))
+    .slice(0, attempts)
+    .map(order => shrink(start, violates, rules, order(start.filter(isCompleted), rules)))
+    .reduce((best, result) => (weight(result) < weight(best) ? result : best))
 }
 
-type Order = (answered: readonly Operation[], rules: Rules) => readonly Operation[]
-const early: Order = answered => answered
-const late: Order = answered => answered.toReversed()
-const idleLast: Order = (answered, { idle }) => [...answered.filter(one => !idle(one)), ...answered.filter(idle)]
-const orders: readonly Order[] = [early, late, idleLast]
+type RelaxationOrder = (completed: readonly Operation[], rules: RelaxationRules) => readonly Operation[]
+const earliestFirst: RelaxationOrder = completed => completed
+const latestFirst: RelaxationOrder = completed => completed.toReversed()
+const readOnlyLast: RelaxationOrder = (completed, { isReadOnly }) => [
+  ...completed.filter(op => !isReadOnly(op)),
+  ...completed.filter(isReadOnly),
+]
+const orders: readonly RelaxationOrder[] = [earliestFirst, latestFirst, readOnlyLast]
 
 /** Ranks a result by its number of operations, then by its number of completed ones. Lower is better. */
 const weight = (operations: readonly Operation[]): number =>
-  operations.length * 1_000_000 + operations.filter(isAnswered).length
+  operations.length * 1_000_000 + operations.filter(isCompleted).length
 
-const isAnswered = ({ status }: Operation): boolean => status === 'ok'
+const isCompleted = ({ status }: Operation): boolean => status === 'ok'
 
 /**
  * Relaxes chunks of completed operations, starting with half of them and halving the chunk size (Zeller and
@@ -67,41 +70,41 @@ const isAnswered = ({ status }: Operation): boolean => status === 'ok'
  */
 function shrink(
   start: readonly Operation[],
-  breaks: Breaks,
-  rules: Rules,
-  inTurn: readonly Operation[],
+  violates: Violates,
+  rules: RelaxationRules,
+  ordered: readonly Operation[],
 ): readonly Operation[] {
-  let now = start
-  let firm = inTurn.map(({ id }) => id)
-  for (let size = Math.ceil(firm.length / 2); firm.length > 0;) {
+  let current = start
+  let remainingIds = ordered.map(({ id }) => id)
+  for (let size = Math.ceil(remainingIds.length / 2); remainingIds.length > 0;) {
     let changed = false
-    for (let at = 0; at < firm.length;) {
-      const run = new Set(firm.slice(at, at + size))
-      const less = relaxed(now, ({ id }) => run.has(id), rules)
-      const broken = breaks(less)
-      if (broken === 'stopped') return now
-      if (broken === true) {
-        now = less
-        firm = firm.filter(id => !run.has(id))
+    for (let index = 0; index < remainingIds.length;) {
+      const chunk = new Set(remainingIds.slice(index, index + size))
+      const reduced = relaxSelected(current, ({ id }) => chunk.has(id), rules)
+      const outcome = violates(reduced)
+      if (outcome === 'stopped') return current
+      if (outcome === true) {
+        current = reduced
+        remainingIds = remainingIds.filter(id => !chunk.has(id))
         changed = true
-      } else at += size
+      } else index += size
     }
     if (size === 1 && !changed) break
     size = Math.max(1, size >> 1)
   }
-  return now
+  return current
 }
 
 /**
  * Relaxes the operations that `isSelected` selects: drops the read-only ones and makes the others indeterminate. Then
  * drops all indeterminate operations that cannot help to explain a response.
  */
-export function relaxed(
+export function relaxSelected(
   operations: readonly Operation[],
-  which: (operation: Operation) => boolean,
-  { idle, helpful }: Rules,
+  isSelected: (operation: Operation) => boolean,
+  { isReadOnly, dropUseless }: RelaxationRules,
 ): readonly Operation[] {
-  return helpful(operations.flatMap(one => (!which(one) ? [one] : idle(one) ? [] : [unanswered(one)])))
+  return dropUseless(operations.flatMap(op => (!isSelected(op) ? [op] : isReadOnly(op) ? [] : [toIndeterminate(op)])))
 }
 
 /**
@@ -112,25 +115,29 @@ export function relaxed(
  * and so explains this prefix. All longer prefixes are therefore violations too, and a binary search finds the first
  * with O(log n) calls to `violates`. Not valid for checks that ignore real time, such as sequential consistency.
  */
-export function firstBreak(operations: readonly Operation[], breaks: Breaks, rules: Rules): readonly Operation[] {
+export function firstViolatingPrefix(
+  operations: readonly Operation[],
+  violates: Violates,
+  rules: RelaxationRules,
+): readonly Operation[] {
   const ends = operations
-    .filter(isAnswered)
+    .filter(isCompleted)
     .map(({ ret }) => ret!)
     .sort((a, b) => a - b)
-  let known = asKnownAt(operations, ends.at(-1) ?? Infinity, rules)
+  let prefix = prefixAt(operations, ends.at(-1) ?? Infinity, rules)
   for (let low = 0, high = ends.length - 1; low < high;) {
     const middle = (low + high) >> 1
-    const part = asKnownAt(operations, ends[middle]!, rules)
-    if (breaks(part) === true) {
-      known = part
+    const part = prefixAt(operations, ends[middle]!, rules)
+    if (violates(part) === true) {
+      prefix = part
       high = middle
     } else low = middle + 1
   }
-  return known
+  return prefix
 }
 
-function asKnownAt(operations: readonly Operation[], end: number, rules: Rules): readonly Operation[] {
-  return relaxed(
+function prefixAt(operations: readonly Operation[], end: number, rules: RelaxationRules): readonly Operation[] {
+  return relaxSelected(
     operations.filter(({ status, call }) => status !== 'fail' && call <= end),
     ({ status, ret }) => status !== 'ok' || ret! > end,
     rules,

@@ -6,31 +6,31 @@ export class Ring {
   /** The sentinel between the last entry and the first. */
   readonly end: number
   /** 1 for each removed entry. */
-  readonly isTaken: Uint8Array
+  readonly isRemoved: Uint8Array
   /** The number of removed entries. */
-  taken = 0
+  removedCount = 0
   /** The XOR of the hash words of the removed entries. */
   hash = 0
   private readonly next: Int32Array
-  private readonly last: Int32Array
+  private readonly previous: Int32Array
   /** The removed entries in order of removal. Only the first `removedCount` are valid. */
   readonly trail: Int32Array
   private readonly word: Int32Array
 
   /** `zobristKeys` holds one hash word per operation. */
-  constructor(word: Int32Array) {
-    const count = word.length
-    this.word = word
+  constructor(zobristKeys: Int32Array) {
+    const count = zobristKeys.length
+    this.word = zobristKeys
     this.end = count
-    this.isTaken = new Uint8Array(count)
+    this.isRemoved = new Uint8Array(count)
     this.trail = new Int32Array(count)
     this.next = new Int32Array(count + 1)
-    this.last = new Int32Array(count + 1)
+    this.previous = new Int32Array(count + 1)
     for (let i = 0; i < count; i++) {
       this.next[i] = i + 1
-      this.last[i + 1] = i
+      this.previous[i + 1] = i
     }
-    this.last[0] = count
+    this.previous[0] = count
   }
 
   /** Returns the first remaining entry, or `end`. */
@@ -43,23 +43,23 @@ export class Ring {
     return this.next[operation] as number
   }
 
-  take(operation: number): void {
-    const before = this.last[operation] as number
+  remove(operation: number): void {
+    const before = this.previous[operation] as number
     const after = this.next[operation] as number
     this.next[before] = after
-    this.last[after] = before
-    this.trail[this.taken++] = operation
-    this.isTaken[operation] = 1
+    this.previous[after] = before
+    this.trail[this.removedCount++] = operation
+    this.isRemoved[operation] = 1
     this.hash ^= this.word[operation] as number
   }
 
   /** Restores the most recently removed entries until only `removedCount` remain removed. */
-  putBackTo(taken: number): void {
-    while (this.taken > taken) {
-      const operation = this.trail[--this.taken] as number
-      this.next[this.last[operation] as number] = operation
-      this.last[this.next[operation] as number] = operation
-      this.isTaken[operation] = 0
+  restoreTo(removedCount: number): void {
+    while (this.removedCount > removedCount) {
+      const operation = this.trail[--this.removedCount] as number
+      this.next[this.previous[operation] as number] = operation
+      this.previous[this.next[operation] as number] = operation
+      this.isRemoved[operation] = 0
       this.hash ^= this.word[operation] as number
     }
   }

@@ -6,12 +6,12 @@
 import type { Json } from '../../sim/model/json.ts'
 import type { Operation } from '../history.ts'
 import type { Model } from '../model.ts'
-import type { Meter } from '../verdict.ts'
-import { Future } from './future.ts'
-import type { Problem } from './problem.ts'
-import { problemOf } from './problem.ts'
+import type { StepMeter } from '../verdict.ts'
+import { Lookahead } from './future.ts'
+import type { SearchProblem } from './problem.ts'
+import { buildProblem } from './problem.ts'
 import { Ring } from './ring.ts'
-import { IMPOSSIBLE, States } from './states.ts'
+import { IMPOSSIBLE, StateTable } from './states.ts'
 import { Visited } from './visited.ts'
 
 export type Outcome = 'fine' | 'violated' | 'unknown'
@@ -25,34 +25,34 @@ export type Outcome = 'fine' | 'violated' | 'unknown'
 export function isLinearizable(
   model: Model,
   operations: readonly Operation[],
-  meter: Meter,
+  meter: StepMeter,
   from: readonly Json[] = [model.init],
 ): Outcome {
-  return findOrder(model, operations, meter, from).outcome
+  return findLinearization(model, operations, meter, from).outcome
 }
 
 /** A linearization and its initial state. The order includes the indeterminate operations that take effect in it. */
-export interface Explained {
+export interface Linearization {
   from: Json
   order: () => readonly Operation[]
 }
 
 /** Like `isLinearizable`, but also returns the linearization if the outcome is `fine`. */
-export function findOrder(
+export function findLinearization(
   model: Model,
   operations: readonly Operation[],
-  meter: Meter,
+  meter: StepMeter,
   from: readonly Json[] = [model.init],
-): { outcome: Outcome; explained: Explained | null } {
-  const problem = problemOf(model, operations, from)
-  const states = new States(model, problem.kinds)
-  const search = new Search(problem, states, Future.of(model, problem, states), meter)
+): { outcome: Outcome; linearization: Linearization | null } {
+  const problem = buildProblem(model, operations, from)
+  const states = new StateTable(model, problem.kinds)
+  const search = new Search(problem, states, Lookahead.create(model, problem, states), meter)
   for (const state of from) {
     const outcome = search.run(state)
-    if (outcome === 'fine') return { outcome, explained: { from: state, order: () => search.order(operations) } }
-    if (outcome !== 'violated') return { outcome, explained: null }
+    if (outcome === 'fine') return { outcome, linearization: { from: state, order: () => search.order(operations) } }
+    if (outcome !== 'violated') return { outcome, linearization: null }
   }
-  return { outcome: 'violated', explained: null }
+  return { outcome: 'violated', linearization: null }
 }
 
 /**
@@ -67,7 +67,7 @@ const GROUPS_PER_STEP = 64
 const NONE = -1
 const STOPPED = -2
 /** The state number shared by all dead states, which no read will observe. */
-const SPENT = -1
+const DEAD = -1
 
 /**
  * A depth-first search over configurations. A configuration consists of the completed and indeterminate operations
@@ -92,17 +92,17 @@ const SPENT = -1
  *    (`Lookahead`).
  */
 class Search {
-  private readonly problem: Problem
-  private readonly states: States
-  private readonly future: Future | null
-  private readonly meter: Meter
+  private readonly problem: SearchProblem
+  private readonly states: StateTable
+  private readonly lookahead: Lookahead | null
+  private readonly meter: StepMeter
   private readonly visited: Visited
-  private readonly spend = (): boolean => this.meter.step()
+  private readonly consumeStep = (): boolean => this.meter.step()
 
   /** The completed operations that are not linearized yet. */
-  private readonly toCome: Ring
+  private readonly remaining: Ring
   /** The linearized indeterminate operations: as a count per group, and as a bit set. */
-  private readonly usedOf: Int32Array
+  private readonly usedCounts: Int32Array
   private readonly used: Int32Array
 
   // The search stack, as parallel arrays indexed by depth.
@@ -116,32 +116,32 @@ class Search {
   /** The next choice to try: completed operations first, then groups of indeterminate ones. */
   private readonly cursor: Int32Array
   /** The number of completed operations linearized before the step that led here. */
-  private readonly takenBefore: Int32Array
+  private readonly linearizedBefore: Int32Array
   /** The group of the indeterminate operation that led here, or `NONE`. */
   private readonly group: Int32Array
   /** Whether rule 1 or 2 linearized any operation on arrival. */
-  private readonly took: Uint8Array
+  private readonly tookEagerly: Uint8Array
   private choices = new Int32Array(64)
 
-  constructor(problem: Problem, states: States, future: Future | null, meter: Meter) {
+  constructor(problem: SearchProblem, states: StateTable, lookahead: Lookahead | null, meter: StepMeter) {
     this.problem = problem
     this.states = states
-    this.future = future
+    this.lookahead = lookahead
     this.meter = meter
-    const count = problem.answered.length
-    const depths = count + problem.unanswered.count + 1
-    this.visited = new Visited(problem.unanswered.count)
-    this.toCome = new Ring(problem.word)
-    this.usedOf = new Int32Array(problem.unanswered.kind.length)
-    this.used = new Int32Array((problem.unanswered.count + 31) >>> 5)
+    const count = problem.completed.length
+    const depths = count + problem.indeterminate.count + 1
+    this.visited = new Visited(problem.indeterminate.count)
+    this.remaining = new Ring(problem.word)
+    this.usedCounts = new Int32Array(problem.indeterminate.kind.length)
+    this.used = new Int32Array((problem.indeterminate.count + 31) >>> 5)
     this.state = new Int32Array(depths)
     this.choicesStart = new Int32Array(depths)
     this.choicesEnd = new Int32Array(depths)
     this.bound = new Float64Array(depths)
     this.cursor = new Int32Array(depths)
-    this.takenBefore = new Int32Array(depths)
+    this.linearizedBefore = new Int32Array(depths)
     this.group = new Int32Array(depths)
-    this.took = new Uint8Array(depths)
+    this.tookEagerly = new Uint8Array(depths)
   }
 
   /**
@@ -151,14 +151,15 @@ class Search {
   run(from: Json): Outcome {
     this.depth = 0
     this.group[0] = NONE
-    this.takenBefore[0] = 0
+    this.linearizedBefore[0] = 0
     const first = this.states.numberOf(from)
-    if (this.future?.isLostFromStart(first, this.toCome.isTaken, this.usedOf) === true) return 'violated'
-    let arrived = this.arrive(first)
+    if (this.lookahead?.hasUnreachableReadAtStart(first, this.remaining.isRemoved, this.usedCounts) === true)
+      return 'violated'
+    let status = this.enter(first)
     for (;;) {
-      if (arrived === 'complete') return 'fine'
-      if (arrived === 'stopped') return 'unknown'
-      if (arrived === 'known') {
+      if (status === 'complete') return 'fine'
+      if (status === 'stopped') return 'unknown'
+      if (status === 'known') {
         this.leave()
         if (this.depth === 0) return 'violated'
         this.depth--
@@ -167,31 +168,31 @@ class Search {
       if (state === STOPPED) return 'unknown'
       if (state === IMPOSSIBLE) {
         if (!this.meter.step()) return 'unknown'
-        arrived = 'known'
-      } else arrived = this.arrive(state)
+        status = 'known'
+      } else status = this.enter(state)
     }
   }
 
   /** Returns the linearization after a successful run. Each group supplies its operations in call order. */
   order(operations: readonly Operation[]): Operation[] {
     const {
-      problem: { answered, unanswered },
-      toCome,
+      problem: { completed, indeterminate },
+      remaining,
       depth,
     } = this
-    const ofCall = new Map(operations.map(one => [one.call, one]))
-    const usedOf = new Int32Array(unanswered.kind.length)
+    const byCall = new Map(operations.map(op => [op.call, op]))
+    const usedCounts = new Int32Array(indeterminate.kind.length)
     const order: Operation[] = []
-    for (let at = 0; at <= depth; at++) {
-      const group = this.group[at] as number
+    for (let level = 0; level <= depth; level++) {
+      const group = this.group[level] as number
       if (group !== NONE) {
-        const member = (unanswered.start[group] as number) + (usedOf[group] as number)
-        usedOf[group] = (usedOf[group] as number) + 1
-        order.push(ofCall.get(unanswered.call[member] as number) as Operation)
+        const member = (indeterminate.start[group] as number) + (usedCounts[group] as number)
+        usedCounts[group] = (usedCounts[group] as number) + 1
+        order.push(byCall.get(indeterminate.call[member] as number) as Operation)
       }
-      const end = at === depth ? toCome.taken : (this.takenBefore[at + 1] as number)
-      for (let i = this.takenBefore[at] as number; i < end; i++)
-        order.push(answered[toCome.trail[i] as number] as Operation)
+      const end = level === depth ? remaining.removedCount : (this.linearizedBefore[level + 1] as number)
+      for (let i = this.linearizedBefore[level] as number; i < end; i++)
+        order.push(completed[remaining.trail[i] as number] as Operation)
     }
     return order
   }
@@ -203,44 +204,49 @@ class Search {
   private choose(): number {
     const { problem, depth } = this
     const start = this.choicesStart[depth] as number
-    const answeredCount = (this.choicesEnd[depth] as number) - start
-    const groupCount = problem.unanswered.kind.length
+    const completedCount = (this.choicesEnd[depth] as number) - start
+    const groupCount = problem.indeterminate.kind.length
     for (;;) {
       const choice = this.cursor[depth] as number
-      if (choice >= answeredCount + groupCount) return IMPOSSIBLE
+      if (choice >= completedCount + groupCount) return IMPOSSIBLE
       this.cursor[depth] = choice + 1
-      const group = choice - answeredCount
+      const group = choice - completedCount
       if (group < 0) {
         const operation = this.choices[start + choice] as number
         const kind = problem.kind[operation] as number
-        if ((problem.answeredOfKind[kind] as number) > 1 && this.waits(kind, problem.ret[operation] as number)) continue
+        if (
+          (problem.completedOfKind[kind] as number) > 1 &&
+          this.hasEarlierCandidate(kind, problem.ret[operation] as number)
+        )
+          continue
         if (problem.spans !== null && this.isOvertaking(problem.spans, operation)) continue
         const state = this.tryKind(kind)
         if (state === IMPOSSIBLE) continue
         this.push(NONE)
-        this.toCome.take(operation)
+        this.remaining.remove(operation)
         return state
       }
       if (group % GROUPS_PER_STEP === GROUPS_PER_STEP - 1 && !this.meter.step()) return STOPPED
-      const member = (problem.unanswered.start[group] as number) + (this.usedOf[group] as number)
+      const member = (problem.indeterminate.start[group] as number) + (this.usedCounts[group] as number)
       // Groups are ordered by their first call, so no later group can be a candidate either.
       if (
-        (problem.unanswered.call[problem.unanswered.start[group] as number] as number) > (this.bound[depth] as number)
+        (problem.indeterminate.call[problem.indeterminate.start[group] as number] as number) >
+        (this.bound[depth] as number)
       ) {
-        this.cursor[depth] = answeredCount + groupCount
+        this.cursor[depth] = completedCount + groupCount
         return IMPOSSIBLE
       }
       if (
-        member === problem.unanswered.start[group + 1] ||
-        (problem.unanswered.call[member] as number) > (this.bound[depth] as number)
+        member === problem.indeterminate.start[group + 1] ||
+        (problem.indeterminate.call[member] as number) > (this.bound[depth] as number)
       )
         continue
-      const kind = problem.unanswered.kind[group] as number
-      if ((problem.answeredOfKind[kind] as number) > 0 && this.waits(kind, Infinity)) continue
+      const kind = problem.indeterminate.kind[group] as number
+      if ((problem.completedOfKind[kind] as number) > 0 && this.hasEarlierCandidate(kind, Infinity)) continue
       const state = this.tryKind(kind)
       if (state === IMPOSSIBLE || state === this.state[depth]) continue
       this.push(group)
-      this.usedOf[group] = (this.usedOf[group] as number) + 1
+      this.usedCounts[group] = (this.usedCounts[group] as number) + 1
       this.used[member >>> 5] = (this.used[member >>> 5] as number) | (1 << (member & 31))
       return state
     }
@@ -253,13 +259,13 @@ class Search {
     const useless =
       state !== IMPOSSIBLE &&
       this.group[depth] !== NONE &&
-      this.took[depth] === 0 &&
+      this.tookEagerly[depth] === 0 &&
       this.states.after(this.state[depth - 1] as number, kind) === state
     return useless ? IMPOSSIBLE : state
   }
 
   /** Returns whether a candidate of this kind returns before `ret` (rule 3). */
-  private waits(kind: number, ret: number): boolean {
+  private hasEarlierCandidate(kind: number, ret: number): boolean {
     const { problem, depth } = this
     for (let i = this.choicesStart[depth] as number; i < (this.choicesEnd[depth] as number); i++) {
       const other = this.choices[i] as number
@@ -269,7 +275,7 @@ class Search {
   }
 
   /** Returns whether `Model.spans` requires another candidate to precede `operation`. */
-  private isOvertaking({ begin, end }: NonNullable<Problem['spans']>, operation: number): boolean {
+  private isOvertaking({ begin, end }: NonNullable<SearchProblem['spans']>, operation: number): boolean {
     for (let i = this.choicesStart[this.depth] as number; i < (this.choicesEnd[this.depth] as number); i++) {
       if ((end[this.choices[i] as number] as number) < (begin[operation] as number)) return true
     }
@@ -279,43 +285,46 @@ class Search {
   private push(group: number): void {
     this.depth++
     this.group[this.depth] = group
-    this.takenBefore[this.depth] = this.toCome.taken
+    this.linearizedBefore[this.depth] = this.remaining.removedCount
   }
 
   /** Enters a configuration: applies rules 1 and 2, lists the candidates, and checks whether it can be pruned. */
-  private arrive(reached: number): 'complete' | 'new' | 'known' | 'stopped' {
-    const { depth, future } = this
+  private enter(reached: number): 'complete' | 'new' | 'known' | 'stopped' {
+    const { depth, lookahead } = this
     if (!this.meter.step() || this.states.isFull) return 'stopped'
     const start = depth === 0 ? 0 : (this.choicesEnd[depth - 1] as number)
     this.choicesStart[depth] = start
-    this.took[depth] = 0
+    this.tookEagerly[depth] = 0
     let state = reached
-    let spent = false
+    let isDead = false
     for (;;) {
       const ahead = this.scan(state)
       if (ahead === STOPPED) return 'stopped'
       const end = this.choicesEnd[depth] as number
       if (end === start) return 'complete'
-      if (future === null) break
-      if (future.isLost(state, this.choices, start, end, ahead, this.toCome.isTaken, this.usedOf)) return 'known'
-      spent = future.isSpent(state, this.choices, start, end, ahead)
-      const setter = spent ? future.spentSetter(this.choices, start, end, this.toCome.isTaken) : NONE
+      if (lookahead === null) break
+      if (
+        lookahead.hasUnreachableRead(state, this.choices, start, end, ahead, this.remaining.isRemoved, this.usedCounts)
+      )
+        return 'known'
+      isDead = lookahead.isDead(state, this.choices, start, end, ahead)
+      const setter = isDead ? lookahead.findDeadSetter(this.choices, start, end, this.remaining.isRemoved) : NONE
       if (setter === NONE) break
-      this.toCome.take(setter)
-      this.took[depth] = 1
+      this.remaining.remove(setter)
+      this.tookEagerly[depth] = 1
       state = this.states.after(state, this.problem.kind[setter] as number)
     }
     this.state[depth] = state
     this.cursor[depth] = 0
-    if (this.group[depth] !== NONE && this.took[depth] === 0 && !this.isHelped()) return 'known'
-    return this.visited.meet(
-      spent ? SPENT : state,
-      this.toCome.hash,
+    if (this.group[depth] !== NONE && this.tookEagerly[depth] === 0 && !this.enablesCandidate()) return 'known'
+    return this.visited.visit(
+      isDead ? DEAD : state,
+      this.remaining.hash,
       this.choices,
       start,
       this.choicesEnd[depth] as number,
       this.used,
-      this.spend,
+      this.consumeStep,
     )
   }
 
@@ -324,20 +333,20 @@ class Search {
    * operation after them, the ring's sentinel if there is none, or `STOPPED` if the stack is full.
    */
   private scan(state: number): number {
-    const { problem, depth, toCome } = this
+    const { problem, depth, remaining } = this
     let end = this.choicesStart[depth] as number
     let bound = Infinity
-    let operation = toCome.first()
+    let operation = remaining.first()
     // The earliest return among the listed candidates bounds the scan. Operations are in call order, so those already
     // scanned were also called before that bound.
     for (
       ;
-      operation !== toCome.end && (problem.call[operation] as number) < bound;
-      operation = toCome.after(operation)
+      operation !== remaining.end && (problem.call[operation] as number) < bound;
+      operation = remaining.after(operation)
     ) {
-      if (problem.still[operation] === 1 && this.states.after(state, problem.kind[operation] as number) === state) {
-        toCome.take(operation)
-        this.took[depth] = 1
+      if (problem.readOnly[operation] === 1 && this.states.after(state, problem.kind[operation] as number) === state) {
+        remaining.remove(operation)
+        this.tookEagerly[depth] = 1
         continue
       }
       if (end === this.choices.length) {
@@ -357,17 +366,18 @@ class Search {
   /**
    * Returns whether the indeterminate operation that led here enables some candidate or changes its outcome (rule 5).
    */
-  private isHelped(): boolean {
+  private enablesCandidate(): boolean {
     const {
-      problem: { kind, unanswered },
+      problem: { kind, indeterminate },
       depth,
     } = this
     for (let i = this.choicesStart[depth] as number; i < (this.choicesEnd[depth] as number); i++) {
       if (this.tryKind(kind[this.choices[i] as number] as number) !== IMPOSSIBLE) return true
     }
-    for (const group of unanswered.dependent) {
-      if ((unanswered.call[unanswered.start[group] as number] as number) > (this.bound[depth] as number)) return false
-      if (this.tryKind(unanswered.kind[group] as number) !== IMPOSSIBLE) return true
+    for (const group of indeterminate.dependent) {
+      if ((indeterminate.call[indeterminate.start[group] as number] as number) > (this.bound[depth] as number))
+        return false
+      if (this.tryKind(indeterminate.kind[group] as number) !== IMPOSSIBLE) return true
     }
     return false
   }
@@ -375,12 +385,12 @@ class Search {
   /** Undoes the step that led here. */
   private leave(): void {
     const { depth } = this
-    this.toCome.putBackTo(this.takenBefore[depth] as number)
+    this.remaining.restoreTo(this.linearizedBefore[depth] as number)
     const group = this.group[depth] as number
     if (group === NONE) return
-    const used = (this.usedOf[group] as number) - 1
-    const member = (this.problem.unanswered.start[group] as number) + used
-    this.usedOf[group] = used
+    const used = (this.usedCounts[group] as number) - 1
+    const member = (this.problem.indeterminate.start[group] as number) + used
+    this.usedCounts[group] = used
     this.used[member >>> 5] = (this.used[member >>> 5] as number) & ~(1 << (member & 31))
   }
 }

@@ -1,7 +1,7 @@
 import type { Json } from '../../sim/model/json.ts'
 import type { Operation } from '../history.ts'
 import type { Model } from '../model.ts'
-import { Pairs, UNSET } from './pairs.ts'
+import { PairTable, UNSET } from './pairs.ts'
 
 /** The result of `after` for an operation that is not possible in the state. */
 export const IMPOSSIBLE = -1
@@ -10,21 +10,21 @@ export const IMPOSSIBLE = -1
 const BYTES_MAX = 1 << 28
 /** Estimated size of a state: a fixed overhead, plus a cost per array item or one byte per character of a string. */
 const STATE_OVERHEAD_BYTES = 100
-const BYTES_AN_ITEM = 8
+const BYTES_PER_ITEM = 8
 
 /**
  * Interns the states of a search and caches the model's transitions. Two states are equal exactly when their numbers
  * are. Transitions are keyed by operation kind, because a step depends only on `f`, `arg` and `result`.
  */
-export class States {
+export class StateTable {
   private readonly model: Model
   private readonly kinds: readonly Operation[]
-  private readonly known: Json[] = []
+  private readonly states: Json[] = []
   /** Numbers of primitive states. A native `Map` benefits from the engine's cached string hashes. */
-  private readonly plain = new Map<Json, number>()
+  private readonly primitives = new Map<Json, number>()
   private readonly byHash = new Map<number, number[]>()
-  private readonly steps = new Pairs()
-  private readonly hopeless = new Pairs()
+  private readonly transitions = new PairTable()
+  private readonly unsatisfiable = new PairTable()
   private bytes = 0
 
   /** `kinds` holds one representative operation of each kind. */
@@ -34,23 +34,23 @@ export class States {
   }
 
   at(number: number): Json {
-    return this.known[number] as Json
+    return this.states[number] as Json
   }
 
   /** Returns the number of a state, interning it if it is new. */
   numberOf(state: Json): number {
     if (typeof state !== 'object' || state === null) {
-      const found = this.plain.get(state)
-      if (found !== undefined) return found
-      this.plain.set(state, this.known.length)
+      const existing = this.primitives.get(state)
+      if (existing !== undefined) return existing
+      this.primitives.set(state, this.states.length)
       return this.add(state)
     }
     const hash = this.model.hash(state)
     const bucket = this.byHash.get(hash)
-    if (bucket === undefined) this.byHash.set(hash, [this.known.length])
+    if (bucket === undefined) this.byHash.set(hash, [this.states.length])
     else {
       for (const number of bucket) if (this.model.equal(this.at(number), state)) return number
-      bucket.push(this.known.length)
+      bucket.push(this.states.length)
     }
     return this.add(state)
   }
@@ -58,8 +58,8 @@ export class States {
   private add(state: Json): number {
     this.bytes +=
       STATE_OVERHEAD_BYTES +
-      (typeof state === 'string' ? state.length : Array.isArray(state) ? BYTES_AN_ITEM * state.length : 0)
-    return this.known.push(state) - 1
+      (typeof state === 'string' ? state.length : Array.isArray(state) ? BYTES_PER_ITEM * state.length : 0)
+    return this.states.push(state) - 1
   }
 
   /** Whether the stored states exceed the memory limit. */
@@ -69,20 +69,20 @@ export class States {
 
   /** Returns the number of the state after an operation of this kind, or `IMPOSSIBLE`. */
   after(state: number, kind: number): number {
-    const known = this.steps.get(state, kind)
+    const known = this.transitions.get(state, kind)
     if (known !== UNSET) return known
     const stepped = this.model.step(this.at(state), this.kinds[kind] as Operation)
     const next = stepped === undefined ? IMPOSSIBLE : this.numberOf(stepped)
-    this.steps.set(state, kind, next)
+    this.transitions.set(state, kind, next)
     return next
   }
 
   /** Returns the cached result of `Model.cannotSatisfy` for this state and a read of this kind. */
-  isHopeless(state: number, kind: number): boolean {
-    let known = this.hopeless.get(state, kind)
+  cannotSatisfy(state: number, kind: number): boolean {
+    let known = this.unsatisfiable.get(state, kind)
     if (known === UNSET) {
-      known = this.model.hopeless?.(this.at(state), this.kinds[kind] as Operation) === true ? 1 : 0
-      this.hopeless.set(state, kind, known)
+      known = this.model.cannotSatisfy?.(this.at(state), this.kinds[kind] as Operation) === true ? 1 : 0
+      this.unsatisfiable.set(state, kind, known)
     }
     return known === 1
   }

@@ -10,25 +10,29 @@ import type { Json } from '../../sim/model/json.ts'
 import type { Operation } from '../history.ts'
 import { sameJson } from '../json.ts'
 import type { Model } from '../model.ts'
-import { mayAnswerOld } from '../models/replaced.ts'
-import { has } from '../models/set.ts'
+import { mayReturnPrevious } from '../models/replaced.ts'
+import { hasElement } from '../models/set.ts'
 import { Numbering } from './numbering.ts'
-import type { Before } from './order.ts'
-import type { Rules } from './relax.ts'
+import type { Precedes } from './order.ts'
+import type { RelaxationRules } from './relax.ts'
 
 /** The rules for one model. */
-interface Use {
+interface ModelRules {
   /** Returns whether a completed operation that `model.isReadOnly` does not cover was read-only given its result. */
-  idle?(operation: Operation): boolean
+  isReadOnly?(operation: Operation): boolean
   /** Returns the indeterminate operations of one partition that may help to explain a response. */
-  help(unanswered: readonly Operation[], answered: readonly Operation[], before: Before): ReadonlySet<Operation>
+  findUseful(
+    indeterminate: readonly Operation[],
+    completed: readonly Operation[],
+    before: Precedes,
+  ): ReadonlySet<Operation>
 }
 
 /**
  * Returns the value that an update leaves in the register, or undefined if the operation changes nothing. A
  * compare-and-set from a value to itself changes nothing.
  */
-export function leaves({ f, arg, result }: Operation): Json | undefined {
+export function writtenValue({ f, arg, result }: Operation): Json | undefined {
   if (f === 'write' || f === 'put') return arg
   if (f !== 'cas' || result === false) return undefined
   const [from, to] = arg as readonly [Json, Json]
@@ -36,8 +40,8 @@ export function leaves({ f, arg, result }: Operation): Json | undefined {
 }
 
 /** Returns the value that the operation observed in the register, or undefined if its result does not reveal one. */
-export function found({ f, arg, result }: Operation): Json | undefined {
-  if (f === 'read' || f === 'get' || mayAnswerOld({ f })) return result
+export function observedValue({ f, arg, result }: Operation): Json | undefined {
+  if (f === 'read' || f === 'get' || mayReturnPrevious({ f })) return result
   return f === 'cas' && result === true ? (arg as readonly [Json, Json])[0] : undefined
 }
 
@@ -52,47 +56,47 @@ export function found({ f, arg, result }: Operation): Json | undefined {
  * keep agreeing, because a compare-and-set that remains succeeded on a value that both runs held. If a remaining
  * operation observed a value left by `p`, it does not precede `p`, so `p` helps it and was not removed.
  */
-const register: Use = {
-  idle: ({ f, result }) => f === 'cas' && result === false,
-  help(unanswered, answered, before) {
+const register: ModelRules = {
+  isReadOnly: ({ f, result }) => f === 'cas' && result === false,
+  findUseful(indeterminate, completed, before) {
     const values = new Numbering()
-    const meeting: Operation[][] = []
+    const observersByValue: Operation[][] = []
     /** Operations that are consistent with many values. */
-    const choosy: Operation[] = []
-    const meets = (operation: Operation): void => {
+    const wildcards: Operation[] = []
+    const addObserver = (operation: Operation): void => {
       const value =
         operation.status === 'info' && operation.f === 'cas'
           ? (operation.arg as readonly [Json, Json])[0]
-          : found(operation)
+          : observedValue(operation)
       if (value === undefined) {
-        if (operation.f === 'cas') choosy.push(operation)
+        if (operation.f === 'cas') wildcards.push(operation)
         return
       }
-      if (values.add(value)) meeting.push([operation])
-      else meeting[values.of(value)!]!.push(operation)
+      if (values.add(value)) observersByValue.push([operation])
+      else observersByValue[values.numberOf(value)!]!.push(operation)
     }
-    answered.forEach(meets)
-    const helping = new Set<Operation>()
-    for (let known = -1; helping.size > known;) {
-      known = helping.size
-      for (const one of unanswered) {
-        const left = leaves(one)
-        if (left === undefined || helping.has(one)) continue
-        const number = values.of(left)
-        const meetings = number === undefined ? [] : meeting[number]!
+    completed.forEach(addObserver)
+    const useful = new Set<Operation>()
+    for (let previousSize = -1; useful.size > previousSize;) {
+      previousSize = useful.size
+      for (const op of indeterminate) {
+        const written = writtenValue(op)
+        if (written === undefined || useful.has(op)) continue
+        const number = values.numberOf(written)
+        const observers = number === undefined ? [] : observersByValue[number]!
         const helps =
-          meetings.some(other => other !== one && !before(other, one)) ||
-          choosy.some(
+          observers.some(other => other !== op && !before(other, op)) ||
+          wildcards.some(
             other =>
-              !before(other, one) &&
-              !(other.result === false && sameJson((other.arg as readonly [Json, Json])[0], left)),
+              !before(other, op) &&
+              !(other.result === false && sameJson((other.arg as readonly [Json, Json])[0], written)),
           )
         if (!helps) continue
-        helping.add(one)
-        meets(one)
+        useful.add(op)
+        addObserver(op)
       }
     }
-    return helping
+    return useful
   },
 }
 
@@ -101,17 +105,17 @@ const register: Use = {
  * have observed an update's text, then no get lies between that update and the next put, so it can be removed. A put or
  * append that returns the previous value also counts as a get.
  */
-const keyValue: Use = {
-  help: (unanswered, answered, before) =>
+const keyValue: ModelRules = {
+  findUseful: (indeterminate, completed, before) =>
     new Set(
-      unanswered
-        .filter(one => one.arg !== '' || one.f === 'put')
-        .filter(one =>
-          answered.some(
+      indeterminate
+        .filter(op => op.arg !== '' || op.f === 'put')
+        .filter(op =>
+          completed.some(
             get =>
               typeof get.result === 'string' &&
-              !before(get, one) &&
-              (one.f === 'put' ? get.result.startsWith(one.arg as string) : get.result.includes(one.arg as string)),
+              !before(get, op) &&
+              (op.f === 'put' ? get.result.startsWith(op.arg as string) : get.result.includes(op.arg as string)),
           ),
         ),
     ),
@@ -121,9 +125,9 @@ const keyValue: Use = {
  * Acquires and releases alternate, so an acquire helps only the release that directly follows it, and vice versa. If
  * both are indeterminate, both can be removed.
  */
-const mutex: Use = {
-  help: (unanswered, answered, before) =>
-    new Set(unanswered.filter(one => answered.some(other => other.f !== one.f && !before(other, one)))),
+const mutex: ModelRules = {
+  findUseful: (indeterminate, completed, before) =>
+    new Set(indeterminate.filter(op => completed.some(other => other.f !== op.f && !before(other, op)))),
 }
 
 /**
@@ -132,45 +136,44 @@ const mutex: Use = {
  * release also remains if an acquire for its owner does, or the explanation would claim that this owner still held the
  * lock.
  */
-const ownedMutex: Use = {
-  help(unanswered, answered, before) {
-    const acquires = unanswered.filter(
-      one =>
-        one.f === 'acquire' &&
-        answered.some(next => next.f === 'release' && next.arg === one.arg && !before(next, one)),
+const ownedMutex: ModelRules = {
+  findUseful(indeterminate, completed, before) {
+    const acquires = indeterminate.filter(
+      op =>
+        op.f === 'acquire' && completed.some(next => next.f === 'release' && next.arg === op.arg && !before(next, op)),
     )
-    const staying = [...acquires, ...answered.filter(({ f }) => f === 'acquire')]
+    const remainingAcquires = [...acquires, ...completed.filter(({ f }) => f === 'acquire')]
     return new Set([
       ...acquires,
-      ...unanswered.filter(
-        one => one.f === 'release' && staying.some(acquire => acquire.arg === one.arg || !before(acquire, one)),
+      ...indeterminate.filter(
+        op => op.f === 'release' && remainingAcquires.some(acquire => acquire.arg === op.arg || !before(acquire, op)),
       ),
     ])
   },
 }
 
 /** Returns the signed amount by which an operation changes a counter. */
-export const rise = ({ f, arg }: Operation): number =>
+export const counterDelta = ({ f, arg }: Operation): number =>
   f === 'read' ? 0 : (arg === null ? 1 : Number(arg)) * (f === 'decrement' ? -1 : 1)
 
 /**
  * Returns lower and upper bounds on the counter's value at `read`. Operations that must precede the read count towards
  * both bounds. Each operation that may precede it counts towards the bound that it widens.
  */
-export function reach(
+export function counterBounds(
   read: Operation,
   operations: readonly Operation[],
-  before: Before,
+  before: Precedes,
   from: readonly Json[],
 ): { min: number; max: number } {
   let min = from.reduce<number>((low, state) => Math.min(low, Number(state)), Infinity)
   let max = from.reduce<number>((high, state) => Math.max(high, Number(state)), -Infinity)
-  for (const one of operations) {
-    const by = rise(one)
-    const must = one.status === 'ok' && before(one, read)
-    if (!must && before(read, one)) continue
-    min += must ? by : Math.min(0, by)
-    max += must ? by : Math.max(0, by)
+  for (const op of operations) {
+    const delta = counterDelta(op)
+    const mustPrecede = op.status === 'ok' && before(op, read)
+    if (!mustPrecede && before(read, op)) continue
+    min += mustPrecede ? delta : Math.min(0, delta)
+    max += mustPrecede ? delta : Math.max(0, delta)
   }
   return { min, max }
 }
@@ -179,13 +182,13 @@ export function reach(
  * A non-zero update helps every read that it can precede. Whether the amounts fit the values read is left to the
  * explanation, which adds them up.
  */
-const counter: Use = {
-  help: (unanswered, answered, before) =>
+const counter: ModelRules = {
+  findUseful: (indeterminate, completed, before) =>
     new Set(
-      unanswered.filter(
-        one =>
-          rise(one) !== 0 &&
-          answered.some(read => read.f === 'read' && read.result !== undefined && !before(read, one)),
+      indeterminate.filter(
+        op =>
+          counterDelta(op) !== 0 &&
+          completed.some(read => read.f === 'read' && read.result !== undefined && !before(read, op)),
       ),
     ),
 }
@@ -195,16 +198,16 @@ const counter: Use = {
  * Dropping its enqueue, along with that dequeue, changes no other result. Nor does dropping a dequeue that no completed
  * dequeue follows.
  */
-const queue: Use = {
-  idle: ({ f, result }) => f === 'dequeue' && result === null,
-  help: (unanswered, answered, before) =>
+const queue: ModelRules = {
+  isReadOnly: ({ f, result }) => f === 'dequeue' && result === null,
+  findUseful: (indeterminate, completed, before) =>
     new Set(
-      unanswered.filter(one =>
-        answered.some(
+      indeterminate.filter(op =>
+        completed.some(
           other =>
             other.f === 'dequeue' &&
-            !before(other, one) &&
-            (one.f === 'dequeue' || other.result === undefined || sameJson(other.result, one.arg)),
+            !before(other, op) &&
+            (op.f === 'dequeue' || other.result === undefined || sameJson(other.result, op.arg)),
         ),
       ),
     ),
@@ -213,27 +216,29 @@ const queue: Use = {
 /**
  * As for a FIFO queue, except that items do not block each other, so a dequeue cannot help one that returns an item.
  */
-const unorderedQueue: Use = {
+const unorderedQueue: ModelRules = {
   ...queue,
-  help(unanswered, answered, before) {
-    const nameless = answered.filter(({ f, result }) => f === 'dequeue' && (result ?? null) === null)
-    return queue.help(
-      unanswered.filter(one => one.f === 'enqueue' || nameless.some(next => !before(next, one))),
-      answered,
+  findUseful(indeterminate, completed, before) {
+    const emptyOrUnknown = completed.filter(({ f, result }) => f === 'dequeue' && (result ?? null) === null)
+    return queue.findUseful(
+      indeterminate.filter(op => op.f === 'enqueue' || emptyOrUnknown.some(next => !before(next, op))),
+      completed,
       before,
     )
   },
 }
 
 /** Every read after an add contains its element. If no read that may follow the add contains it, no read follows. */
-const set: Use = {
-  help(unanswered, answered, before) {
-    const reads = answered.filter(({ f }) => f === 'read')
-    return new Set(unanswered.filter(add => reads.some(read => !before(read, add) && has(read.result, add.arg))))
+const set: ModelRules = {
+  findUseful(indeterminate, completed, before) {
+    const reads = completed.filter(({ f }) => f === 'read')
+    return new Set(
+      indeterminate.filter(add => reads.some(read => !before(read, add) && hasElement(read.result, add.arg))),
+    )
   },
 }
 
-const uses: { readonly [type: string]: Use } = {
+const rulesByModel: { readonly [type: string]: ModelRules } = {
   register,
   'cas-register': register,
   kv: keyValue,
@@ -249,29 +254,31 @@ const uses: { readonly [type: string]: Use } = {
  * Returns the rules by which `relax` may drop operations. `type` is the model's registry name, and `before` is the
  * order that the check enforces. For a model without specific rules, only read-only operations are dropped.
  */
-export function rulesFor(type: string, model: Model, before: Before): Rules {
-  const use = Object.hasOwn(uses, type) ? uses[type]! : null
-  const idle = (operation: Operation): boolean =>
-    model.pure(operation) || (operation.status === 'ok' && use?.idle?.(operation) === true)
+export function relaxationRulesFor(type: string, model: Model, before: Precedes): RelaxationRules {
+  const modelRules = Object.hasOwn(rulesByModel, type) ? rulesByModel[type]! : null
+  const isReadOnly = (operation: Operation): boolean =>
+    model.isReadOnly(operation) || (operation.status === 'ok' && modelRules?.isReadOnly?.(operation) === true)
   return {
-    idle,
-    helpful(operations) {
-      const open = operations.filter(one => one.status === 'info' && !idle(one))
-      const answered = operations.filter(({ status }) => status === 'ok')
-      if (open.length === 0) return answered
-      if (use === null) return operations.filter(one => one.status === 'ok' || !idle(one))
-      const partitions = new Map<string, { open: Operation[]; answered: Operation[] }>()
-      for (const one of operations) {
-        const name = model.partition(one)
+    isReadOnly,
+    dropUseless(operations) {
+      const indeterminate = operations.filter(op => op.status === 'info' && !isReadOnly(op))
+      const completed = operations.filter(({ status }) => status === 'ok')
+      if (indeterminate.length === 0) return completed
+      if (modelRules === null) return operations.filter(op => op.status === 'ok' || !isReadOnly(op))
+      const partitions = new Map<string, { indeterminate: Operation[]; completed: Operation[] }>()
+      for (const op of operations) {
+        const name = model.partition(op)
         let partition = partitions.get(name)
-        if (partition === undefined) partitions.set(name, (partition = { open: [], answered: [] }))
-        if (one.status === 'ok') partition.answered.push(one)
-        else if (!idle(one)) partition.open.push(one)
+        if (partition === undefined) partitions.set(name, (partition = { indeterminate: [], completed: [] }))
+        if (op.status === 'ok') partition.completed.push(op)
+        else if (!isReadOnly(op)) partition.indeterminate.push(op)
       }
-      const helping = new Set(
-        [...partitions.values()].flatMap(partition => [...use.help(partition.open, partition.answered, before)]),
+      const useful = new Set(
+        [...partitions.values()].flatMap(partition => [
+          ...modelRules.findUseful(partition.indeterminate, partition.completed, before),
+        ]),
       )
-      return operations.filter(one => one.status === 'ok' || helping.has(one))
+      return operations.filter(op => op.status === 'ok' || useful.has(op))
     },
   }
 }

@@ -7,7 +7,7 @@ const INT32S_MAX = 1 << 26
  * `new`: the configuration must be explored. `known`: a visited configuration equals or dominates it. `stopped`: memory
  * or steps ran out.
  */
-export type Met = 'new' | 'known' | 'stopped'
+export type VisitResult = 'new' | 'known' | 'stopped'
 
 /**
  * The configurations that a search has visited (Lowe, "Testing for linearizability", 2017). Each consists of a state,
@@ -26,8 +26,8 @@ export class Visited {
   private slots = new Int32Array(1 << 5)
   private groups = 0
 
-  constructor(unanswered: number) {
-    this.bitsetLength = (unanswered + 31) >>> 5
+  constructor(indeterminateCount: number) {
+    this.bitsetLength = (indeterminateCount + 31) >>> 5
   }
 
   /**
@@ -35,23 +35,23 @@ export class Visited {
    * order, which determine the whole set of remaining operations. `hash` is a hash of that set. `consumeStep` is called
    * after every few members compared, and stops the lookup by returning false.
    */
-  meet(
+  visit(
     state: number,
     hash: number,
-    toCome: Int32Array,
+    candidates: Int32Array,
     start: number,
     end: number,
     used: Int32Array,
-    spend: () => boolean,
-  ): Met {
+    consumeStep: () => boolean,
+  ): VisitResult {
     const mixed = finalizeHash(mix(hash, state)) | 0
     const mask = this.slots.length - 1
     let slot = mixed & mask
     for (;;) {
       const group = this.slots[slot] as number
       if (group === 0) break
-      if (this.isGroup(group, mixed, state, toCome, start, end))
-        return this.bitsetLength === 0 ? 'known' : this.meetMember(group, used, spend)
+      if (this.isGroup(group, mixed, state, candidates, start, end))
+        return this.bitsetLength === 0 ? 'known' : this.visitMember(group, used, consumeStep)
       slot = (slot + 1) & mask
     }
     const count = end - start
@@ -61,7 +61,7 @@ export class Visited {
     this.cells[group + 1] = state
     this.cells[group + 2] = count
     this.cells[group + 3] = 0
-    for (let i = 0; i < count; i++) this.cells[group + 4 + i] = toCome[start + i] as number
+    for (let i = 0; i < count; i++) this.cells[group + 4 + i] = candidates[start + i] as number
     this.end = group + 4 + count
     if (this.bitsetLength > 0) this.addMember(group, used)
     this.slots[slot] = group
@@ -73,21 +73,21 @@ export class Visited {
     group: number,
     mixed: number,
     state: number,
-    toCome: Int32Array,
+    candidates: Int32Array,
     start: number,
     end: number,
   ): boolean {
     const { cells } = this
     if (cells[group] !== mixed || cells[group + 1] !== state || cells[group + 2] !== end - start) return false
-    for (let i = start, at = group + 4; i < end; i++, at++) if (cells[at] !== toCome[i]) return false
+    for (let i = start, offset = group + 4; i < end; i++, offset++) if (cells[offset] !== candidates[i]) return false
     return true
   }
 
-  private meetMember(group: number, used: Int32Array, spend: () => boolean): Met {
+  private visitMember(group: number, used: Int32Array, consumeStep: () => boolean): VisitResult {
     let link = group + 3
-    let looked = 0
+    let comparisons = 0
     for (let member = this.cells[link] as number; member !== 0; member = this.cells[link] as number) {
-      if ((++looked & 7) === 0 && !spend()) return 'stopped'
+      if ((++comparisons & 7) === 0 && !consumeStep()) return 'stopped'
       let fewer = true
       let more = true
       for (let i = 0; i < this.bitsetLength && (fewer || more); i++) {

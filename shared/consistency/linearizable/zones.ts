@@ -1,13 +1,13 @@
 import type { Json } from '../../sim/model/json.ts'
 import type { Operation } from '../history.ts'
 import { Numbering } from './numbering.ts'
-import { unanswered } from './relax.ts'
+import { toIndeterminate } from './relax.ts'
 
 /**
  * A verdict. A violation has at most six operations in call order, relaxed as in a witness, that violate the check on
  * their own.
  */
-export type ByZones = { verdict: 'fine' } | { verdict: 'violated'; operations: readonly Operation[] }
+export type ZoneVerdict = { verdict: 'fine' } | { verdict: 'violated'; operations: readonly Operation[] }
 
 /**
  * Decides whether a register history is linearizable, provided that no value is written twice and the initial value is
@@ -31,32 +31,32 @@ export type ByZones = { verdict: 'fine' } | { verdict: 'violated'; operations: r
  * when the backward one lies inside the other, and two backward zones never. So the algorithm sorts the forward zones,
  * compares each with the next, and compares each backward zone with the last forward zone that starts before it.
  */
-export function decideByZones(operations: readonly Operation[], init: Json): ByZones | null {
+export function decideByZones(operations: readonly Operation[], init: Json): ZoneVerdict | null {
   const values = new Numbering()
   values.add(init)
   /** The index in `operations` of each cluster's write. Cluster 0, for the initial value, has none. */
   const writeOf: number[] = [-1]
-  for (let at = 0; at < operations.length; at++) {
-    const { f, status, arg } = operations[at]!
+  for (let index = 0; index < operations.length; index++) {
+    const { f, status, arg } = operations[index]!
     if (f === 'read' || (f === 'write' && status === 'fail')) continue
     if (f !== 'write' || !values.add(arg)) return null
-    writeOf.push(at)
+    writeOf.push(index)
   }
 
   const clusters = new Clusters(operations, writeOf)
-  for (let at = 0; at < operations.length; at++) {
-    const read = operations[at]!
+  for (let index = 0; index < operations.length; index++) {
+    const read = operations[index]!
     if (read.f !== 'read' || read.status !== 'ok' || read.result === undefined) continue
-    const cluster = values.of(read.result)
+    const cluster = values.numberOf(read.result)
     if (cluster === undefined) return { verdict: 'violated', operations: [read] }
     const write = writeOf[cluster]!
     if (write >= 0 && endOf(read) < operations[write]!.call)
-      return { verdict: 'violated', operations: [read, unanswered(operations[write]!)] }
-    clusters.add(cluster, at)
+      return { verdict: 'violated', operations: [read, toIndeterminate(operations[write]!)] }
+    clusters.add(cluster, index)
   }
 
   const pair = clusters.conflict()
-  return pair === null ? { verdict: 'fine' } : { verdict: 'violated', operations: clusters.smallest(...pair) }
+  return pair === null ? { verdict: 'fine' } : { verdict: 'violated', operations: clusters.minimalWitness(...pair) }
 }
 
 /** Returns the operation's return position, or infinity if it is indeterminate. */
@@ -86,16 +86,16 @@ class Clusters {
   }
 
   /** Adds the read at index `index` to the cluster. */
-  add(cluster: number, at: number): void {
-    const read = this.operations[at]!
+  add(cluster: number, index: number): void {
+    const read = this.operations[index]!
     const end = endOf(read)
     if (end < this.firstEnd[cluster]!) {
       this.firstEnd[cluster] = end
-      this.endsFirst[cluster] = at
+      this.endsFirst[cluster] = index
     }
     if (read.call > this.lastCall[cluster]!) {
       this.lastCall[cluster] = read.call
-      this.calledLast[cluster] = at
+      this.calledLast[cluster] = index
     }
   }
 
@@ -106,20 +106,20 @@ class Clusters {
     for (let cluster = 0; cluster < firstEnd.length; cluster++)
       if (firstEnd[cluster]! < lastCall[cluster]!) forward.push(cluster)
     forward.sort((a, b) => firstEnd[a]! - firstEnd[b]!)
-    for (let at = 1; at < forward.length; at++) {
-      if (firstEnd[forward[at]!]! < lastCall[forward[at - 1]!]!) return [forward[at - 1]!, forward[at]!]
+    for (let index = 1; index < forward.length; index++) {
+      if (firstEnd[forward[index]!]! < lastCall[forward[index - 1]!]!) return [forward[index - 1]!, forward[index]!]
     }
     for (let cluster = 0; cluster < firstEnd.length; cluster++) {
       if (firstEnd[cluster]! <= lastCall[cluster]!) continue
       let low = 0
-      let beyond = forward.length
-      while (low < beyond) {
-        const middle = (low + beyond) >> 1
+      let high = forward.length
+      while (low < high) {
+        const middle = (low + high) >> 1
         if (firstEnd[forward[middle]!]! < lastCall[cluster]!) low = middle + 1
-        else beyond = middle
+        else high = middle
       }
-      const around = forward[low - 1]
-      if (around !== undefined && firstEnd[cluster]! < lastCall[around]!) return [around, cluster]
+      const enclosing = forward[low - 1]
+      if (enclosing !== undefined && firstEnd[cluster]! < lastCall[enclosing]!) return [enclosing, cluster]
     }
     return null
   }
@@ -129,23 +129,25 @@ class Clusters {
    * returned and one called after it, plus the writes that supply the values. A write whose return is not needed is
    * relaxed to an indeterminate one.
    */
-  smallest(a: number, b: number): readonly Operation[] {
+  minimalWitness(a: number, b: number): readonly Operation[] {
     let best: { ended: number[]; all: Set<number> } | null = null
-    for (const there of this.arrows(a, b)) {
-      for (const back of this.arrows(b, a)) {
-        const ended = [...there.slice(0, 1), ...back.slice(0, 1)]
-        const all = new Set([...there, ...back, this.writeOf[a]!, this.writeOf[b]!].filter(at => at >= 0))
+    for (const forwardPair of this.edgeProofs(a, b)) {
+      for (const backwardPair of this.edgeProofs(b, a)) {
+        const ended = [...forwardPair.slice(0, 1), ...backwardPair.slice(0, 1)]
+        const all = new Set(
+          [...forwardPair, ...backwardPair, this.writeOf[a]!, this.writeOf[b]!].filter(index => index >= 0),
+        )
         if (best === null || all.size < best.all.size) best = { ended, all }
       }
     }
     const { ended, all } = best!
     return [...all]
-      .map(at =>
-        this.operations[at]!.f === 'write' && !ended.includes(at)
-          ? unanswered(this.operations[at]!)
-          : this.operations[at]!,
+      .map(index =>
+        this.operations[index]!.f === 'write' && !ended.includes(index)
+          ? toIndeterminate(this.operations[index]!)
+          : this.operations[index]!,
       )
-      .sort((one, other) => one.call - other.call)
+      .sort((op, other) => op.call - other.call)
   }
 
   /**
@@ -153,7 +155,7 @@ class Clusters {
    * Pairs with writes come first. Returns one empty pair if `from` is the initial value's cluster, which needs no
    * proof.
    */
-  private arrows(from: number, to: number): number[][] {
+  private edgeProofs(from: number, to: number): number[][] {
     if (this.writeOf[from]! < 0) return [[]]
     const pairs: number[][] = []
     for (const ended of [this.writeOf[from]!, this.endsFirst[from]!]) {

@@ -1,8 +1,8 @@
 import type { Json } from '../../sim/model/json.ts'
-import { hashOf, sameJson, valueText } from '../json.ts'
+import { hashOf, sameJson, formatJson } from '../json.ts'
 import type { Model, ModelKind } from '../model.ts'
 import type { Operation } from '../history.ts'
-import { otherF, takesNothing } from './refusals.ts'
+import { unknownOperationError, validateNoArg } from './refusals.ts'
 import { describeAccess } from './register.ts'
 
 /** Returns the `[from, to]` argument of a compare-and-set. */
@@ -12,39 +12,39 @@ function describe(operation: Operation): string {
   const { f, arg, result } = operation
   if (f !== 'cas') return describeAccess(operation)
   const [from, to] = pairOf(arg)
-  const request = `cas ${valueText(from)} to ${valueText(to)}`
+  const request = `cas ${formatJson(from)} to ${formatJson(to)}`
   return result === undefined ? request : `${request} (${result === true ? 'done' : 'refused'})`
 }
 
 /** Treats a compare-and-set from a value to itself as read-only, whether or not it succeeds. */
-const pure = ({ f, arg }: Operation): boolean =>
+const isReadOnly = ({ f, arg }: Operation): boolean =>
   f === 'read' || (f === 'cas' && sameJson(pairOf(arg)[0], pairOf(arg)[1]))
 
-const make: ModelKind['make'] = (init): Model => ({
+const create: ModelKind['create'] = (init): Model => ({
   init,
   step(state, { f, arg, result }) {
     if (f === 'write') return result === undefined || sameJson(state, result) ? arg : undefined
     if (f === 'read') return result === undefined || sameJson(state, result) ? state : undefined
     const [from, to] = pairOf(arg)
-    const fits = sameJson(state, from)
-    if (result !== undefined && result !== fits) return undefined
-    return fits ? to : state
+    const matches = sameJson(state, from)
+    if (result !== undefined && result !== matches) return undefined
+    return matches ? to : state
   },
   equal: sameJson,
   hash: hashOf,
   describe,
   partition: ({ key }) => key ?? '',
-  pure,
-  still: operation => pure(operation) || (operation.f === 'cas' && operation.result === false),
+  isReadOnly,
+  isReadOnlyGivenResult: operation => isReadOnly(operation) || (operation.f === 'cas' && operation.result === false),
   sets({ f, arg, result }) {
     if (f === 'write') return { state: arg, always: true }
     return f === 'cas' && result !== false ? { state: pairOf(arg)[1], always: result === true } : undefined
   },
   // Only a write or another cas can change what a read returns or whether a cas succeeds.
-  hopeless: (state, { f, arg, result }) =>
+  cannotSatisfy: (state, { f, arg, result }) =>
     f === 'read' ? !sameJson(state, result) : sameJson(state, pairOf(arg)[0]) !== result,
   // A rejected cas does not reveal the value that it found.
-  amend: (_state, { f, arg, result }) =>
+  synthesize: (_state, { f, arg, result }) =>
     f === 'read'
       ? { f: 'write', arg: result ?? null }
       : f === 'cas' && result === true
@@ -52,10 +52,10 @@ const make: ModelKind['make'] = (init): Model => ({
         : null,
 })
 
-const refuse: ModelKind['refuse'] = ({ f, arg, result }) => {
-  if (f === 'read') return takesNothing('a read', arg)
+const validate: ModelKind['validate'] = ({ f, arg, result }) => {
+  if (f === 'read') return validateNoArg('a read', arg)
   if (f === 'write') return null
-  if (f !== 'cas') return otherF('read', 'write', 'cas')
+  if (f !== 'cas') return unknownOperationError('read', 'write', 'cas')
   if (!Array.isArray(arg) || arg.length !== 2) return 'the arg of a cas must be [from, to]'
   return result === undefined || typeof result === 'boolean'
     ? null
@@ -70,7 +70,7 @@ const refuse: ModelKind['refuse'] = ({ f, arg, result }) => {
 export const casRegister: ModelKind = {
   title: 'Compare-and-set register',
   defaultInit: null,
-  make,
-  refuseInit: () => null,
-  refuse,
+  create,
+  validateInit: () => null,
+  validate,
 }

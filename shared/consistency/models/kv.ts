@@ -1,7 +1,7 @@
 import { hashOf } from '../json.ts'
 import type { Operation } from '../history.ts'
 import type { Model, ModelKind } from '../model.ts'
-import { otherF, takesNothing } from './refusals.ts'
+import { unknownOperationError, validateNoArg } from './refusals.ts'
 import { formatPreviousValue } from './replaced.ts'
 
 const textOf = (value: unknown): string => value as string
@@ -15,7 +15,7 @@ function describe(operation: Operation): string {
 }
 
 /** Models a single key, since each key is its own partition. */
-const make: ModelKind['make'] = (init): Model<string> => ({
+const create: ModelKind['create'] = (init): Model<string> => ({
   init: textOf(init),
   step(state, { f, arg, result }) {
     if (result !== undefined && state !== result) return undefined
@@ -27,27 +27,27 @@ const make: ModelKind['make'] = (init): Model<string> => ({
   hash: hashOf,
   describe,
   partition: ({ key }) => key ?? '',
-  pure: ({ f }) => f === 'get',
+  isReadOnly: ({ f }) => f === 'get',
   sets: ({ f, arg }) => (f === 'put' ? { state: textOf(arg), always: true } : undefined),
   // Without a put, the string only grows.
-  hopeless: (state, { result }) => !textOf(result).startsWith(state),
-  amend: (_state, { f, result }) => (f === 'get' ? { f: 'put', arg: textOf(result) } : null),
+  cannotSatisfy: (state, { result }) => !textOf(result).startsWith(state),
+  synthesize: (_state, { f, result }) => (f === 'get' ? { f: 'put', arg: textOf(result) } : null),
   total: true,
 })
 
-const refuse: ModelKind['refuse'] = ({ f, key, arg, result }) => {
-  if (f !== 'get' && f !== 'put' && f !== 'append') return otherF('get', 'put', 'append')
+const validate: ModelKind['validate'] = ({ f, key, arg, result }) => {
+  if (f !== 'get' && f !== 'put' && f !== 'append') return unknownOperationError('get', 'put', 'append')
   if (key === null) return `${f} needs a key`
   if (result !== undefined && typeof result !== 'string') return `the result of ${f} must be a text, or left out`
-  if (f === 'get') return takesNothing('get', arg)
+  if (f === 'get') return validateNoArg('get', arg)
   return typeof arg === 'string' ? null : `the arg of ${f} must be a text`
 }
 
-const refuseInit: ModelKind['refuseInit'] = init =>
+const validateInit: ModelKind['validateInit'] = init =>
   typeof init === 'string' ? null : 'init must be a text, which every key holds at the start'
 
 /**
  * A store of strings with `get`, `put` and `append`, as in the MIT 6.824 lab whose histories Porcupine publishes. The
  * result of a put or append, if present, is the previous value.
  */
-export const kv: ModelKind = { title: 'Key-value store', defaultInit: '', make, refuseInit, refuse }
+export const kv: ModelKind = { title: 'Key-value store', defaultInit: '', create, validateInit, validate }

@@ -1,12 +1,12 @@
 import type { Json } from '../../sim/model/json.ts'
-import { hashOf, valueText } from '../json.ts'
+import { hashOf, formatJson } from '../json.ts'
 import type { Model, ModelKind } from '../model.ts'
-import { otherF, saysNothing } from './refusals.ts'
+import { unknownOperationError, validateNoResult } from './refusals.ts'
 
 const isOwner = (value: Json): boolean => typeof value === 'number' || typeof value === 'string'
 
 /** The state is the holder, or null while the lock is free. */
-const make: ModelKind['make'] = (init): Model => ({
+const create: ModelKind['create'] = (init): Model => ({
   init,
   step(holder, { f, arg }) {
     if (f === 'acquire') return holder === null ? arg : undefined
@@ -14,19 +14,21 @@ const make: ModelKind['make'] = (init): Model => ({
   },
   equal: (a, b) => a === b,
   hash: hashOf,
-  describe: ({ f, arg, client }) => (arg === client ? f : `${f} for ${valueText(arg)}`),
+  describe: ({ f, arg, client }) => (arg === client ? f : `${f} for ${formatJson(arg)}`),
   partition: ({ key }) => key ?? '',
-  pure: () => false,
-  amend: (holder, { f, arg }) =>
+  isReadOnly: () => false,
+  synthesize: (holder, { f, arg }) =>
     holder === null ? { f: 'acquire', arg } : f === 'acquire' ? { f: 'release', arg: holder } : null,
 })
 
-const refuse: ModelKind['refuse'] = ({ f, arg, result }) => {
-  if (f !== 'acquire' && f !== 'release') return otherF('acquire', 'release')
-  return isOwner(arg) ? saysNothing(f, result) : `the arg of ${f} must be the owner, a number or a text, or left out`
+const validate: ModelKind['validate'] = ({ f, arg, result }) => {
+  if (f !== 'acquire' && f !== 'release') return unknownOperationError('acquire', 'release')
+  return isOwner(arg)
+    ? validateNoResult(f, result)
+    : `the arg of ${f} must be the owner, a number or a text, or left out`
 }
 
-const refuseInit: ModelKind['refuseInit'] = init =>
+const validateInit: ModelKind['validateInit'] = init =>
   init === null || isOwner(init) ? null : 'init must be null (free) or who holds it, a number or a text'
 
 /**
@@ -37,7 +39,7 @@ export const ownedMutex: ModelKind = {
   title: 'Mutex with an owner',
   defaultInit: null,
   defaultArg: ({ client }) => client,
-  make,
-  refuseInit,
-  refuse,
+  create,
+  validateInit,
+  validate,
 }

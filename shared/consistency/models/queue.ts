@@ -1,17 +1,17 @@
 import type { Json } from '../../sim/model/json.ts'
 import type { Operation } from '../history.ts'
-import { hashOf, identityOf, sameJson, valueText } from '../json.ts'
+import { hashOf, jsonKey, sameJson, formatJson } from '../json.ts'
 import type { Model, ModelKind, Span } from '../model.ts'
-import { otherF, saysNothing, takesNothing } from './refusals.ts'
+import { unknownOperationError, validateNoResult, validateNoArg } from './refusals.ts'
 
 /** Returns a label for an enqueue or a dequeue. */
-export function describeQueued({ f, arg, result }: Operation): string {
-  if (f === 'enqueue') return `enqueue ${valueText(arg)}`
+export function describeQueueOperation({ f, arg, result }: Operation): string {
+  if (f === 'enqueue') return `enqueue ${formatJson(arg)}`
   return result === undefined
     ? 'dequeue'
     : result === null
       ? 'dequeue from an empty queue'
-      : `dequeue ${valueText(result)}`
+      : `dequeue ${formatJson(result)}`
 }
 
 const NEVER: Span = { begin: Infinity, end: Infinity }
@@ -21,53 +21,53 @@ const NEVER: Span = { begin: Infinity, end: Infinity }
  * dequeue, the value never left the queue, unless a dequeue without a result may have removed it.
  */
 function spans(operations: readonly Operation[], from: readonly (readonly Json[])[]): (Span | null)[] {
-  const put = new Map<Json, number>()
-  const left = new Map<Json, Span>()
-  const first = new Set(from.flat().map(identityOf))
-  let unknown = false
+  const enqueueCounts = new Map<Json, number>()
+  const dequeueSpans = new Map<Json, Span>()
+  const initialItems = new Set(from.flat().map(jsonKey))
+  let hasUnknownDequeue = false
   for (const { f, arg, status, call, ret, result } of operations) {
     if (status === 'fail') continue
-    if (f === 'enqueue') put.set(identityOf(arg), (put.get(identityOf(arg)) ?? 0) + 1)
-    else if (result === undefined) unknown = true
-    else left.set(identityOf(result), { begin: call, end: ret ?? Infinity })
+    if (f === 'enqueue') enqueueCounts.set(jsonKey(arg), (enqueueCounts.get(jsonKey(arg)) ?? 0) + 1)
+    else if (result === undefined) hasUnknownDequeue = true
+    else dequeueSpans.set(jsonKey(result), { begin: call, end: ret ?? Infinity })
   }
   return operations.map(({ f, arg }) => {
-    const item = identityOf(arg)
-    if (f !== 'enqueue' || put.get(item) !== 1 || first.has(item)) return null
-    return left.get(item) ?? (unknown ? null : NEVER)
+    const item = jsonKey(arg)
+    if (f !== 'enqueue' || enqueueCounts.get(item) !== 1 || initialItems.has(item)) return null
+    return dequeueSpans.get(item) ?? (hasUnknownDequeue ? null : NEVER)
   })
 }
 
 /** The state lists the queued items, head first. */
-const make: ModelKind['make'] = (init): Model<readonly Json[]> => ({
+const create: ModelKind['create'] = (init): Model<readonly Json[]> => ({
   init: init as readonly Json[],
-  step(waiting, { f, arg, result }) {
-    if (f === 'enqueue') return [...waiting, arg]
-    const next = waiting[0] ?? null
+  step(items, { f, arg, result }) {
+    if (f === 'enqueue') return [...items, arg]
+    const next = items[0] ?? null
     if (result !== undefined && !sameJson(next, result)) return undefined
-    return waiting.length === 0 ? waiting : waiting.slice(1)
+    return items.length === 0 ? items : items.slice(1)
   },
   equal: sameJson,
   hash: hashOf,
-  describe: describeQueued,
+  describe: describeQueueOperation,
   partition: ({ key }) => key ?? '',
-  pure: () => false,
-  still: ({ f, result }) => f === 'dequeue' && result === null,
+  isReadOnly: () => false,
+  isReadOnlyGivenResult: ({ f, result }) => f === 'dequeue' && result === null,
   // Treat a lost item as dequeued.
-  amend: (waiting, { f, result }) =>
-    f === 'dequeue' && waiting.some(one => sameJson(one, result ?? null)) ? { f: 'dequeue', arg: null } : null,
+  synthesize: (items, { f, result }) =>
+    f === 'dequeue' && items.some(entry => sameJson(entry, result ?? null)) ? { f: 'dequeue', arg: null } : null,
   spans,
 })
 
-const refuse: ModelKind['refuse'] = ({ f, arg, result }) => {
-  if (f === 'dequeue') return takesNothing('dequeue', arg)
-  if (f !== 'enqueue') return otherF('enqueue', 'dequeue')
+const validate: ModelKind['validate'] = ({ f, arg, result }) => {
+  if (f === 'dequeue') return validateNoArg('dequeue', arg)
+  if (f !== 'enqueue') return unknownOperationError('enqueue', 'dequeue')
   return arg === null
     ? 'enqueue needs an arg: a value, not null, which stands for an empty queue'
-    : saysNothing('enqueue', result)
+    : validateNoResult('enqueue', result)
 }
 
-const refuseInit: ModelKind['refuseInit'] = init =>
+const validateInit: ModelKind['validateInit'] = init =>
   Array.isArray(init) && init.every((value: Json) => value !== null)
     ? null
     : 'init must be an array of values, none of them null: what waits at the start'
@@ -76,4 +76,4 @@ const refuseInit: ModelKind['refuseInit'] = init =>
  * A FIFO queue, as in Herlihy and Wing, "Linearizability" (1990). A dequeue from an empty queue returns null and
  * changes nothing.
  */
-export const queue: ModelKind = { title: 'Queue', defaultInit: [], make, refuseInit, refuse }
+export const queue: ModelKind = { title: 'Queue', defaultInit: [], create, validateInit, validate }

@@ -1,20 +1,21 @@
 import type { Json } from '../../sim/model/json.ts'
 
 /** Formats names for an error message: `"read", "write" or "cas"`. */
-const listed = (names: readonly string[]): string =>
+const formatAlternatives = (names: readonly string[]): string =>
   `${names
     .slice(0, -1)
     .map(name => `"${name}"`)
     .join(', ')} or "${names.at(-1) ?? ''}"`
 
 /** Returns the error message for an `f` that is not one of `names`. */
-export const otherF = (...names: readonly string[]): string => `f must be ${listed(names)}`
+export const unknownOperationError = (...names: readonly string[]): string => `f must be ${formatAlternatives(names)}`
 
 /**
  * Returns an error message if an operation without a return value has a result. Accepts null, which some files use for
  * a missing result.
  */
-export const saysNothing = (what: string, result: Json | undefined): string | null =>
-  result === undefined || result === null ? null : `${what} answers nothing: leave result out`
+export const validateNoResult = (operationName: string, result: Json | undefined): string | null =>
+  result === undefined || result === null ? null : `${operationName} answers nothing: leave result out`
 
-export const takesNothing = (what: string, arg: Json): string | null => (arg === null ? null : `${what} takes no arg`)
+export const validateNoArg = (operationName: string, arg: Json): string | null =>
+  arg === null ? null : `${operationName} takes no arg`

@@ -1,17 +1,17 @@
 import type { Operation } from '../history.ts'
-import { hashOf, sameJson, valueText } from '../json.ts'
+import { hashOf, sameJson, formatJson } from '../json.ts'
 import type { Model, ModelKind } from '../model.ts'
-import { otherF, takesNothing } from './refusals.ts'
+import { unknownOperationError, validateNoArg } from './refusals.ts'
 import { formatPreviousValue } from './replaced.ts'
 
 /** Returns a label for a read or a write. */
 export function describeAccess(operation: Operation): string {
   const { f, arg, result } = operation
-  if (f === 'write') return `write ${valueText(arg)}${formatPreviousValue(operation)}`
-  return result === undefined ? 'read' : `read ${valueText(result)}`
+  if (f === 'write') return `write ${formatJson(arg)}${formatPreviousValue(operation)}`
+  return result === undefined ? 'read' : `read ${formatJson(result)}`
 }
 
-const make: ModelKind['make'] = (init): Model => ({
+const create: ModelKind['create'] = (init): Model => ({
   init,
   step(state, { f, arg, result }) {
     if (result !== undefined && !sameJson(state, result)) return undefined
@@ -21,20 +21,20 @@ const make: ModelKind['make'] = (init): Model => ({
   hash: hashOf,
   describe: describeAccess,
   partition: ({ key }) => key ?? '',
-  pure: ({ f }) => f === 'read',
+  isReadOnly: ({ f }) => f === 'read',
   sets: ({ f, arg }) => (f === 'write' ? { state: arg, always: true } : undefined),
-  hopeless: (state, { result }) => !sameJson(state, result),
-  amend: (_state, { f, result }) => (f === 'read' ? { f: 'write', arg: result ?? null } : null),
+  cannotSatisfy: (state, { result }) => !sameJson(state, result),
+  synthesize: (_state, { f, result }) => (f === 'read' ? { f: 'write', arg: result ?? null } : null),
   total: true,
 })
 
-const refuse: ModelKind['refuse'] = ({ f, arg }) => {
-  if (f === 'read') return takesNothing('a read', arg)
-  return f === 'write' ? null : otherF('read', 'write')
+const validate: ModelKind['validate'] = ({ f, arg }) => {
+  if (f === 'read') return validateNoArg('a read', arg)
+  return f === 'write' ? null : unknownOperationError('read', 'write')
 }
 
 /**
  * A read/write register (Lamport, "On interprocess communication", 1986). A read without a result may have read any
  * value. A write of null is a delete. The result of a write, if present, is the previous value.
  */
-export const register: ModelKind = { title: 'Register', defaultInit: null, make, refuseInit: () => null, refuse }
+export const register: ModelKind = { title: 'Register', defaultInit: null, create, validateInit: () => null, validate }

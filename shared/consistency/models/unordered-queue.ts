@@ -1,7 +1,7 @@
 import type { Json } from '../../sim/model/json.ts'
 import { compareJson, hashOf, sameJson } from '../json.ts'
 import type { Model, ModelKind } from '../model.ts'
-import { describeQueued, queue } from './queue.ts'
+import { describeQueueOperation, queue } from './queue.ts'
 
 /**
  * A marker in a state for a dequeue with an unknown result: one of the items before the marker is gone. Later results
@@ -13,39 +13,39 @@ const TAKEN = null
  * Returns the canonical form of a state: without any fully consumed prefix, and with the items between `TAKEN` markers
  * sorted. Returns undefined if some marker has no item of its own before it.
  */
-function settled(entries: readonly Json[]): readonly Json[] | undefined {
+function canonicalize(entries: readonly Json[]): readonly Json[] | undefined {
   let runs: Json[][] = [[]]
-  let waiting = 0
+  let queuedCount = 0
   for (const entry of entries) {
-    waiting += entry === TAKEN ? -1 : 1
-    if (waiting < 0) return undefined
-    if (waiting === 0) runs = [[]]
+    queuedCount += entry === TAKEN ? -1 : 1
+    if (queuedCount < 0) return undefined
+    if (queuedCount === 0) runs = [[]]
     else if (entry === TAKEN) runs.push([])
     else runs.at(-1)!.push(entry)
   }
   return runs.flatMap(run => [TAKEN, ...run.sort(compareJson)]).slice(1)
 }
 
-const make: ModelKind['make'] = (init): Model<readonly Json[]> => ({
+const create: ModelKind['create'] = (init): Model<readonly Json[]> => ({
   init: (init as readonly Json[]).toSorted(compareJson),
   step(entries, { f, arg, result }) {
-    if (f === 'enqueue') return settled([...entries, arg])
+    if (f === 'enqueue') return canonicalize([...entries, arg])
     if (entries.length === 0) return result === undefined || result === null ? entries : undefined
-    if (result === undefined) return settled([...entries, TAKEN])
+    if (result === undefined) return canonicalize([...entries, TAKEN])
     // Remove the last of equal items: an earlier one can match any `TAKEN` that the last one can.
-    const at = result === null ? -1 : entries.findLastIndex(entry => sameJson(entry, result))
-    return at < 0 ? undefined : settled(entries.toSpliced(at, 1))
+    const index = result === null ? -1 : entries.findLastIndex(entry => sameJson(entry, result))
+    return index < 0 ? undefined : canonicalize(entries.toSpliced(index, 1))
   },
   equal: sameJson,
   hash: hashOf,
-  describe: describeQueued,
+  describe: describeQueueOperation,
   partition: ({ key }) => key ?? '',
-  pure: () => false,
-  still: ({ f, result }) => f === 'dequeue' && result === null,
+  isReadOnly: () => false,
+  isReadOnlyGivenResult: ({ f, result }) => f === 'dequeue' && result === null,
 })
 
 /**
  * A queue whose items may leave in any order (a multiset), like the `unordered-queue` of Knossos. A dequeue returns
  * null only if the queue is empty. A dequeue without a result removed an arbitrary item, if there was one.
  */
-export const unorderedQueue: ModelKind = { ...queue, title: 'Unordered queue', make }
+export const unorderedQueue: ModelKind = { ...queue, title: 'Unordered queue', create }

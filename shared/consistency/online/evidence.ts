@@ -1,10 +1,10 @@
 import type { Json } from '../../sim/model/json.ts'
 import type { Operation } from '../history.ts'
-import { unanswered } from '../linearizable/relax.ts'
+import { toIndeterminate } from '../linearizable/relax.ts'
 import { isLinearizable } from '../linearizable/search.ts'
 import type { Model } from '../model.ts'
-import { Meter } from '../verdict.ts'
-import { isStill, retainedHistory } from './kept.ts'
+import { StepMeter } from '../verdict.ts'
+import { isKnownReadOnly, retainedHistory } from './kept.ts'
 import type { ObjectState } from './state.ts'
 
 /**
@@ -16,11 +16,11 @@ export interface Evidence {
   partition: string
   from: Json[]
   operations: Operation[]
-  answer: Operation
+  response: Operation
 }
 
 /** Step budget for one search. A search that exceeds it counts as finding no violation. */
-const STEPS_QUESTION = 5_000
+const SEARCH_STEPS_MAX = 5_000
 
 /**
  * Returns the evidence for the violation caused by `response`: the retained history without synthetic operations
@@ -28,31 +28,35 @@ const STEPS_QUESTION = 5_000
  * discarded if the new violation holds without them. Each is found once, with O(log n) searches, and recorded in
  * `excused`.
  */
-export function evidenceOf(object: ObjectState, model: Model, answer: Operation): Evidence {
+export function collectEvidence(object: ObjectState, model: Model, response: Operation): Evidence {
   const { partition, retained } = object
-  const { from } = retained.since
+  const { from } = retained.start
   const all = retainedHistory(object, model).filter(({ id }) => id >= 0)
-  const evidence = { partition, answer, from, operations: all }
-  if (object.amended === 0) return evidence
-  const there = new Set(all.map(({ id }) => id))
-  retained.excused = retained.excused.filter(id => there.has(id))
-  const breaksBy = (end: number): boolean =>
-    isLinearizable(model, asKnownBy(all, end, retained.excused, model), new Meter({ steps: STEPS_QUESTION }), from) ===
-    'violated'
-  const before = all
-    .filter(({ id, status }) => status === 'ok' && id !== answer.id && !retained.excused.includes(id))
+  const evidence = { partition, response, from, operations: all }
+  if (object.syntheticCount === 0) return evidence
+  const retainedIds = new Set(all.map(({ id }) => id))
+  retained.excused = retained.excused.filter(id => retainedIds.has(id))
+  const violatesBy = (end: number): boolean =>
+    isLinearizable(
+      model,
+      prefixAt(all, end, retained.excused, model),
+      new StepMeter({ steps: SEARCH_STEPS_MAX }),
+      from,
+    ) === 'violated'
+  const earlier = all
+    .filter(({ id, status }) => status === 'ok' && id !== response.id && !retained.excused.includes(id))
     .sort((a, b) => (a.ret as number) - (b.ret as number))
-  const endOf = (at: number): number => (before[at] as Operation).ret as number
-  for (let from = 0, last = before.length - 1; from <= last && breaksBy(endOf(last)); from++) {
+  const endOf = (index: number): number => (earlier[index] as Operation).ret as number
+  for (let from = 0, last = earlier.length - 1; from <= last && violatesBy(endOf(last)); from++) {
     for (let high = last; from < high;) {
       const middle = (from + high) >> 1
-      if (breaksBy(endOf(middle))) high = middle
+      if (violatesBy(endOf(middle))) high = middle
       else from = middle + 1
     }
-    retained.excused.push((before[from] as Operation).id)
+    retained.excused.push((earlier[from] as Operation).id)
   }
-  const rest = asKnownBy(all, Infinity, retained.excused, model)
-  return isLinearizable(model, rest, new Meter({ steps: STEPS_QUESTION }), from) === 'violated'
+  const rest = prefixAt(all, Infinity, retained.excused, model)
+  return isLinearizable(model, rest, new StepMeter({ steps: SEARCH_STEPS_MAX }), from) === 'violated'
     ? { ...evidence, operations: rest }
     : evidence
 }
@@ -60,15 +64,15 @@ export function evidenceOf(object: ObjectState, model: Model, answer: Operation)
 /**
  * Returns the history as it was known at position `end`, treating the `excused` operations as if they had not returned.
  */
-function asKnownBy(
+function prefixAt(
   operations: readonly Operation[],
   end: number,
   excused: readonly number[],
   model: Model,
 ): Operation[] {
-  return operations.flatMap(one => {
-    if (one.call > end) return []
-    if (one.status !== 'ok' || ((one.ret as number) <= end && !excused.includes(one.id))) return [one]
-    return isStill(model, one) ? [] : [unanswered(one)]
+  return operations.flatMap(op => {
+    if (op.call > end) return []
+    if (op.status !== 'ok' || ((op.ret as number) <= end && !excused.includes(op.id))) return [op]
+    return isKnownReadOnly(model, op) ? [] : [toIndeterminate(op)]
   })
 }

@@ -1,15 +1,15 @@
 import type { Json } from '../../sim/model/json.ts'
 import type { Operation } from '../history.ts'
-import { findOrder } from '../linearizable/search.ts'
+import { findLinearization } from '../linearizable/search.ts'
 import type { Model } from '../model.ts'
-import { Meter } from '../verdict.ts'
-import { retainedHistory, tellsAll } from './kept.ts'
+import { StepMeter } from '../verdict.ts'
+import { retainedHistory, isRetentionExact } from './kept.ts'
 import { stateBefore } from './order.ts'
-import type { Configuration, ObjectState, Placed } from './state.ts'
+import type { Configuration, ObjectState, OrderEntry } from './state.ts'
 
 /** Divisors of the step budget: for the local repair of the current order, and for each of the two full searches. */
-const NEAR = 64
-const ALL = 2
+const REPAIR_DIVISOR = 64
+const FULL_SEARCH_DIVISOR = 2
 
 /**
  * Searches for a new linearization when the response of `operation` does not fit the current order, and stores it in
@@ -20,18 +20,18 @@ const ALL = 2
  * memoisation from each configuration (Lowe, "Testing for linearizability", 2017). If the retained history is not
  * exact, the offline search runs last instead, and can only prove a violation.
  */
-export function explain(
+export function relinearize(
   object: ObjectState,
   model: Model,
   operation: Operation,
   stepsMax: number,
 ): 'fine' | 'violated' | 'unknown' {
-  if (mend(object, model, operation, { steps: Math.ceil(stepsMax / NEAR) })) return 'fine'
-  const steps = Math.ceil(stepsMax / ALL)
-  const isExact = tellsAll(object)
+  if (repairOrder(object, model, operation, { steps: Math.ceil(stepsMax / REPAIR_DIVISOR) })) return 'fine'
+  const steps = Math.ceil(stepsMax / FULL_SEARCH_DIVISOR)
+  const isExact = isRetentionExact(object)
   const retainedOutcome = isExact ? searchRetained(object, model, steps) : 'unknown'
   if (retainedOutcome !== 'unknown') return retainedOutcome
-  const outcome = searchOn(object, model, { steps })
+  const outcome = searchFromConfigurations(object, model, { steps })
   return outcome === 'unknown' && !isExact && searchRetained(object, model, steps) === 'violated' ? 'violated' : outcome
 }
 
@@ -40,27 +40,31 @@ export function explain(
  * only if the retained history is exact (`isRetentionExact`).
  */
 function searchRetained(object: ObjectState, model: Model, steps: number): 'fine' | 'violated' | 'unknown' {
-  const { outcome, explained } = findOrder(
+  const { outcome, linearization } = findLinearization(
     model,
     retainedHistory(object, model),
-    new Meter({ steps }),
-    object.retained.since.from,
+    new StepMeter({ steps }),
+    object.retained.start.from,
   )
-  if (explained === null || !tellsAll(object)) return outcome
-  let state = (object.orderFrom = explained.from)
-  object.order = explained.order().map(one => {
-    state = model.step(state, one) as Json
-    return { id: one.id, call: one.call, ret: one.ret, state }
+  if (linearization === null || !isRetentionExact(object)) return outcome
+  let state = (object.orderStartState = linearization.from)
+  object.order = linearization.order().map(item => {
+    state = model.step(state, item) as Json
+    return { id: item.id, call: item.call, ret: item.ret, state }
   })
   return outcome
 }
 
 /** Searches for a linearization from each configuration in turn. */
-function searchOn(object: ObjectState, model: Model, budget: { steps: number }): 'fine' | 'violated' | 'unknown' {
+function searchFromConfigurations(
+  object: ObjectState,
+  model: Model,
+  budget: { steps: number },
+): 'fine' | 'violated' | 'unknown' {
   for (const configuration of object.configurations) {
     const search = new Search(entriesFrom(object, configuration), model, budget)
-    if (search.from(configuration.state, undefined)) {
-      object.orderFrom = configuration.state
+    if (search.searchFrom(configuration.state, undefined)) {
+      object.orderStartState = configuration.state
       object.order = search.order
       return 'fine'
     }
@@ -73,44 +77,59 @@ function searchOn(object: ObjectState, model: Model, budget: { steps: number }):
  * Tries to repair the current order, keeping it fixed up to the last operation that returned before `operation` was
  * called. Returns whether it succeeded.
  */
-function mend(object: ObjectState, model: Model, operation: Operation, budget: { steps: number }): boolean {
+function repairOrder(object: ObjectState, model: Model, operation: Operation, budget: { steps: number }): boolean {
   const { order } = object
   const from = order.findLastIndex(({ ret }) => ret !== null && ret < operation.call) + 1
   const entries: Entry[] = []
-  for (const { operation: one, open, still, overwrites } of object.waiting) {
-    const place = order.findIndex(({ id }) => id === one.id)
-    if (one.status === 'ok' && (place >= from || one.id === operation.id))
-      entries.push({ operation: one, must: true, still, overwrites, over: one.ret as number, like: -1 })
+  for (const { operation: item, pending, readOnly, overwrites } of object.waiting) {
+    const position = order.findIndex(({ id }) => id === item.id)
+    if (item.status === 'ok' && (position >= from || item.id === operation.id))
+      entries.push({
+        operation: item,
+        required: true,
+        readOnly,
+        overwrites,
+        deadline: item.ret as number,
+        equivalentIndex: -1,
+      })
     // Skip an operation that will never return and is not in the order: it may have been in the trimmed prefix.
-    else if (one.status === 'info' && !still && (place >= from || (open && place < 0)))
-      entries.push({ operation: one, must: false, still, overwrites, over: Infinity, like: -1 })
+    else if (item.status === 'info' && !readOnly && (position >= from || (pending && position < 0)))
+      entries.push({ operation: item, required: false, readOnly, overwrites, deadline: Infinity, equivalentIndex: -1 })
   }
   const search = new Search(entries, model, budget)
-  if (!search.from(stateBefore(object, from), undefined)) return false
+  if (!search.searchFrom(stateBefore(object, from), undefined)) return false
   order.splice(from, order.length, ...search.order)
   return true
 }
 
 /** Returns the operations that may follow a configuration. */
-function entriesFrom(object: ObjectState, { used, free, read, spent }: Configuration): Entry[] {
+function entriesFrom(object: ObjectState, { applied, maybeApplied, satisfiedReads, consumed }: Configuration): Entry[] {
   const entries: Entry[] = []
-  for (const { operation, still, overwrites } of object.waiting) {
+  for (const { operation, readOnly, overwrites } of object.waiting) {
     const { id, status, ret } = operation
-    if (used.includes(id) || read.includes(id)) continue
+    if (applied.includes(id) || satisfiedReads.includes(id)) continue
     if (status === 'ok')
-      entries.push({ operation, must: !free.includes(id), still, overwrites, over: ret as number, like: -1 })
-    else if (!still) entries.push({ operation, must: false, still, overwrites, over: Infinity, like: -1 })
-  }
-  object.classes.forEach(({ members, overwrites }, no) => {
-    const first = spent[no] ?? 0
-    for (let at = first; at < members.length; at++)
       entries.push({
-        operation: members[at] as Operation,
-        must: false,
-        still: false,
+        operation,
+        required: !maybeApplied.includes(id),
+        readOnly,
         overwrites,
-        over: Infinity,
-        like: at > first ? entries.length - 1 : -1,
+        deadline: ret as number,
+        equivalentIndex: -1,
+      })
+    else if (!readOnly)
+      entries.push({ operation, required: false, readOnly, overwrites, deadline: Infinity, equivalentIndex: -1 })
+  }
+  object.classes.forEach(({ members, overwrites }, classIndex) => {
+    const first = consumed[classIndex] ?? 0
+    for (let index = first; index < members.length; index++)
+      entries.push({
+        operation: members[index] as Operation,
+        required: false,
+        readOnly: false,
+        overwrites,
+        deadline: Infinity,
+        equivalentIndex: index > first ? entries.length - 1 : -1,
       })
   })
   return entries
@@ -123,29 +142,29 @@ function entriesFrom(object: ObjectState, { used, free, read, spent }: Configura
  */
 interface Entry {
   operation: Operation
-  must: boolean
-  still: boolean
+  required: boolean
+  readOnly: boolean
   overwrites: boolean
-  over: number
-  like: number
+  deadline: number
+  equivalentIndex: number
 }
 
 /** A memoised dead end: the state, and a bit set of the entries that were linearized. */
-interface Failed {
+interface DeadEnd {
   state: Json
   done: readonly number[]
 }
 
 class Search {
-  readonly order: Placed[] = []
+  readonly order: OrderEntry[] = []
   private readonly entries: readonly Entry[]
   /** A bit set of the linearized entries. */
   private readonly done: number[]
   /** Whether every update is an overwrite. If so, an optional update is useful only if it is read immediately. */
   private readonly allOverwrite: boolean
   /** Whether `Model.cannotSatisfy` can prune the search, which requires that no entry sets the state. */
-  private readonly looksAhead: boolean
-  private readonly failed = new Map<number, Failed[]>()
+  private readonly canPrune: boolean
+  private readonly deadEnds = new Map<number, DeadEnd[]>()
   private readonly model: Model
   private readonly budget: { steps: number }
 
@@ -153,26 +172,26 @@ class Search {
     this.entries = entries
     this.model = model
     this.budget = budget
-    this.allOverwrite = this.entries.every(({ still, overwrites }) => still || overwrites)
-    this.looksAhead =
-      model.hopeless !== undefined &&
-      !entries.some(({ operation, still }) => !still && model.sets?.(operation) !== undefined)
+    this.allOverwrite = this.entries.every(({ readOnly, overwrites }) => readOnly || overwrites)
+    this.canPrune =
+      model.cannotSatisfy !== undefined &&
+      !entries.some(({ operation, readOnly }) => !readOnly && model.sets?.(operation) !== undefined)
     this.done = Array.from({ length: (this.entries.length >> 5) + 1 }, () => 0)
   }
 
-  private isDone(at: number): boolean {
-    return ((this.done[at >> 5] as number) & (1 << (at & 31))) !== 0
+  private isDone(index: number): boolean {
+    return ((this.done[index >> 5] as number) & (1 << (index & 31))) !== 0
   }
 
-  private put(at: number, state: Json): void {
-    const { id, call, ret } = (this.entries[at] as Entry).operation
+  private apply(index: number, state: Json): void {
+    const { id, call, ret } = (this.entries[index] as Entry).operation
     this.order.push({ id, call, ret, state })
-    this.done[at >> 5] = (this.done[at >> 5] as number) ^ (1 << (at & 31))
+    this.done[index >> 5] = (this.done[index >> 5] as number) ^ (1 << (index & 31))
   }
 
-  private takeBack(at: number): void {
+  private undo(index: number): void {
     this.order.pop()
-    this.done[at >> 5] = (this.done[at >> 5] as number) ^ (1 << (at & 31))
+    this.done[index >> 5] = (this.done[index >> 5] as number) ^ (1 << (index & 31))
   }
 
   /**
@@ -181,12 +200,12 @@ class Search {
    */
   private next(): number {
     let next = -1
-    let over = Infinity
-    for (let at = 0; at < this.entries.length; at++) {
-      const entry = this.entries[at] as Entry
-      if (!entry.must || entry.over >= over || this.isDone(at)) continue
-      next = at
-      over = entry.over
+    let deadline = Infinity
+    for (let index = 0; index < this.entries.length; index++) {
+      const entry = this.entries[index] as Entry
+      if (!entry.required || entry.deadline >= deadline || this.isDone(index)) continue
+      next = index
+      deadline = entry.deadline
     }
     return next
   }
@@ -195,11 +214,11 @@ class Search {
    * Returns the earliest return among the remaining optional entries. Linearizing an operation called before that
    * position still allows any of them to follow.
    */
-  private freeUntil(): number {
+  private optionalDeadline(): number {
     let until = Infinity
-    for (let at = 0; at < this.entries.length; at++) {
-      const { must, over } = this.entries[at] as Entry
-      if (!must && over < until && !this.isDone(at)) until = over
+    for (let index = 0; index < this.entries.length; index++) {
+      const { required, deadline } = this.entries[index] as Entry
+      if (!required && deadline < until && !this.isDone(index)) until = deadline
     }
     return until
   }
@@ -208,56 +227,61 @@ class Search {
    * Returns whether the remaining entries can be linearized from `state`. `before` is the state before the previous
    * step, if that step was optional and nothing has depended on it yet.
    */
-  from(state: Json, before: Json | undefined): boolean {
+  searchFrom(state: Json, before: Json | undefined): boolean {
     const { entries, model } = this
     const reads: number[] = []
     let next = this.next()
-    const freeUntil = this.freeUntil()
+    const optionalDeadline = this.optionalDeadline()
     // Linearize matching reads immediately. They change nothing, so this is safe unless it would rule out an optional
     // entry.
-    for (let at = 0; next >= 0 && at < entries.length; at++) {
-      const { must, still, operation } = entries[at] as Entry
+    for (let index = 0; next >= 0 && index < entries.length; index++) {
+      const { required, readOnly, operation } = entries[index] as Entry
       if (
-        !must ||
-        !still ||
-        this.isDone(at) ||
-        operation.call > Math.min(freeUntil, (entries[next] as Entry).over) ||
+        !required ||
+        !readOnly ||
+        this.isDone(index) ||
+        operation.call > Math.min(optionalDeadline, (entries[next] as Entry).deadline) ||
         model.step(state, operation) === undefined
       )
         continue
-      this.put(at, state)
-      reads.push(at)
-      if (at !== next) continue
+      this.apply(index, state)
+      reads.push(index)
+      if (index !== next) continue
       // The bound has moved, so rescan for reads that are now candidates.
       next = this.next()
-      at = -1
+      index = -1
     }
     if (next < 0) return true
-    if (!this.hasFailed(state)) {
-      if (this.goesOn(state, reads.length > 0 ? undefined : before, next)) return true
-      this.noteFailed(state)
+    if (!this.isDeadEnd(state)) {
+      if (this.tryCandidates(state, reads.length > 0 ? undefined : before, next)) return true
+      this.recordDeadEnd(state)
     }
-    for (const at of reads.reverse()) this.takeBack(at)
+    for (const index of reads.reverse()) this.undo(index)
     return false
   }
 
   /** Tries every candidate for the next step. `next` is the required entry that returns first. */
-  private goesOn(state: Json, before: Json | undefined, next: number): boolean {
+  private tryCandidates(state: Json, before: Json | undefined, next: number): boolean {
     const { entries, model } = this
     const target = entries[next] as Entry
     this.budget.steps -= 1 + (entries.length >> 5)
-    const tries = (at: number): boolean => {
-      const { operation, must, over, like } = entries[at] as Entry
+    const tryEntry = (index: number): boolean => {
+      const { operation, required, deadline, equivalentIndex } = entries[index] as Entry
       if (this.budget.steps <= 0) return false
-      if (operation.call > target.over || this.isDone(at) || (like >= 0 && !this.isDone(like))) return false
+      if (
+        operation.call > target.deadline ||
+        this.isDone(index) ||
+        (equivalentIndex >= 0 && !this.isDone(equivalentIndex))
+      )
+        return false
       const after = model.step(state, operation)
       if (
         after === undefined ||
-        (!must && model.equal(after, state)) ||
-        (this.looksAhead &&
-          target.still &&
+        (!required && model.equal(after, state)) ||
+        (this.canPrune &&
+          target.readOnly &&
           target.operation.result !== undefined &&
-          model.hopeless?.(after, target.operation) === true)
+          model.cannotSatisfy?.(after, target.operation) === true)
       )
         return false
       if (before !== undefined) {
@@ -265,28 +289,34 @@ class Search {
         const without = model.step(before, operation)
         if (without !== undefined && model.equal(without, after)) return false
       }
-      if (!must && (this.order.some(one => one.call > over) || (this.allOverwrite && !this.isRead(after, target.over))))
+      if (
+        !required &&
+        (this.order.some(item => item.call > deadline) ||
+          (this.allOverwrite && !this.satisfiesRead(after, target.deadline)))
+      )
         return false
-      this.put(at, after)
-      if (this.from(after, must ? undefined : state)) return true
-      this.takeBack(at)
+      this.apply(index, after)
+      if (this.searchFrom(after, required ? undefined : state)) return true
+      this.undo(index)
       return false
     }
-    if (tries(next)) return true
-    for (let at = 0; at < entries.length; at++) if (at !== next && (entries[at] as Entry).must && tries(at)) return true
-    for (let at = 0; at < entries.length; at++) if (!(entries[at] as Entry).must && tries(at)) return true
+    if (tryEntry(next)) return true
+    for (let index = 0; index < entries.length; index++)
+      if (index !== next && (entries[index] as Entry).required && tryEntry(index)) return true
+    for (let index = 0; index < entries.length; index++)
+      if (!(entries[index] as Entry).required && tryEntry(index)) return true
     return false
   }
 
   /** Returns whether `state` satisfies a remaining required read that was called no later than `deadline`. */
-  private isRead(state: Json, over: number): boolean {
-    for (let at = 0; at < this.entries.length; at++) {
-      const { must, still, operation } = this.entries[at] as Entry
+  private satisfiesRead(state: Json, deadline: number): boolean {
+    for (let index = 0; index < this.entries.length; index++) {
+      const { required, readOnly, operation } = this.entries[index] as Entry
       if (
-        must &&
-        still &&
-        operation.call <= over &&
-        !this.isDone(at) &&
+        required &&
+        readOnly &&
+        operation.call <= deadline &&
+        !this.isDone(index) &&
         this.model.step(state, operation) !== undefined
       )
         return true
@@ -296,24 +326,25 @@ class Search {
 
   private keyOf(state: Json): number {
     let key = this.model.hash(state)
-    for (const word of this.done) key = Math.imul(key ^ word, 0x9e3779b1) ^ (key >>> 15)
+    for (const bits of this.done) key = Math.imul(key ^ bits, 0x9e3779b1) ^ (key >>> 15)
     return key
   }
 
-  private hasFailed(state: Json): boolean {
+  private isDeadEnd(state: Json): boolean {
     return (
-      this.failed
+      this.deadEnds
         .get(this.keyOf(state))
-        ?.some(one => one.done.every((word, at) => word === this.done[at]) && this.model.equal(one.state, state)) ===
-      true
+        ?.some(
+          item => item.done.every((bits, index) => bits === this.done[index]) && this.model.equal(item.state, state),
+        ) === true
     )
   }
 
-  private noteFailed(state: Json): void {
+  private recordDeadEnd(state: Json): void {
     const key = this.keyOf(state)
     const failed = { state, done: [...this.done] }
-    const there = this.failed.get(key)
-    if (there === undefined) this.failed.set(key, [failed])
-    else there.push(failed)
+    const bucket = this.deadEnds.get(key)
+    if (bucket === undefined) this.deadEnds.set(key, [failed])
+    else bucket.push(failed)
   }
 }

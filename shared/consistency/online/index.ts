@@ -13,36 +13,36 @@ import { fail } from '../../sim/model/assert.ts'
 import type { Json } from '../../sim/model/json.ts'
 import type { Operation, Status } from '../history.ts'
 import type { Model } from '../model.ts'
-import { evidenceOf } from './evidence.ts'
+import { collectEvidence } from './evidence.ts'
 import type { Evidence } from './evidence.ts'
-import { explain } from './explain.ts'
-import { advance } from './frontier.ts'
-import { isStill } from './kept.ts'
-import { fits, isPlaced, stateBefore, trim } from './order.ts'
+import { relinearize } from './explain.ts'
+import { retireReady } from './frontier.ts'
+import { isKnownReadOnly } from './kept.ts'
+import { tryInsert, isInOrder, stateBefore, trimOrder } from './order.ts'
 import { ONLINE_LIMITS } from './state.ts'
-import type { ObjectState, OnlineLimits, OnlineState, Waiting } from './state.ts'
+import type { ObjectState, OnlineLimits, OnlineState, WaitingOperation } from './state.ts'
 
 /**
  * The result of one event. `synthetic` is the synthetic operation, if any, that may take effect from now on so that the
  * same fault is not reported again. `unknown` means that a limit was exceeded. It is permanent for that object, because
  * its state cannot be recovered.
  */
-export type Outcome =
+export type EventOutcome =
   | { verdict: 'fine' }
-  | { verdict: 'violated'; evidence: Evidence; amended: Operation | null }
+  | { verdict: 'violated'; evidence: Evidence; synthetic: Operation | null }
   | { verdict: 'unknown'; partition: string; why: string }
 
 export type { Evidence }
 
-const FINE: Outcome = { verdict: 'fine' }
+const FINE: EventOutcome = { verdict: 'fine' }
 
 /** Returns the checker's initial state. */
-export function startOnline(limits: OnlineLimits = ONLINE_LIMITS): OnlineState {
-  return { limits, objects: {}, open: [] }
+export function createOnlineChecker(limits: OnlineLimits = ONLINE_LIMITS): OnlineState {
+  return { limits, objects: {}, pending: [] }
 }
 
 /** Returns the verdict on all events so far: `violated` if any object is, otherwise `unknown` if any object is. */
-export function verdictOf(state: OnlineState): 'fine' | 'violated' | 'unknown' {
+export function onlineVerdict(state: OnlineState): 'fine' | 'violated' | 'unknown' {
   let verdict: 'fine' | 'unknown' = 'fine'
   for (const name in state.objects) {
     const object = state.objects[name] as ObjectState
@@ -55,18 +55,18 @@ export function verdictOf(state: OnlineState): 'fine' | 'violated' | 'unknown' {
 /**
  * Records the call of an operation, ignoring its response fields. Its `call` must be later than all previous events.
  */
-export function called(state: OnlineState, model: Model, operation: Operation): Outcome {
+export function recordCall(state: OnlineState, model: Model, operation: Operation): EventOutcome {
   const partition = model.partition(operation)
   const name = `=${partition}`
-  const object = (state.objects[name] ??= begin(partition, model.init, model.hash(model.init)))
-  state.open.push({ id: operation.id, name })
-  if (object.given !== null) return { verdict: 'unknown', partition, why: object.given }
-  const open: Operation = { ...operation, status: 'info', ret: null, result: undefined }
+  const object = (state.objects[name] ??= createObjectState(partition, model.init, model.hash(model.init)))
+  state.pending.push({ id: operation.id, name })
+  if (object.stopReason !== null) return { verdict: 'unknown', partition, why: object.stopReason }
+  const pendingOp: Operation = { ...operation, status: 'info', ret: null, result: undefined }
   object.waiting.push({
-    operation: open,
-    open: true,
-    still: model.pure(open),
-    overwrites: model.sets?.(open)?.always === true,
+    operation: pendingOp,
+    pending: true,
+    readOnly: model.isReadOnly(pendingOp),
+    overwrites: model.sets?.(pendingOp)?.always === true,
   })
   if (object.waiting.length <= state.limits.waiting) return FINE
   return giveUp(
@@ -89,7 +89,7 @@ export function called(state: OnlineState, model: Model, operation: Operation): 
  * one read, not for every later one. Both steps only relax the history, so a second violation is independent: the real
  * history has no linearization even without the responses already reported.
  */
-export function answered(
+export function recordResponse(
   state: OnlineState,
   model: Model,
   id: number,
@@ -97,44 +97,44 @@ export function answered(
   result: Json | undefined,
   ret: number,
   atMs?: number,
-): Outcome {
-  const at = state.open.findIndex(one => one.id === id)
-  if (at < 0) fail(`operation ${id} is not open`)
-  const object = state.objects[(state.open[at] as { name: string }).name] as ObjectState
-  state.open.splice(at, 1)
-  if (object.given !== null) return { verdict: 'unknown', partition: object.partition, why: object.given }
-  const waiting = object.waiting.find(one => one.operation.id === id) as Waiting
+): EventOutcome {
+  const index = state.pending.findIndex(item => item.id === id)
+  if (index < 0) fail(`operation ${id} is not open`)
+  const object = state.objects[(state.pending[index] as { name: string }).name] as ObjectState
+  state.pending.splice(index, 1)
+  if (object.stopReason !== null) return { verdict: 'unknown', partition: object.partition, why: object.stopReason }
+  const waiting = object.waiting.find(item => item.operation.id === id) as WaitingOperation
   if (waiting.overwrites && result !== undefined) fail(`operation ${id} overwrites, and may answer nothing`)
-  const outcome = settle(state, object, model, waiting, status, result, ret, atMs ?? null)
+  const outcome = checkResponse(state, object, model, waiting, status, result, ret, atMs ?? null)
   if (outcome.verdict === 'unknown') return outcome
-  advance(object, model, state.limits)
-  trim(object)
+  retireReady(object, model, state.limits)
+  trimOrder(object)
   // Report a violation even if this event also exceeds the limit.
   const tooMany =
-    object.unanswered > state.limits.unanswered
-      ? giveUp(object, `more than ${state.limits.unanswered} operations were never answered`)
+    object.indeterminate > state.limits.indeterminate
+      ? giveUp(object, `more than ${state.limits.indeterminate} operations were never answered`)
       : FINE
   return outcome.verdict === 'violated' ? outcome : tooMany
 }
 
 /** Creates the record of an object in the state `from`, with no operations. */
-function begin(partition: string, from: Json, hash: number): ObjectState {
+function createObjectState(partition: string, from: Json, hash: number): ObjectState {
   return {
     partition,
     verdict: 'fine',
-    given: null,
+    stopReason: null,
     waiting: [],
-    due: [],
-    configurations: [{ state: from, hash, used: [], free: [], read: [], spent: [] }],
+    toRetire: [],
+    configurations: [{ state: from, hash, applied: [], maybeApplied: [], satisfiedReads: [], consumed: [] }],
     stuck: false,
     classes: [],
-    unanswered: 0,
-    amended: 0,
-    orderFrom: from,
+    indeterminate: 0,
+    syntheticCount: 0,
+    orderStartState: from,
     order: [],
     retained: {
-      since: { from: [from], doubtful: [], spent: false },
-      past: [],
+      start: { from: [from], uncertain: [], hasConsumed: false },
+      retired: [],
       next: null,
       thinned: false,
       excused: [],
@@ -143,25 +143,25 @@ function begin(partition: string, from: Json, hash: number): ObjectState {
 }
 
 /** Checks one response and updates the object. */
-function settle(
+function checkResponse(
   state: OnlineState,
   object: ObjectState,
   model: Model,
-  waiting: Waiting,
+  waiting: WaitingOperation,
   status: Status,
   result: Json | undefined,
   ret: number,
   atMs: number | null,
-): Outcome {
+): EventOutcome {
   const { operation } = waiting
   if (status === 'info') {
-    leaveOpen(object, waiting)
+    markIndeterminate(object, waiting)
     return FINE
   }
   // List the fields explicitly. JSON drops an undefined `result`, so a spread would give a cloned state a different key
   // order, and the clone must serialise to the same text as the original.
   const { id, client, f, key, arg, call } = operation
-  const answer: Operation = {
+  const response: Operation = {
     id,
     client,
     f,
@@ -175,52 +175,52 @@ function settle(
   }
   if (status === 'fail') {
     object.waiting.splice(object.waiting.indexOf(waiting), 1)
-    if (!isPlaced(object, operation.id)) return FINE
+    if (!isInOrder(object, operation.id)) return FINE
   } else {
-    waiting.operation = answer
-    waiting.still = isStill(model, waiting.operation)
-    waiting.open = false
-    if (fits(object, model, waiting.operation)) {
-      object.due.push(operation.id)
+    waiting.operation = response
+    waiting.readOnly = isKnownReadOnly(model, waiting.operation)
+    waiting.pending = false
+    if (tryInsert(object, model, waiting.operation)) {
+      object.toRetire.push(operation.id)
       return FINE
     }
   }
-  const found = explain(object, model, waiting.operation, state.limits.steps)
-  if (found === 'unknown') return giveUp(object, `more than ${state.limits.steps} steps to explain one answer`)
-  if (found === 'fine') {
-    if (status === 'ok') object.due.push(operation.id)
+  const searchOutcome = relinearize(object, model, waiting.operation, state.limits.steps)
+  if (searchOutcome === 'unknown') return giveUp(object, `more than ${state.limits.steps} steps to explain one answer`)
+  if (searchOutcome === 'fine') {
+    if (status === 'ok') object.toRetire.push(operation.id)
     return FINE
   }
-  const evidence = evidenceOf(object, model, answer)
+  const evidence = collectEvidence(object, model, response)
   object.verdict = 'violated'
   // The current order still explains all earlier responses.
   if (status === 'fail') insert(object, waiting)
   waiting.operation = operation
-  waiting.still = model.pure(operation)
-  leaveOpen(object, waiting)
-  return { verdict: 'violated', evidence, amended: status === 'ok' ? amend(object, model, answer) : null }
+  waiting.readOnly = model.isReadOnly(operation)
+  markIndeterminate(object, waiting)
+  return { verdict: 'violated', evidence, synthetic: status === 'ok' ? addSynthetic(object, model, response) : null }
 }
 
 /**
  * Adds a synthetic indeterminate operation that would have made the response correct. Returns it, or null if the model
  * offers none.
  */
-function amend(object: ObjectState, model: Model, answer: Operation): Operation | null {
-  const amends = model.amend?.(stateBefore(object, object.order.length), answer) ?? null
-  if (amends === null) return null
+function addSynthetic(object: ObjectState, model: Model, response: Operation): Operation | null {
+  const request = model.synthesize?.(stateBefore(object, object.order.length), response) ?? null
+  if (request === null) return null
   const operation: Operation = {
-    ...answer,
-    ...amends,
-    id: -++object.amended,
+    ...response,
+    ...request,
+    id: -++object.syntheticCount,
     status: 'info',
-    call: answer.ret as number,
+    call: response.ret as number,
     ret: null,
     result: undefined,
   }
   object.waiting.push({
     operation,
-    open: false,
-    still: model.pure(operation),
+    pending: false,
+    readOnly: model.isReadOnly(operation),
     overwrites: model.sets?.(operation)?.always === true,
   })
   return operation
@@ -230,20 +230,23 @@ function amend(object: ObjectState, model: Model, answer: Operation): Operation 
  * Marks an operation as never returning, so that it may take effect at any later time, or never. Drops it if it is
  * read-only.
  */
-function leaveOpen(object: ObjectState, waiting: Waiting): void {
-  waiting.open = false
-  if (waiting.still) object.waiting.splice(object.waiting.indexOf(waiting), 1)
+function markIndeterminate(object: ObjectState, waiting: WaitingOperation): void {
+  waiting.pending = false
+  if (waiting.readOnly) object.waiting.splice(object.waiting.indexOf(waiting), 1)
 }
 
 /** Reinserts an operation into the waiting list, in call order. */
-function insert(object: ObjectState, waiting: Waiting): void {
-  const at = object.waiting.findIndex(one => one.operation.call > waiting.operation.call)
-  object.waiting.splice(at < 0 ? object.waiting.length : at, 0, waiting)
+function insert(object: ObjectState, waiting: WaitingOperation): void {
+  const index = object.waiting.findIndex(item => item.operation.call > waiting.operation.call)
+  object.waiting.splice(index < 0 ? object.waiting.length : index, 0, waiting)
 }
 
 /** Stops checking an object and discards its data. Its verdict becomes `unknown` unless it is already `violated`. */
-function giveUp(object: ObjectState, given: string): Outcome {
+function giveUp(object: ObjectState, reason: string): EventOutcome {
   const { partition, verdict } = object
-  Object.assign(object, begin(partition, null, 0), { verdict: verdict === 'violated' ? verdict : 'unknown', given })
-  return { verdict: 'unknown', partition, why: given }
+  Object.assign(object, createObjectState(partition, null, 0), {
+    verdict: verdict === 'violated' ? verdict : 'unknown',
+    reason,
+  })
+  return { verdict: 'unknown', partition, why: reason }
 }

@@ -3,11 +3,13 @@
 import type { Json } from '../../sim/model/json.ts'
 import type { Operation } from '../history.ts'
 import type { Model } from '../model.ts'
-import type { Beginning, Class, ObjectState } from './state.ts'
+import type { WindowStart, EquivalenceClass, ObjectState } from './state.ts'
 
 /** Returns whether an operation is read-only, taking its result into account if it has completed. */
-export const isStill = (model: Model, operation: Operation): boolean =>
-  operation.status === 'ok' && model.still !== undefined ? model.still(operation) : model.pure(operation)
+export const isKnownReadOnly = (model: Model, operation: Operation): boolean =>
+  operation.status === 'ok' && model.isReadOnlyGivenResult !== undefined
+    ? model.isReadOnlyGivenResult(operation)
+    : model.isReadOnly(operation)
 
 /**
  * Retains an operation that is about to be retired. When the window is full, drops the oldest operations up to a point
@@ -17,60 +19,65 @@ export const isStill = (model: Model, operation: Operation): boolean =>
  */
 export function retain(object: ObjectState, model: Model, operation: Operation, retainedMax: number): void {
   const { retained } = object
-  const { past } = retained
+  const { retired } = retained
   if (
     retained.next === null &&
-    past.length >= retainedMax >> 1 &&
-    !isStill(model, operation) &&
-    object.configurations.every(one => one.used.length === 0)
+    retired.length >= retainedMax >> 1 &&
+    !isKnownReadOnly(model, operation) &&
+    object.configurations.every(item => item.applied.length === 0)
   ) {
-    retained.next = { since: beginningOf(object, model), after: past.length }
+    retained.next = { start: windowStartOf(object, model), after: retired.length }
   }
-  if (past.length >= retainedMax && retained.next !== null) {
-    past.splice(0, retained.next.after)
-    retained.since = retained.next.since
+  if (retired.length >= retainedMax && retained.next !== null) {
+    retired.splice(0, retained.next.after)
+    retained.start = retained.next.start
     retained.next = null
     retained.thinned = false
   }
-  if (past.length >= 2 * retainedMax) {
-    const oldest = past.findIndex(one => isStill(model, one))
+  if (retired.length >= 2 * retainedMax) {
+    const oldest = retired.findIndex(item => isKnownReadOnly(model, item))
     retained.thinned = oldest >= 0
-    if (oldest >= 0) past.splice(oldest, 1)
+    if (oldest >= 0) retired.splice(oldest, 1)
     else {
-      past.length = 0
-      retained.since = beginningOf(object, model)
+      retired.length = 0
+      retained.start = windowStartOf(object, model)
     }
   }
-  past.push(operation)
+  retired.push(operation)
 }
 
-function beginningOf({ configurations }: ObjectState, model: Model): Beginning {
+function windowStartOf({ configurations }: ObjectState, model: Model): WindowStart {
   const from: Json[] = []
-  const doubtful = new Set<number>()
-  for (const { state, used, free, read } of configurations) {
-    if (!from.some(one => model.equal(one, state))) from.push(state)
-    for (const id of [...used, ...free, ...read]) doubtful.add(id)
+  const uncertain = new Set<number>()
+  for (const { state, applied, maybeApplied, satisfiedReads } of configurations) {
+    if (!from.some(item => model.equal(item, state))) from.push(state)
+    for (const id of [...applied, ...maybeApplied, ...satisfiedReads]) uncertain.add(id)
   }
-  return { from, doubtful: [...doubtful], spent: configurations.some(({ spent }) => spent.some(count => count > 0)) }
+  return {
+    from,
+    uncertain: [...uncertain],
+    hasConsumed: configurations.some(({ consumed }) => consumed.some(count => count > 0)),
+  }
 }
 
 /**
  * Returns whether the retained history is exact: linearizable if and only if the full history is. Otherwise it can
  * prove a violation, but not linearizability.
  */
-export const tellsAll = ({ retained: { since, thinned } }: ObjectState): boolean =>
-  !thinned && !since.spent && since.doubtful.length === 0
+export const isRetentionExact = ({ retained: { start, thinned } }: ObjectState): boolean =>
+  !thinned && !start.hasConsumed && start.uncertain.length === 0
 
 /**
  * Returns the retained history in call order, with pending operations as indeterminate. It is a relaxation of the full
  * history: any order that explains the full history also explains it.
  */
 export function retainedHistory(object: ObjectState, model: Model): Operation[] {
-  const { since, past } = object.retained
-  const operations: Operation[] = object.classes.flatMap((one: Class) => one.members)
-  for (const operation of [...past, ...object.waiting.map(one => one.operation)]) {
-    if (!since.doubtful.includes(operation.id)) operations.push(operation)
-    else if (!isStill(model, operation)) operations.push({ ...operation, status: 'info', ret: null, result: undefined })
+  const { start, retired } = object.retained
+  const operations: Operation[] = object.classes.flatMap((item: EquivalenceClass) => item.members)
+  for (const operation of [...retired, ...object.waiting.map(item => item.operation)]) {
+    if (!start.uncertain.includes(operation.id)) operations.push(operation)
+    else if (!isKnownReadOnly(model, operation))
+      operations.push({ ...operation, status: 'info', ret: null, result: undefined })
   }
-  return operations.filter(one => one.status !== 'info' || !model.pure(one)).sort((a, b) => a.call - b.call)
+  return operations.filter(item => item.status !== 'info' || !model.isReadOnly(item)).sort((a, b) => a.call - b.call)
 }

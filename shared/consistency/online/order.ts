@@ -4,25 +4,25 @@
 import type { Json } from '../../sim/model/json.ts'
 import type { Operation } from '../history.ts'
 import type { Model } from '../model.ts'
-import type { ObjectState, Placed } from './state.ts'
+import type { ObjectState, OrderEntry } from './state.ts'
 
 /** Returns the state before index `index` of the order, or the final state if `index` is the order's length. */
-export const stateBefore = ({ order, orderFrom }: ObjectState, at: number): Json =>
-  at === 0 ? orderFrom : (order[at - 1] as Placed).state
+export const stateBefore = ({ order, orderStartState }: ObjectState, index: number): Json =>
+  index === 0 ? orderStartState : (order[index - 1] as OrderEntry).state
 
 /**
  * Adds a completed operation to the order if it fits without moving another, and returns whether it did. Takes time
  * linear in the retained part of the order.
  */
-export function fits(object: ObjectState, model: Model, operation: Operation): boolean {
+export function tryInsert(object: ObjectState, model: Model, operation: Operation): boolean {
   const { order } = object
-  for (let at = order.length - 1; at >= 0; at--) {
-    const placed = order[at] as Placed
-    if (placed.id !== operation.id) continue
+  for (let index = order.length - 1; index >= 0; index--) {
+    const entry = order[index] as OrderEntry
+    if (entry.id !== operation.id) continue
     // The operation was linearized before its result was known.
-    const after = model.step(stateBefore(object, at), operation)
-    if (after === undefined || !model.equal(after, placed.state)) return false
-    placed.ret = operation.ret
+    const after = model.step(stateBefore(object, index), operation)
+    if (after === undefined || !model.equal(after, entry.state)) return false
+    entry.ret = operation.ret
     return true
   }
   const { id, call, ret } = operation
@@ -33,34 +33,34 @@ export function fits(object: ObjectState, model: Model, operation: Operation): b
   }
   // Try earlier points where it leaves the state unchanged, but never before an operation that precedes it in real
   // time.
-  for (let at = order.length - 1; at >= 0; at--) {
-    const next = order[at] as Placed
+  for (let index = order.length - 1; index >= 0; index--) {
+    const next = order[index] as OrderEntry
     if (next.ret !== null && next.ret < call) return false
-    const before = stateBefore(object, at)
+    const before = stateBefore(object, index)
     const same = model.step(before, operation)
     if (same === undefined || !model.equal(before, same)) continue
-    order.splice(at, 0, { id, call, ret, state: same })
+    order.splice(index, 0, { id, call, ret, state: same })
     return true
   }
   return false
 }
 
-export const isPlaced = (object: ObjectState, id: number): boolean => object.order.some(one => one.id === id)
+export const isInOrder = (object: ObjectState, id: number): boolean => object.order.some(entry => entry.id === id)
 
 /**
  * Drops the prefix of the order into which no operation can be inserted any more: everything up to the last operation
  * that returned before all pending ones were called.
  */
-export function trim(object: ObjectState): void {
+export function trimOrder(object: ObjectState): void {
   const { order, waiting } = object
-  const openSince = waiting.find(({ open }) => open)?.operation.call ?? Infinity
-  let at = order.length - 1
-  while (at >= 0) {
-    const { ret } = order[at] as Placed
-    if (ret !== null && ret < openSince) break
-    at--
+  const pendingSince = waiting.find(({ pending }) => pending)?.operation.call ?? Infinity
+  let index = order.length - 1
+  while (index >= 0) {
+    const { ret } = order[index] as OrderEntry
+    if (ret !== null && ret < pendingSince) break
+    index--
   }
-  if (at < 0) return
-  object.orderFrom = stateBefore(object, at + 1)
-  order.splice(0, at + 1)
+  if (index < 0) return
+  object.orderStartState = stateBefore(object, index + 1)
+  order.splice(0, index + 1)
 }

@@ -11,7 +11,7 @@ export interface OnlineLimits {
   /** Configurations explored to retire one response. Beyond this limit, no further response is retired. */
   configurations: number
   /** Indeterminate operations, each of which may take effect at any later time. */
-  unanswered: number
+  indeterminate: number
   /** Search steps per response. */
   steps: number
   /** Retired operations retained for witnesses and searches. The window can temporarily hold twice as many. */
@@ -25,7 +25,7 @@ export interface OnlineLimits {
 export const ONLINE_LIMITS: OnlineLimits = {
   waiting: 512,
   configurations: 1_024,
-  unanswered: 256,
+  indeterminate: 256,
   steps: 50_000,
   retained: 384,
 }
@@ -38,37 +38,37 @@ export interface Configuration {
   state: Json
   hash: number
   /** Updates that have taken effect. */
-  used: number[]
+  applied: number[]
   /**
    * Updates that may have taken effect unobserved, just before an overwrite. Alternatively, they may still take effect
    * later.
    */
-  free: number[]
+  maybeApplied: number[]
   /** Read-only operations that have taken effect. */
-  read: number[]
+  satisfiedReads: number[]
   /** The number of operations applied from each class of indeterminate ones. Missing trailing entries are 0. */
-  spent: number[]
+  consumed: number[]
 }
 
 /** An operation that is not yet retired. */
-export interface Waiting {
+export interface WaitingOperation {
   operation: Operation
   /** Whether it is pending: a response may still arrive. */
-  open: boolean
+  pending: boolean
   /** Whether it is known to be read-only. */
-  still: boolean
+  readOnly: boolean
   /** Whether it is possible in every state and always leaves the same state. */
   overwrites: boolean
 }
 
 /** An equivalence class of indeterminate operations with the same `f` and `arg`, which are interchangeable. */
-export interface Class {
+export interface EquivalenceClass {
   members: Operation[]
   overwrites: boolean
 }
 
 /** An entry of the current linearization: an operation's id, its call and return positions, and the state after it. */
-export interface Placed {
+export interface OrderEntry {
   id: number
   call: number
   ret: number | null
@@ -76,24 +76,24 @@ export interface Placed {
 }
 
 /** The starting point of a window of retained operations. */
-export interface Beginning {
+export interface WindowStart {
   /** The possible states of the object at that point. */
   from: Json[]
   /**
    * Operations that some configurations had already applied at that point. A witness must treat them as indeterminate.
    */
-  doubtful: number[]
+  uncertain: number[]
   /** Whether some configuration had already applied an indeterminate operation. */
-  spent: boolean
+  hasConsumed: boolean
 }
 
 /** The window of retained operations in which witnesses are found. */
 interface RetainedWindow {
-  since: Beginning
+  start: WindowStart
   /** The operations retired since the window's start, in response order. */
-  past: Operation[]
+  retired: Operation[]
   /** The window's next starting point, and the number of operations in `retired` that precede it. */
-  next: { since: Beginning; after: number } | null
+  next: { start: WindowStart; after: number } | null
   /** Whether read-only operations have been dropped from `retired`. */
   thinned: boolean
   /** The ids of operations whose responses are explained only by a synthetic operation added after a violation. */
@@ -105,11 +105,11 @@ export interface ObjectState {
   partition: string
   verdict: 'fine' | 'violated' | 'unknown'
   /** The reason why checking stopped, or null while it continues. */
-  given: string | null
+  stopReason: string | null
   /** In call order. */
-  waiting: Waiting[]
+  waiting: WaitingOperation[]
   /** The ids of the completed operations in `waiting`, in response order. */
-  due: number[]
+  toRetire: number[]
   /** All possible configurations after the last retired response, except for dominated ones. */
   configurations: Configuration[]
   /**
@@ -117,14 +117,14 @@ export interface ObjectState {
    * `waiting` keeps growing.
    */
   stuck: boolean
-  classes: Class[]
+  classes: EquivalenceClass[]
   /** The number of indeterminate operations in `classes`. */
-  unanswered: number
+  indeterminate: number
   /** The number of synthetic operations added to continue after violations. Their ids are -1, -2, and so on. */
-  amended: number
+  syntheticCount: number
   /** The state at the start of `order`, which is the retained suffix of a linearization of all responses so far. */
-  orderFrom: Json
-  order: Placed[]
+  orderStartState: Json
+  order: OrderEntry[]
   retained: RetainedWindow
 }
 
@@ -134,5 +134,5 @@ export interface OnlineState {
   /** By partition name, prefixed with `=` so that no name collides with a built-in property such as `__proto__`. */
   objects: { [name: string]: ObjectState }
   /** The object of each pending operation. */
-  open: { id: number; name: string }[]
+  pending: { id: number; name: string }[]
 }

@@ -1,10 +1,10 @@
 import type { Json } from '../../sim/model/json.ts'
 import type { History, Operation } from '../history.ts'
-import { valueText } from '../json.ts'
+import { formatJson } from '../json.ts'
 import type { ModelKind } from '../model.ts'
 import { models } from '../models/index.ts'
-import { elementsOf, sizeOf } from '../models/set.ts'
-import { quoted, Unreadable } from './text.ts'
+import { elementsOf, distinctCount } from '../models/set.ts'
+import { quoteInput, HistoryParseError } from './text.ts'
 
 /** The user's options for parsing. A null `model` or undefined `init` is read from the file or inferred. */
 export interface ReadOptions {
@@ -18,35 +18,38 @@ export interface ReadOptions {
 }
 
 /** An operation and its character offset in the input. */
-export interface Placed {
+export interface LocatedOperation {
   operation: Operation
-  at: number
+  offset: number
 }
 
 /**
  * An assumption or reinterpretation to report to the user. `offset` is the character offset of the first occurrence.
  */
-export interface Note {
+export interface ParseNote {
   text: string
-  at?: number
+  offset?: number
 }
 
 /** The output of the parser for one format. */
-export interface Parsed {
+export interface ParsedHistory {
   history: History
-  placed: readonly Placed[]
-  notes: readonly Note[]
+  located: readonly LocatedOperation[]
+  notes: readonly ParseNote[]
 }
 
 /** Formats a value for an error message or a note. */
 export const quoteValue = (value: Json | undefined): string =>
-  value === undefined ? 'nothing' : quoted(valueText(value))
+  value === undefined ? 'nothing' : quoteInput(formatJson(value))
 
 /** Returns the model with this name. Throws `HistoryParseError` if there is none. */
-export function modelNamed(type: string, at: number | null): ModelKind {
+export function requireModel(type: string, offset: number | null): ModelKind {
   const kind = Object.hasOwn(models, type) ? models[type] : undefined
   if (kind === undefined)
-    throw new Unreadable(`expected a model, one of ${Object.keys(models).join(', ')}; found ${quoteValue(type)}`, at)
+    throw new HistoryParseError(
+      `expected a model, one of ${Object.keys(models).join(', ')}; found ${quoteValue(type)}`,
+      offset,
+    )
   return kind
 }
 
@@ -54,19 +57,19 @@ export function modelNamed(type: string, at: number | null): ModelKind {
  * Returns the note that reports the default initial state, for use when neither the file nor the user gave one. The
  * verdict may depend on that state.
  */
-export const startNote = ({ model: { init } }: History): Note => ({
+export const defaultInitNote = ({ model: { init } }: History): ParseNote => ({
   text: `Taken to begin as ${quoteValue(init)}; --init says otherwise.`,
 })
 
 /** Returns a note if a read of a set lists an element twice. The set model ignores duplicates. */
-export function duplicateNotes({ history, placed }: Parsed): Note[] {
+export function duplicateNotes({ history, located }: ParsedHistory): ParseNote[] {
   if (history.model.type !== 'set') return []
-  const read = placed.find(({ operation: { result } }) => sizeOf(result) < elementsOf(result).length)
+  const read = located.find(({ operation: { result } }) => distinctCount(result) < elementsOf(result).length)
   if (read === undefined) return []
   return [
     {
       text: 'A read lists an element more than once. It was counted once. If the store must keep no duplicates, that is a violation, whatever the verdict says.',
-      at: read.at,
+      offset: read.offset,
     },
   ]
 }
@@ -75,25 +78,32 @@ export function duplicateNotes({ history, placed }: Parsed): Note[] {
  * Validates the initial state and the operations against a model, fills in defaults and returns the history. `located`
  * must be in invocation order. Throws `HistoryParseError` at the first mismatch.
  */
-export function fit(type: string, init: Json | undefined, placed: readonly Placed[], modelAt: number | null): History {
-  const kind = modelNamed(type, modelAt)
+export function validateHistory(
+  type: string,
+  init: Json | undefined,
+  located: readonly LocatedOperation[],
+  modelOffset: number | null,
+): History {
+  const kind = requireModel(type, modelOffset)
   const start = init === undefined ? kind.defaultInit : init
-  const wrongInit = kind.refuseInit(start)
-  if (wrongInit !== null)
-    throw new Unreadable(
-      `the state at the start does not fit the model ${type}: ${wrongInit}; found ${quoteValue(start)}`,
-      modelAt,
+  const initError = kind.validateInit(start)
+  if (initError !== null)
+    throw new HistoryParseError(
+      `the state at the start does not fit the model ${type}: ${initError}; found ${quoteValue(start)}`,
+      modelOffset,
     )
-  const operations = placed.map(({ operation: given, at }) => {
+  const operations = located.map(({ operation: original, offset }) => {
     const operation =
-      given.arg === null && kind.defaultArg !== undefined ? { ...given, arg: kind.defaultArg(given) } : given
-    const wrong = kind.refuse(operation)
-    if (wrong !== null)
-      throw new Unreadable(
-        `operation ${operation.id} does not fit the model ${type}: ${wrong}; found f ${quoteValue(operation.f)}, key ${quoteValue(operation.key)}, arg ${quoteValue(operation.arg)}, result ${quoteValue(operation.result)}`,
-        at,
+      original.arg === null && kind.defaultArg !== undefined
+        ? { ...original, arg: kind.defaultArg(original) }
+        : original
+    const error = kind.validate(operation)
+    if (error !== null)
+      throw new HistoryParseError(
+        `operation ${operation.id} does not fit the model ${type}: ${error}; found f ${quoteValue(operation.f)}, key ${quoteValue(operation.key)}, arg ${quoteValue(operation.arg)}, result ${quoteValue(operation.result)}`,
+        offset,
       )
     return operation
   })
-  return { model: { type, init: kind.make(start).init }, operations }
+  return { model: { type, init: kind.create(start).init }, operations }
 }

@@ -1,16 +1,16 @@
 import type { Json } from '../../sim/model/json.ts'
 import type { Status } from '../history.ts'
 import { isObject } from '../json.ts'
-import { answersOld, mayAnswerOld } from '../models/replaced.ts'
-import { fit, modelNamed, quoteValue, startNote } from './fit.ts'
-import type { Note, Parsed, Placed, ReadOptions } from './fit.ts'
-import { initOf } from './init.ts'
-import { positioned } from './intervals.ts'
-import type { Timed } from './intervals.ts'
+import { returnsPrevious, mayReturnPrevious } from '../models/replaced.ts'
+import { validateHistory, requireModel, quoteValue, defaultInitNote } from './fit.ts'
+import type { ParseNote, ParsedHistory, LocatedOperation, ReadOptions } from './fit.ts'
+import { parseInit } from './init.ts'
+import { assignPositions } from './intervals.ts'
+import type { TimedOperation } from './intervals.ts'
 import { digitsOf } from './json-text.ts'
-import type { JsonText } from './json-text.ts'
-import { Unreadable } from './text.ts'
-import { refuseTransaction } from './transactions.ts'
+import type { ParsedJson } from './json-text.ts'
+import { HistoryParseError } from './text.ts'
+import { assertNotTransaction } from './transactions.ts'
 
 /** The value of a history file's `format` member. */
 export const HISTORY_FORMAT = 'history/1'
@@ -29,111 +29,129 @@ const MEMBERS: ReadonlySet<string> = new Set([
   'retTime',
 ])
 
-const isWhole = (value: Json | undefined): value is number =>
+const isNonNegativeInteger = (value: Json | undefined): value is number =>
   typeof value === 'number' && Number.isSafeInteger(value) && value >= 0
 const isStatus = (value: Json | undefined): value is Status => value === 'ok' || value === 'fail' || value === 'info'
 
 /** Parses the `history/1` format, which `index.ts` describes. Throws `HistoryParseError` at the first error. */
-export function historyOfJson({ value: file, placeOf }: JsonText, options: ReadOptions): Parsed {
+export function parseJsonHistory({ value: file, offsetOf }: ParsedJson, options: ReadOptions): ParsedHistory {
   if (!isObject(file))
-    throw new Unreadable(
+    throw new HistoryParseError(
       `expected an object of format ${HISTORY_FORMAT}, or Jepsen's operations, each with its "type"; found ${quoteValue(file)}`,
-      placeOf(file) ?? 0,
+      offsetOf(file) ?? 0,
     )
   if (file['format'] !== HISTORY_FORMAT)
-    throw new Unreadable(`expected "format": "${HISTORY_FORMAT}", found ${quoteValue(file['format'])}`, placeOf(file))
+    throw new HistoryParseError(
+      `expected "format": "${HISTORY_FORMAT}", found ${quoteValue(file['format'])}`,
+      offsetOf(file),
+    )
   const { model, ops } = file
   if (!isObject(model) || typeof model['type'] !== 'string')
-    throw new Unreadable(`expected "model" with its "type", a text; found ${quoteValue(model)}`, placeOf(file))
+    throw new HistoryParseError(`expected "model" with its "type", a text; found ${quoteValue(model)}`, offsetOf(file))
   if (!Array.isArray(ops))
-    throw new Unreadable(`expected "ops", an array of operations; found ${quoteValue(ops)}`, placeOf(file))
-  for (const one of ops as readonly Json[]) if (isObject(one)) refuseTransaction(one['f'], one['arg'], placeOf(one))
+    throw new HistoryParseError(`expected "ops", an array of operations; found ${quoteValue(ops)}`, offsetOf(file))
+  for (const item of ops as readonly Json[])
+    if (isObject(item)) assertNotTransaction(item['f'], item['arg'], offsetOf(item))
   const type = options.model ?? model['type']
-  modelNamed(type, placeOf(model))
+  requireModel(type, offsetOf(model))
   const ids = new Set<number>()
-  const timed = ops.map((one: Json, n): Timed => {
-    const read = operationOf(one, n, placeOf(one) ?? placeOf(ops) ?? 0)
-    const { id } = read.operation
-    if (ids.has(id)) throw new Unreadable(`expected every id once, found ${id} twice`, read.at)
+  const timed = ops.map((item: Json, n): TimedOperation => {
+    const timedOperation = parseOperation(item, n, offsetOf(item) ?? offsetOf(ops) ?? 0)
+    const { id } = timedOperation.operation
+    if (ids.has(id)) throw new HistoryParseError(`expected every id once, found ${id} twice`, timedOperation.offset)
     ids.add(id)
-    return read
+    return timedOperation
   })
-  const { placed: given, touching } = positioned(timed)
-  const placed = withoutEmptyAnswers(given)
+  const { located: withPositions, hasTies } = assignPositions(timed)
+  const located = withoutEmptyResults(withPositions)
   // The file's initial state applies only to the file's own model.
   const init =
-    options.init !== undefined ? initOf(options.init, type, 'json') : type === model['type'] ? model['init'] : undefined
-  const history = fit(type, init, placed, placeOf(model))
+    options.init !== undefined
+      ? parseInit(options.init, type, 'json')
+      : type === model['type']
+        ? model['init']
+        : undefined
+  const history = validateHistory(type, init, located, offsetOf(model))
 
-  const notes: Note[] = []
-  const swap = placed.find(({ operation }) => answersOld(operation))
+  const notes: ParseNote[] = []
+  const swap = located.find(({ operation }) => returnsPrevious(operation))
   if (type !== model['type']) notes.push({ text: `Taken for the model ${type}; the file says ${model['type']}.` })
-  if (init === undefined && placed.length > 0) notes.push(startNote(history))
-  if (touching)
+  if (init === undefined && located.length > 0) notes.push(defaultInitNote(history))
+  if (hasTies)
     notes.push({ text: 'Some times stand twice. Operations that touch were taken to overlap, as in Porcupine.' })
   if (swap !== undefined)
     notes.push({
       text: `The result of each ${swap.operation.f} was taken as the value just before it; leave it out if it means something else.`,
-      at: swap.at,
+      offset: swap.offset,
     })
-  return { history, placed, notes }
+  return { history, located, notes }
 }
 
 /**
  * Drops the results of updates that returned nothing, for which some files write null. A null result counts as the
  * previous value only if some successful `write` in the file returns a non-null result.
  */
-function withoutEmptyAnswers(placed: readonly Placed[]): readonly Placed[] {
-  const swaps = placed.some(
+function withoutEmptyResults(located: readonly LocatedOperation[]): readonly LocatedOperation[] {
+  const swaps = located.some(
     ({ operation: { f, status, result = null } }) => f === 'write' && status === 'ok' && result !== null,
   )
-  return placed.map(({ operation, at }) => {
-    const empty = mayAnswerOld(operation) && (operation.status !== 'ok' || (operation.result === null && !swaps))
-    return { operation: empty ? { ...operation, result: undefined } : operation, at }
+  return located.map(({ operation, offset }) => {
+    const empty = mayReturnPrevious(operation) && (operation.status !== 'ok' || (operation.result === null && !swaps))
+    return { operation: empty ? { ...operation, result: undefined } : operation, offset }
   })
 }
 
 /** Parses a non-negative integer of up to 20 digits, enough for 64 bits. Returns null for any other value. */
-function timeOf(value: Json | undefined): bigint | null {
+function parseTimestamp(value: Json | undefined): bigint | null {
   const digits = digitsOf(value) ?? ''
   return /^\d{1,20}$/.test(digits) ? BigInt(digits) : null
 }
 
-function operationOf(one: Json, n: number, at: number): Timed {
-  if (!isObject(one))
-    throw new Unreadable(`expected an operation, an object; found ${quoteValue(one)} as number ${n + 1} of "ops"`, at)
-  const wrong = (name: string, expected: string): never => {
-    const whose = isWhole(one['id']) && name !== 'id' ? `operation ${one['id']}` : `number ${n + 1} of "ops"`
-    throw new Unreadable(`${whose}: expected "${name}" to be ${expected}, found ${quoteValue(one[name])}`, at)
+function parseOperation(item: Json, n: number, offset: number): TimedOperation {
+  if (!isObject(item))
+    throw new HistoryParseError(
+      `expected an operation, an object; found ${quoteValue(item)} as number ${n + 1} of "ops"`,
+      offset,
+    )
+  const failField = (name: string, expected: string): never => {
+    const subject =
+      isNonNegativeInteger(item['id']) && name !== 'id' ? `operation ${item['id']}` : `number ${n + 1} of "ops"`
+    throw new HistoryParseError(
+      `${subject}: expected "${name}" to be ${expected}, found ${quoteValue(item[name])}`,
+      offset,
+    )
   }
-  const { id, client, f, key = null, arg = null, status, result, callTime, retTime = null } = one
-  if (!isWhole(id)) return wrong('id', 'a whole number from 0')
+  const { id, client, f, key = null, arg = null, status, result, callTime, retTime = null } = item
+  if (!isNonNegativeInteger(id)) return failField('id', 'a whole number from 0')
   // Reject unknown members: a misspelt `result` would count as absent, and an absent result matches anything.
-  for (const name of Object.keys(one))
+  for (const name of Object.keys(item))
     if (!MEMBERS.has(name))
-      throw new Unreadable(`operation ${id}: expected only ${[...MEMBERS].join(', ')}; found ${quoteValue(name)}`, at)
-  if (!isWhole(client)) return wrong('client', 'a whole number from 0')
-  if (typeof f !== 'string') return wrong('f', 'the name of what is done')
-  if (key !== null && typeof key !== 'string') return wrong('key', 'a text, null or absent')
-  if (!isStatus(status)) return wrong('status', '"ok", "fail" or "info"')
+      throw new HistoryParseError(
+        `operation ${id}: expected only ${[...MEMBERS].join(', ')}; found ${quoteValue(name)}`,
+        offset,
+      )
+  if (!isNonNegativeInteger(client)) return failField('client', 'a whole number from 0')
+  if (typeof f !== 'string') return failField('f', 'the name of what is done')
+  if (key !== null && typeof key !== 'string') return failField('key', 'a text, null or absent')
+  if (!isStatus(status)) return failField('status', '"ok", "fail" or "info"')
   // Otherwise a write whose value was omitted by mistake would be checked as a delete.
-  if (f === 'write' && one['arg'] === undefined) return wrong('arg', 'the value written, null for a delete')
-  const call = timeOf(one['call'])
-  const ret = timeOf(one['ret'])
-  if (call === null) return wrong('call', 'a whole number from 0')
+  if (f === 'write' && item['arg'] === undefined) return failField('arg', 'the value written, null for a delete')
+  const call = parseTimestamp(item['call'])
+  const ret = parseTimestamp(item['ret'])
+  if (call === null) return failField('call', 'a whole number from 0')
   if (status === 'info') {
-    if (one['ret'] !== null) return wrong('ret', 'null, since its status is info')
+    if (item['ret'] !== null) return failField('ret', 'null, since its status is info')
   } else {
-    if (ret === null) return wrong('ret', `a whole number, since its status is ${status}`)
-    if (ret < call) return wrong('ret', `no earlier than its call at ${call}`)
+    if (ret === null) return failField('ret', `a whole number, since its status is ${status}`)
+    if (ret < call) return failField('ret', `no earlier than its call at ${call}`)
   }
   const msOf = (name: string): number => {
-    const ns = Number(digitsOf(one[name]) ?? NaN)
-    return Number.isFinite(ns) ? Math.floor(ns / 1e6) : wrong(name, 'a number of ns')
+    const ns = Number(digitsOf(item[name]) ?? NaN)
+    return Number.isFinite(ns) ? Math.floor(ns / 1e6) : failField(name, 'a number of ns')
   }
   const retMs = retTime === null ? null : msOf('retTime')
   const times = callTime === undefined ? {} : { atMs: [msOf('callTime'), retMs] as const }
   // In the key-value model a deleted key holds the empty string, like a key that was never written.
-  const value = f === 'put' && one['arg'] === null ? '' : arg
-  return { operation: { id, client, f, key, arg: value, status, result, ...times }, call, ret, at }
+  const value = f === 'put' && item['arg'] === null ? '' : arg
+  return { operation: { id, client, f, key, arg: value, status, result, ...times }, call, ret, offset }
 }

@@ -10,22 +10,22 @@
 
 import type { History } from '../history.ts'
 import { duplicateNotes } from './fit.ts'
-import type { Parsed, ReadOptions } from './fit.ts'
-import { historyOfJson } from './history-json.ts'
-import { entriesOfEdn, entriesOfJson, entriesOfLines, isJepsenJson } from './jepsen/forms.ts'
-import { historyOfJepsen } from './jepsen/index.ts'
-import { readJson } from './json-text.ts'
-import { attempt, CONTROL, Lines, Scanner, Unreadable } from './text.ts'
+import type { ParsedHistory, ReadOptions } from './fit.ts'
+import { parseJsonHistory } from './history-json.ts'
+import { parseEdnEvents, parseJsonEvents, parseLogEvents, isJepsenJson } from './jepsen/forms.ts'
+import { parseJepsenHistory } from './jepsen/index.ts'
+import { parseJsonStrict } from './json-text.ts'
+import { tryParse, CONTROL_CHARS, LineIndex, Scanner, HistoryParseError } from './text.ts'
 
 export type { ReadOptions } from './fit.ts'
 
 /** The number of leading characters that are examined to detect a binary file. */
-const LOOKED_AT = 1_000
+const SNIFF_CHARS = 1_000
 /** The JSON members that hold timestamps. In nanoseconds these can exceed the precision of a double. */
-const TIMES: ReadonlySet<string> = new Set(['call', 'ret', 'callTime', 'retTime', 'time'])
+const TIMESTAMP_MEMBERS: ReadonlySet<string> = new Set(['call', 'ret', 'callTime', 'retTime', 'time'])
 
 /** A parsed history, or the first error with its 1-based line number. */
-export type ReadHistory =
+export type ReadHistoryResult =
   | {
       ok: true
       history: History
@@ -41,39 +41,41 @@ export type ReadHistory =
  * Parses a history in any supported format. Invalid input is returned as an error, not thrown. Takes linear time, apart
  * from sorting by invocation.
  */
-export function readHistory(text: string, options: ReadOptions): ReadHistory {
-  let lines: Lines | undefined
-  const lineAt = (at: number | null = null): number | null => (at === null ? null : (lines ??= new Lines(text)).of(at))
-  const parsed = attempt(() => parse(text, options))
-  if (parsed instanceof Unreadable) return { ok: false, line: lineAt(parsed.at), error: `${parsed.message}.` }
-  const { history, placed } = parsed
-  const places = new Map(placed.map(({ operation, at }) => [operation.id, at]))
+export function readHistory(text: string, options: ReadOptions): ReadHistoryResult {
+  let lines: LineIndex | undefined
+  const lineAt = (offset: number | null = null): number | null =>
+    offset === null ? null : (lines ??= new LineIndex(text)).lineAt(offset)
+  const parsed = tryParse(() => parse(text, options))
+  if (parsed instanceof HistoryParseError)
+    return { ok: false, line: lineAt(parsed.offset), error: `${parsed.message}.` }
+  const { history, located } = parsed
+  const offsets = new Map(located.map(({ operation, offset }) => [operation.id, offset]))
   const notes = [...duplicateNotes(parsed), ...parsed.notes].map(note =>
-    note.at === undefined ? note.text : `${note.text} First on line ${lineAt(note.at)}.`,
+    note.offset === undefined ? note.text : `${note.text} First on line ${lineAt(note.offset)}.`,
   )
-  if (placed.length === 0) notes.push('It holds no operation, so nothing in it can be wrong.')
-  return { ok: true, history, notes, lineOf: id => lineAt(places.get(id)) }
+  if (located.length === 0) notes.push('It holds no operation, so nothing in it can be wrong.')
+  return { ok: true, history, notes, lineOf: id => lineAt(offsets.get(id)) }
 }
 
 /** How JSON and EDN files begin. A log line may also begin with a bracket, but no map follows it. */
-const JSON_BEGINS = /^\s*(?:\{(?!\s*[:;#])|\[\s*\{\s*")/
-const EDN_BEGINS = /^\s*(?:[{(;]|#\S|\[\s*[{;#])/
+const JSON_START = /^\s*(?:\{(?!\s*[:;#])|\[\s*\{\s*")/
+const EDN_START = /^\s*(?:[{(;]|#\S|\[\s*[{;#])/
 
-function parse(text: string, options: ReadOptions): Parsed {
+function parse(text: string, options: ReadOptions): ParsedHistory {
   const from = text.search(/\S/)
-  if (from < 0) throw new Unreadable('expected a history, found nothing', null)
-  if (CONTROL.test(text.slice(0, LOOKED_AT)) || text.slice(0, LOOKED_AT).includes('\ufffd'))
-    throw new Unreadable('expected a history in UTF-8, found what is no text', null)
-  if (JSON_BEGINS.test(text)) {
-    const json = readJson(text, TIMES, isJepsenJson)
-    const entries = entriesOfJson(json)
-    return entries === null ? historyOfJson(json, options) : historyOfJepsen(entries, options)
+  if (from < 0) throw new HistoryParseError('expected a history, found nothing', null)
+  if (CONTROL_CHARS.test(text.slice(0, SNIFF_CHARS)) || text.slice(0, SNIFF_CHARS).includes('\ufffd'))
+    throw new HistoryParseError('expected a history in UTF-8, found what is no text', null)
+  if (JSON_START.test(text)) {
+    const json = parseJsonStrict(text, TIMESTAMP_MEMBERS, isJepsenJson)
+    const entries = parseJsonEvents(json)
+    return entries === null ? parseJsonHistory(json, options) : parseJepsenHistory(entries, options)
   }
-  const printed = EDN_BEGINS.test(text) ? null : entriesOfLines(text)
-  if (printed === null && !'{[(;#'.includes(text.charAt(from)))
-    new Scanner(text).expected(
+  const lineEntries = EDN_START.test(text) ? null : parseLogEvents(text)
+  if (lineEntries === null && !'{[(;#'.includes(text.charAt(from)))
+    new Scanner(text).failExpected(
       "{, [ or (, with which JSON and Jepsen's history.edn begin, or lines as in its history.txt",
       from,
     )
-  return historyOfJepsen(printed ?? entriesOfEdn(text), options)
+  return parseJepsenHistory(lineEntries ?? parseEdnEvents(text), options)
 }

@@ -2,21 +2,21 @@
  * A parse error. The message says what was expected and what was found. `offset` is the character offset, or null if
  * the error concerns the whole input.
  */
-export class Unreadable extends Error {
+export class HistoryParseError extends Error {
   override name = 'Unreadable'
-  readonly at: number | null
-  constructor(message: string, at: number | null) {
+  readonly offset: number | null
+  constructor(message: string, offset: number | null) {
     super(message)
-    this.at = at
+    this.offset = offset
   }
 }
 
 /** Calls `read` and returns its result, or the `HistoryParseError` that it throws. Other errors propagate. */
-export function attempt<T>(read: () => T): T | Unreadable {
+export function tryParse<T>(read: () => T): T | HistoryParseError {
   try {
     return read()
   } catch (error) {
-    if (error instanceof Unreadable) return error
+    if (error instanceof HistoryParseError) return error
     throw error
   }
 }
@@ -30,7 +30,7 @@ const QUOTED_MAX = 40
  * Truncates input for an error message, and replaces control and formatting characters (such as bidirectional
  * overrides) with `?`.
  */
-export function quoted(text: string): string {
+export function quoteInput(text: string): string {
   const plain = text.slice(0, QUOTED_MAX).replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Cs}]+/gu, '?')
   return text.length > QUOTED_MAX ? `${plain}...` : plain
 }
@@ -38,46 +38,46 @@ export function quoted(text: string): string {
 /**
  * Control characters below U+0020, except whitespace. They indicate a binary file, and JSON forbids them in strings.
  */
-export const CONTROL = /(?![\u007f-\u009f\t\n\r\f\v])\p{Cc}/u
+export const CONTROL_CHARS = /(?![\u007f-\u009f\t\n\r\f\v])\p{Cc}/u
 
 /** A cursor over the input, shared by the JSON and EDN parsers. */
 export class Scanner {
   readonly text: string
-  at = 0
+  offset = 0
   constructor(text: string) {
     this.text = text
   }
 
   /** Returns the next character without consuming it, or an empty string at the end. */
   peek(): string {
-    return this.text.charAt(this.at)
+    return this.text.charAt(this.offset)
   }
 
   /** Returns whether the next character is a closing bracket. */
-  closes(): boolean {
+  atClosingBracket(): boolean {
     return this.peek() !== '' && ')]}'.includes(this.peek())
   }
 
   /** Consumes and returns the match at the cursor, or returns an empty string. `pattern` must be sticky. */
   take(pattern: RegExp): string {
-    pattern.lastIndex = this.at
-    const [found = ''] = pattern.exec(this.text) ?? []
-    this.at += found.length
-    return found
+    pattern.lastIndex = this.offset
+    const [match = ''] = pattern.exec(this.text) ?? []
+    this.offset += match.length
+    return match
   }
 
   /** Consumes the next character if it equals `character`, and returns whether it did. */
   skip(character: string): boolean {
     if (this.peek() !== character) return false
-    this.at++
+    this.offset++
     return true
   }
 
   /** Throws `HistoryParseError`, naming what was expected and the token found at offset `offset`. */
-  expected(what: string, at = this.at): never {
-    this.at = at
-    const found = this.take(/[^\s,;"()[\]{}]+|[^]/uy)
-    throw new Unreadable(`expected ${what}, found ${found === '' ? 'the end' : quoted(found)}`, at)
+  failExpected(what: string, offset = this.offset): never {
+    this.offset = offset
+    const match = this.take(/[^\s,;"()[\]{}]+|[^]/uy)
+    throw new HistoryParseError(`expected ${what}, found ${match === '' ? 'the end' : quoteInput(match)}`, offset)
   }
 
   /**
@@ -85,37 +85,38 @@ export class Scanner {
    * Runs without escapes are consumed in one step, because untrusted input may contain megabytes of them.
    */
   string(escape: () => string): string {
-    const from = this.at++
+    const from = this.offset++
     let value = ''
     for (;;) {
       value += this.take(/[^"\\]+/y)
       if (this.skip('"')) return value
       if (this.skip('\\')) value += escape()
-      else throw new Unreadable('expected the closing quote of this text, found the end', from)
+      else throw new HistoryParseError('expected the closing quote of this text, found the end', from)
     }
   }
 
   /** Parses the four hexadecimal digits after `\u`. */
   codeUnit(): string {
     const digits = this.take(/[0-9a-fA-F]{4}/y)
-    if (digits === '') this.expected('four hexadecimal digits after \\u')
+    if (digits === '') this.failExpected('four hexadecimal digits after \\u')
     return String.fromCharCode(Number.parseInt(digits, 16))
   }
 }
 
 /** Maps character offsets to line numbers, for errors and witnesses. A lookup takes logarithmic time. */
-export class Lines {
+export class LineIndex {
   private readonly starts: number[] = [0]
   constructor(text: string) {
-    for (let at = text.indexOf('\n'); at >= 0; at = text.indexOf('\n', at + 1)) this.starts.push(at + 1)
+    for (let offset = text.indexOf('\n'); offset >= 0; offset = text.indexOf('\n', offset + 1))
+      this.starts.push(offset + 1)
   }
   /** Returns the 1-based number of the line that contains offset `offset`. */
-  of(at: number): number {
+  lineAt(offset: number): number {
     let low = 0
     let high = this.starts.length
     while (high - low > 1) {
       const middle = (low + high) >>> 1
-      if ((this.starts[middle] as number) <= at) low = middle
+      if ((this.starts[middle] as number) <= offset) low = middle
       else high = middle
     }
     return low + 1

@@ -1,15 +1,15 @@
 import type { Json } from '../../sim/model/json.ts'
-import { literalText } from '../json.ts'
-import { Unreadable } from './text.ts'
+import { ednLiteralText } from '../json.ts'
+import { HistoryParseError } from './text.ts'
 
 /** The operation names that Jepsen's workloads use for transactions. */
-const NAMES: readonly unknown[] = ['txn', 'transfer']
+const TRANSACTION_NAMES: readonly unknown[] = ['txn', 'transfer']
 const STEP = /^:?(?:r|w|append)$/
 
 function isStep(step: Json): boolean {
   if (!Array.isArray(step) || step.length !== 3) return false
   const [f] = step as readonly Json[]
-  return STEP.test(typeof f === 'string' ? f : (literalText(f) ?? ''))
+  return STEP.test(typeof f === 'string' ? f : (ednLiteralText(f) ?? ''))
 }
 
 /**
@@ -17,10 +17,10 @@ function isStep(step: Json): boolean {
  * [:w :y 1]]`, which Elle accepts under any name or none. Treating that as a register value would give a meaningless
  * verdict.
  */
-export function refuseTransaction(f: Json | undefined, value: Json | undefined, at: number | null): void {
-  if (NAMES.includes(f) || (Array.isArray(value) && value.length > 0 && value.every(isStep)))
-    throw new Unreadable(
+export function assertNotTransaction(f: Json | undefined, value: Json | undefined, offset: number | null): void {
+  if (TRANSACTION_NAMES.includes(f) || (Array.isArray(value) && value.length > 0 && value.every(isStep)))
+    throw new HistoryParseError(
       'expected operations on one object each, found a transaction. Transactions are not judged yet. Elle reads them (github.com/jepsen-io/elle), and so does elle-cli (github.com/ligurio/elle-cli)',
-      at,
+      offset,
     )
 }

@@ -7,7 +7,7 @@ const INT32S_MAX = 1 << 26
  * The set of configurations that a search has visited: an open-addressing hash set of fixed-width rows. Rows are
  * compared in full, so a hash collision cannot cause a wrong verdict.
  */
-export class Configurations {
+export class ConfigurationSet {
   private readonly width: number
   private rows: Int32Array
   private count = 0
@@ -21,11 +21,11 @@ export class Configurations {
   /**
    * Adds a copy of `row`. Returns `known` if an equal row is present, `full` at the memory limit, and otherwise `new`.
    */
-  meet(row: Int32Array): 'new' | 'known' | 'full' {
+  visit(row: Int32Array): 'new' | 'known' | 'full' {
     const { width } = this
     let slot = this.slotOf(row, 0)
-    for (let met = this.slots[slot]!; met !== 0; met = this.slots[slot]!) {
-      if (this.isAt((met - 1) * width, row)) return 'known'
+    for (let entry = this.slots[slot]!; entry !== 0; entry = this.slots[slot]!) {
+      if (this.matchesRow((entry - 1) * width, row)) return 'known'
       slot = (slot + 1) & (this.slots.length - 1)
     }
     const start = this.count * width
@@ -41,14 +41,14 @@ export class Configurations {
     return 'new'
   }
 
-  private isAt(start: number, row: Int32Array): boolean {
-    for (let at = 0; at < this.width; at++) if (this.rows[start + at] !== row[at]) return false
+  private matchesRow(start: number, row: Int32Array): boolean {
+    for (let index = 0; index < this.width; index++) if (this.rows[start + index] !== row[index]) return false
     return true
   }
 
   private slotOf(cells: Int32Array, start: number): number {
     let hash = 0
-    for (let at = start; at < start + this.width; at++) hash = mix(hash, cells[at]!)
+    for (let index = start; index < start + this.width; index++) hash = mix(hash, cells[index]!)
     return finalizeHash(hash) & (this.slots.length - 1)
   }
 

@@ -5,13 +5,13 @@ import type { Model } from '../model.ts'
  * A history prepared for the sequential consistency search. Clients, partitions (independent objects) and kinds of
  * operation are numbered from 0.
  */
-export interface Plan {
+export interface SearchPlan {
   /** One representative of each kind. Operations are of the same kind if they have the same `f`, `arg` and `result`. */
   kinds: readonly Operation[]
   /** The number of partitions. */
   partitions: number
   /** The completed operations of each client, in program order. */
-  clients: readonly (readonly Planned[])[]
+  clients: readonly (readonly PlannedOperation[])[]
   /**
    * The indeterminate (`info`) operations, grouped by kind and partition. The members of a group are interchangeable,
    * so the search only counts how many have taken effect.
@@ -19,10 +19,10 @@ export interface Plan {
   groups: readonly Group[]
 }
 
-export interface Planned {
+export interface PlannedOperation {
   kind: number
   partition: number
-  pure: boolean
+  readOnly: boolean
   ret: number
   operation: Operation
 }
@@ -31,11 +31,11 @@ export interface Planned {
 interface Group {
   kind: number
   partition: number
-  after: readonly { client: number; answers: number }[]
+  after: readonly { client: number; completedCount: number }[]
 }
 
 /** Builds the search plan from operations in any order. Omits failed operations and indeterminate read-only ones. */
-export function planOf(model: Model, operations: readonly Operation[]): Plan {
+export function buildPlan(model: Model, operations: readonly Operation[]): SearchPlan {
   const kinds: Operation[] = []
   const kindNumbers = new Map<string, number>()
   const partitionNumbers = new Map<string, number>()
@@ -53,22 +53,25 @@ export function planOf(model: Model, operations: readonly Operation[]): Plan {
     if (kind === kinds.length) kinds.push(operation)
     return kind
   }
-  const clients: Planned[][] = []
-  const groups = new Map<string, { kind: number; partition: number; after: { client: number; answers: number }[] }>()
+  const clients: PlannedOperation[][] = []
+  const groups = new Map<
+    string,
+    { kind: number; partition: number; after: { client: number; completedCount: number }[] }
+  >()
   for (const operation of operations.toSorted((a, b) => a.call - b.call)) {
-    const pure = model.pure(operation)
-    if (operation.status === 'fail' || (operation.status === 'info' && pure)) continue
+    const readOnly = model.isReadOnly(operation)
+    if (operation.status === 'fail' || (operation.status === 'info' && readOnly)) continue
     const client = numberIn(clientNumbers, operation.client)
     const kind = kindOf(operation)
     const partition = numberIn(partitionNumbers, model.partition(operation))
-    const own = (clients[client] ??= [])
-    if (operation.status === 'ok') own.push({ kind, partition, pure, ret: operation.ret!, operation })
+    const clientOps = (clients[client] ??= [])
+    if (operation.status === 'ok') clientOps.push({ kind, partition, readOnly, ret: operation.ret!, operation })
     else {
       const name = `${kind} ${partition}`
       const group = groups.get(name)
-      const place = { client, answers: own.length }
-      if (group === undefined) groups.set(name, { kind, partition, after: [place] })
-      else group.after.push(place)
+      const origin = { client, completedCount: clientOps.length }
+      if (group === undefined) groups.set(name, { kind, partition, after: [origin] })
+      else group.after.push(origin)
     }
   }
   return { kinds, partitions: partitionNumbers.size, clients, groups: [...groups.values()] }

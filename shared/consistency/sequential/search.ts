@@ -1,13 +1,13 @@
 import type { Operation } from '../history.ts'
-import { IMPOSSIBLE, States } from '../linearizable/states.ts'
+import { IMPOSSIBLE, StateTable } from '../linearizable/states.ts'
 import type { Outcome } from '../linearizable/search.ts'
 import type { Model } from '../model.ts'
-import type { Meter } from '../verdict.ts'
-import { Configurations } from './configurations.ts'
-import { firstFrom, growing, hopesOf, mayBecome } from './hopes.ts'
-import type { Hope, Hopes } from './hopes.ts'
-import { planOf } from './plan.ts'
-import type { Plan, Planned } from './plan.ts'
+import type { StepMeter } from '../verdict.ts'
+import { ConfigurationSet } from './configurations.ts'
+import { firstFrom, partitionsWithAppends, buildLookahead, mayBecome } from './hopes.ts'
+import type { ExpectedRead, LookaheadTables } from './hopes.ts'
+import { buildPlan } from './plan.ts'
+import type { SearchPlan, PlannedOperation } from './plan.ts'
 
 /**
  * Checks whether one total order of all operations, across all partitions, explains every result and respects each
@@ -19,15 +19,15 @@ import type { Plan, Planned } from './plan.ts'
  * Korach, "Testing shared memories", 1997). Operations are tried in order of response, so a history that is
  * linearizable, or nearly so, is accepted quickly.
  */
-export function isSequential(model: Model, operations: readonly Operation[], meter: Meter): Outcome {
-  return new Search(model, planOf(model, operations), meter).run()
+export function isSequentiallyConsistent(model: Model, operations: readonly Operation[], meter: StepMeter): Outcome {
+  return new Search(model, buildPlan(model, operations), meter).run()
 }
 
 /**
  * The undo record of one step. `choice` is the index of a client or, after all clients, of a group of indeterminate
  * operations. `before` is the previous state of the partition.
  */
-interface Taken {
+interface UndoRecord {
   choice: number
   partition: number
   before: number
@@ -38,18 +38,18 @@ interface Taken {
  * client of each read-only operation applied on arrival, and `choices` from index `next` on remain to be tried.
  */
 interface Frame {
-  led: Taken | null
-  still: readonly number[]
+  incoming: UndoRecord | null
+  readOnlyClients: readonly number[]
   choices: readonly number[]
   next: number
   /**
    * The step that led here, if it is an indeterminate operation that has not yet affected another operation (rule 2).
    */
-  owes: Taken | null
+  obligation: UndoRecord | null
 }
 
-const placeOfHope = ({ place }: Hope): number => place
-const itself = (place: number): number => place
+const positionOfRead = ({ position }: ExpectedRead): number => position
+const identity = (position: number): number => position
 
 /**
  * Depth-first search over configurations. A configuration consists of each client's progress, the number of
@@ -80,38 +80,38 @@ const itself = (place: number): number => place
  * case contradicts the choice of R.
  */
 class Search {
-  private readonly plan: Plan
-  private readonly meter: Meter
-  private readonly states: States
-  private readonly met: Configurations
+  private readonly plan: SearchPlan
+  private readonly meter: StepMeter
+  private readonly states: StateTable
+  private readonly visited: ConfigurationSet
   /** The current configuration: one word for each client, then each group, then each partition. */
   private readonly row: Int32Array
-  private readonly hopes: Hopes
-  private readonly grows: readonly boolean[]
+  private readonly lookahead: LookaheadTables
+  private readonly hasAppends: readonly boolean[]
   private readonly firstGroup: number
   private readonly firstState: number
-  private left: number
+  private remaining: number
   /** The budget cost of one choice, which reads every word of the configuration. */
-  private readonly stepsEach: number
+  private readonly stepsPerChoice: number
 
-  constructor(model: Model, plan: Plan, meter: Meter) {
+  constructor(model: Model, plan: SearchPlan, meter: StepMeter) {
     this.plan = plan
     this.meter = meter
-    this.hopes = hopesOf(plan)
-    this.grows = growing(plan)
-    this.states = new States(model, plan.kinds)
+    this.lookahead = buildLookahead(plan)
+    this.hasAppends = partitionsWithAppends(plan)
+    this.states = new StateTable(model, plan.kinds)
     this.firstGroup = plan.clients.length
     this.firstState = this.firstGroup + plan.groups.length
     this.row = new Int32Array(this.firstState + plan.partitions)
     this.row.fill(this.states.numberOf(model.init), this.firstState)
-    this.met = new Configurations(this.row.length)
-    this.stepsEach = 1 + (this.row.length >> 3)
-    this.left = plan.clients.reduce((sum, own) => sum + own.length, 0)
+    this.visited = new ConfigurationSet(this.row.length)
+    this.stepsPerChoice = 1 + (this.row.length >> 3)
+    this.remaining = plan.clients.reduce((sum, clientOps) => sum + clientOps.length, 0)
   }
 
   run(): Outcome {
-    const first = this.arrive(null)
-    if (this.left === 0) return 'fine'
+    const first = this.enter(null)
+    if (this.remaining === 0) return 'fine'
     const frames = [first]
     for (let frame = frames.at(-1); frame !== undefined; frame = frames.at(-1)) {
       const choice = frame.choices[frame.next++]
@@ -120,20 +120,20 @@ class Search {
         frames.pop()
         continue
       }
-      if (!this.meter.take(this.stepsEach)) return 'unknown'
-      const taken = this.take(choice, frame.owes)
+      if (!this.meter.consume(this.stepsPerChoice)) return 'unknown'
+      const taken = this.take(choice, frame.obligation)
       if (taken === null) continue
-      const then = this.arrive(taken)
-      if (this.left === 0) return 'fine'
-      const met = this.met.meet(this.row)
+      const nextFrame = this.enter(taken)
+      if (this.remaining === 0) return 'fine'
+      const met = this.visited.visit(this.row)
       if (met === 'full') return 'unknown'
-      if (met === 'new') frames.push(then)
-      else this.leave(then)
+      if (met === 'new') frames.push(nextFrame)
+      else this.leave(nextFrame)
     }
     return 'violated'
   }
 
-  private nextOf(client: number): Planned | undefined {
+  private nextOf(client: number): PlannedOperation | undefined {
     return this.plan.clients[client]![this.row[client]!]
   }
 
@@ -141,65 +141,74 @@ class Search {
    * Applies a choice. Returns its undo record, or null if the step is illegal or pruned. `obligation` is the preceding
    * indeterminate operation, which must affect this one (rule 2).
    */
-  private take(choice: number, owes: Taken | null): Taken | null {
+  private take(choice: number, obligation: UndoRecord | null): UndoRecord | null {
     const operation = choice < this.firstGroup ? this.nextOf(choice)! : this.plan.groups[choice - this.firstGroup]!
     const { kind, partition } = operation
-    const at = this.firstState + partition
-    const before = this.row[at]!
+    const index = this.firstState + partition
+    const before = this.row[index]!
     const after = this.states.after(before, kind)
     if (after === IMPOSSIBLE) return null
-    if (owes !== null && (owes.partition !== partition || this.states.after(owes.before, kind) === after)) return null
+    if (
+      obligation !== null &&
+      (obligation.partition !== partition || this.states.after(obligation.before, kind) === after)
+    )
+      return null
     if (choice >= this.firstGroup && after === before) return null
-    this.row[at] = after
+    this.row[index] = after
     this.row[choice]!++
-    if (after !== before && this.isHopeless(partition, after)) {
-      this.row[at] = before
+    if (after !== before && this.hasUnsatisfiableRead(partition, after)) {
+      this.row[index] = before
       this.row[choice]!--
       return null
     }
-    if (choice < this.firstGroup) this.left--
+    if (choice < this.firstGroup) this.remaining--
     return { choice, partition, before }
   }
 
   /** Returns whether some client's next read of the partition can no longer be satisfied (rule 4). */
-  private isHopeless(partition: number, state: number): boolean {
-    const held = this.states.at(state)
-    const grows = this.grows[partition]!
+  private hasUnsatisfiableRead(partition: number, state: number): boolean {
+    const value = this.states.at(state)
+    const hasAppends = this.hasAppends[partition]!
     return (
-      this.hopes[partition]?.some(({ client, reads }) => {
-        const next = firstFrom(reads, placeOfHope, this.row[client]!)
+      this.lookahead[partition]?.some(({ client, reads }) => {
+        const next = firstFrom(reads, positionOfRead, this.row[client]!)
         return (
           next !== undefined &&
-          !mayBecome(held, next.result, grows) &&
+          !mayBecome(value, next.result, hasAppends) &&
           // A write by the same client counts only if it precedes the read.
-          !next.makers.answered.some(maker => {
+          !next.producers.completed.some(producer => {
             const still =
-              maker.client === client ? firstFrom(maker.places, itself, this.row[client]!) : maker.places.at(-1)
+              producer.client === client
+                ? firstFrom(producer.positions, identity, this.row[client]!)
+                : producer.positions.at(-1)
             return (
-              still !== undefined && (maker.client === client ? still < next.place : still >= this.row[maker.client]!)
+              still !== undefined &&
+              (producer.client === client ? still < next.position : still >= this.row[producer.client]!)
             )
           }) &&
-          !next.makers.groups.some(group => this.plan.groups[group]!.after.length > this.row[this.firstGroup + group]!)
+          !next.producers.groups.some(
+            group => this.plan.groups[group]!.after.length > this.row[this.firstGroup + group]!,
+          )
         )
       }) ?? false
     )
   }
 
   /** Applies all legal read-only operations (rule 1) and returns the frame for the resulting configuration. */
-  private arrive(led: Taken | null): Frame {
-    const still: number[] = []
-    let owes = led !== null && led.choice >= this.firstGroup ? led : null
+  private enter(incoming: UndoRecord | null): Frame {
+    const readOnlyClients: number[] = []
+    let obligation = incoming !== null && incoming.choice >= this.firstGroup ? incoming : null
     for (let client = 0; client < this.firstGroup; client++) {
-      for (let one = this.nextOf(client); one?.pure === true; one = this.nextOf(client)) {
-        if (this.states.after(this.row[this.firstState + one.partition]!, one.kind) === IMPOSSIBLE) break
+      for (let op = this.nextOf(client); op?.readOnly === true; op = this.nextOf(client)) {
+        if (this.states.after(this.row[this.firstState + op.partition]!, op.kind) === IMPOSSIBLE) break
         // The indeterminate operation enabled this read; otherwise rule 1 would have applied the read earlier.
-        if (one.partition === owes?.partition) owes = null
+        if (op.partition === obligation?.partition) obligation = null
         this.row[client]!++
-        this.left--
-        still.push(client)
+        this.remaining--
+        readOnlyClients.push(client)
       }
     }
-    return { led, still, choices: this.choices(), next: 0, owes }
+    return { incoming, readOnlyClients, choices: this.choices(), next: 0, obligation }
   }
 
   /**
@@ -210,20 +219,20 @@ class Search {
     const clients: number[] = []
     for (let client = 0; client < this.firstGroup; client++) if (this.nextOf(client) !== undefined) clients.push(client)
     clients.sort((a, b) => this.nextOf(a)!.ret - this.nextOf(b)!.ret)
-    for (const [at, { after }] of this.plan.groups.entries()) {
-      let may = 0
-      for (const { client, answers } of after) if (this.row[client]! >= answers) may++
-      if (may > this.row[this.firstGroup + at]!) clients.push(this.firstGroup + at)
+    for (const [index, { after }] of this.plan.groups.entries()) {
+      let availableCount = 0
+      for (const { client, completedCount } of after) if (this.row[client]! >= completedCount) availableCount++
+      if (availableCount > this.row[this.firstGroup + index]!) clients.push(this.firstGroup + index)
     }
     return clients
   }
 
-  private leave({ led, still }: Frame): void {
-    for (const client of still) this.row[client]!--
-    this.left += still.length
-    if (led === null) return
-    this.row[led.choice]!--
-    if (led.choice < this.firstGroup) this.left++
-    this.row[this.firstState + led.partition] = led.before
+  private leave({ incoming, readOnlyClients }: Frame): void {
+    for (const client of readOnlyClients) this.row[client]!--
+    this.remaining += readOnlyClients.length
+    if (incoming === null) return
+    this.row[incoming.choice]!--
+    if (incoming.choice < this.firstGroup) this.remaining++
+    this.row[this.firstState + incoming.partition] = incoming.before
   }
 }

@@ -1,22 +1,22 @@
 import type { Json } from '../../sim/model/json.ts'
-import { grouped } from '../grouped.ts'
+import { groupBy } from '../grouped.ts'
 import type { Operation } from '../history.ts'
 import { assignReads, certainReads, likelyReads } from '../reads-from.ts'
 import type { ReadsFrom } from '../reads-from.ts'
-import { isRead, registersOf } from '../registers.ts'
-import type { Registers } from '../registers.ts'
-import { Meter } from '../verdict.ts'
-import { allEdges, fewEdges, hasCircle, shortestCircle, withoutGates } from './edges.ts'
+import { isRead, buildRegisterHistory } from '../registers.ts'
+import type { RegisterHistory } from '../registers.ts'
+import { StepMeter } from '../verdict.ts'
+import { allEdges, sparseEdges, hasCycle, shortestCycle, withoutGates } from './edges.ts'
 import type { Guarantee, Sessions, VersionEdge } from './edges.ts'
 
 /** Step budget for listing all edges, and again for finding a short cycle, once a cycle is known to exist. */
-const STEPS_CIRCLE = 500_000
+const CYCLE_STEPS_MAX = 500_000
 
 /**
  * A violation on one object: a read of a value that was never written, a cycle of versions, or `no-assignment` if
  * values repeat and every possible reads-from relation has a cycle.
  */
-export type SessionBreak =
+export type SessionViolation =
   | { kind: 'thin-air'; read: number }
   | { kind: 'circle'; edges: readonly VersionEdge[] }
   | { kind: 'no-assignment' }
@@ -24,7 +24,7 @@ export type SessionBreak =
 export type SessionVerdict =
   | { verdict: 'fine' }
   | { verdict: 'unknown' }
-  | { verdict: 'violated'; registers: Registers; found: SessionBreak }
+  | { verdict: 'violated'; registers: RegisterHistory; violation: SessionViolation }
 
 /**
  * Checks whether some order of one object's versions, starting with the initial one, satisfies the chosen session
@@ -35,34 +35,36 @@ export function decideSessions(
   operations: readonly Operation[],
   init: Json,
   chosen: ReadonlySet<Guarantee>,
-  meter: Meter,
+  meter: StepMeter,
 ): SessionVerdict {
-  const registers = registersOf({ operations, model: { type: 'register', init } })
-  const thin = registers.sources.findIndex((from, at) => from.length === 0 && isRead(registers.operations[at]!))
-  if (thin >= 0) return { verdict: 'violated', registers, found: { kind: 'thin-air', read: thin } }
+  const registers = buildRegisterHistory({ operations, model: { type: 'register', init } })
+  const thinAirRead = registers.sources.findIndex(
+    (from, index) => from.length === 0 && isRead(registers.operations[index]!),
+  )
+  if (thinAirRead >= 0) return { verdict: 'violated', registers, violation: { kind: 'thin-air', read: thinAirRead } }
   const sessions: Sessions = {
     registers,
-    each: [...grouped(registers.operations.keys(), at => registers.operations[at]!.client).values()],
+    perClient: [...groupBy(registers.operations.keys(), index => registers.operations[index]!.client).values()],
   }
-  const breaks = (readsFrom: ReadsFrom): boolean => {
-    const edges = fewEdges(sessions, readsFrom, chosen, meter)
-    return meter.take(edges.length) && hasCircle(edges)
+  const violates = (readsFrom: ReadsFrom): boolean => {
+    const edges = sparseEdges(sessions, readsFrom, chosen, meter)
+    return meter.consume(edges.length) && hasCycle(edges)
   }
-  const likely = breaks(likelyReads(registers))
+  const isLikelyViolated = violates(likelyReads(registers))
   if (!meter.step()) return { verdict: 'unknown' }
-  if (!likely) return { verdict: 'fine' }
+  if (!isLikelyViolated) return { verdict: 'fine' }
   const certain = certainReads(registers)
-  if (breaks(certain)) {
-    const own = (): Meter => new Meter({ steps: STEPS_CIRCLE })
+  if (violates(certain)) {
+    const freshMeter = (): StepMeter => new StepMeter({ steps: CYCLE_STEPS_MAX })
     const edges =
-      shortestCircle(allEdges(sessions, certain, chosen, own()), own()) ??
+      shortestCycle(allEdges(sessions, certain, chosen, freshMeter()), freshMeter()) ??
       withoutGates(
         sessions,
-        shortestCircle(fewEdges(sessions, certain, chosen, new Meter({ steps: Infinity })), own())!,
+        shortestCycle(sparseEdges(sessions, certain, chosen, new StepMeter({ steps: Infinity })), freshMeter())!,
       )
-    return { verdict: 'violated', registers, found: { kind: 'circle', edges } }
+    return { verdict: 'violated', registers, violation: { kind: 'circle', edges } }
   }
-  const open = [...registers.sources.keys()].filter(at => registers.sources[at]!.length > 1)
-  const verdict = assignReads(registers, open, certain, breaks, meter)
-  return verdict === 'violated' ? { verdict, registers, found: { kind: 'no-assignment' } } : { verdict }
+  const ambiguousReads = [...registers.sources.keys()].filter(index => registers.sources[index]!.length > 1)
+  const verdict = assignReads(registers, ambiguousReads, certain, violates, meter)
+  return verdict === 'violated' ? { verdict, registers, violation: { kind: 'no-assignment' } } : { verdict }
 }

@@ -2,11 +2,11 @@
 // that created it, or `INITIAL`. Two operations in the same session add an edge between their versions if a chosen
 // guarantee applies to them. The guarantees hold if the graph is acyclic and no edge leads to the initial version.
 
-import { grouped } from '../grouped.ts'
-import { INITIAL, OPEN, isRead } from '../registers.ts'
-import type { Registers } from '../registers.ts'
+import { groupBy } from '../grouped.ts'
+import { INITIAL, UNASSIGNED, isRead } from '../registers.ts'
+import type { RegisterHistory } from '../registers.ts'
 import type { ReadsFrom } from '../reads-from.ts'
-import type { Meter } from '../verdict.ts'
+import type { StepMeter } from '../verdict.ts'
 
 /** The four guarantees of Terry et al., "Session guarantees for weakly consistent replicated data" (1994). */
 export const GUARANTEES = ['read-your-writes', 'monotonic-reads', 'monotonic-writes', 'writes-follow-reads'] as const
@@ -32,8 +32,8 @@ const guaranteeOf = (first: boolean, second: boolean): Guarantee =>
  * writes, which follow the client's earlier completed accesses but precede nothing.
  */
 export interface Sessions {
-  registers: Registers
-  each: readonly (readonly number[])[]
+  registers: RegisterHistory
+  perClient: readonly (readonly number[])[]
 }
 
 /**
@@ -41,22 +41,22 @@ export interface Sessions {
  * result is incomplete if the budget runs out.
  */
 export function allEdges(
-  { registers: { operations }, each }: Sessions,
+  { registers: { operations }, perClient }: Sessions,
   readsFrom: ReadsFrom,
   chosen: ReadonlySet<Guarantee>,
-  meter: Meter,
+  meter: StepMeter,
 ): VersionEdge[] {
   const edges: VersionEdge[] = []
-  for (const session of each) {
+  for (const session of perClient) {
     const added = new Map<number, Set<number>>()
-    session.forEach((second, place) => {
+    session.forEach((second, position) => {
       const to = versionOf(operations, readsFrom, second)
-      if (to === OPEN) return
-      for (const first of session.slice(0, place)) {
+      if (to === UNASSIGNED) return
+      for (const first of session.slice(0, position)) {
         if (!meter.step()) return
         const from = versionOf(operations, readsFrom, first)
         const guarantee = guaranteeOf(isRead(operations[first]!), isRead(operations[second]!))
-        if (from === OPEN || !chosen.has(guarantee) || operations[first]!.status !== 'ok') continue
+        if (from === UNASSIGNED || !chosen.has(guarantee) || operations[first]!.status !== 'ok') continue
         // Rereading a version adds no constraint. A write cannot precede itself, though: a client that reads a value
         // before writing it produces a self-loop.
         if ((from === to && isRead(operations[second]!)) || added.get(from)?.has(to) === true) continue
@@ -69,8 +69,8 @@ export function allEdges(
   return edges
 }
 
-const versionOf = (operations: Registers['operations'], readsFrom: ReadsFrom, at: number): number =>
-  isRead(operations[at]!) ? readsFrom[at]! : at
+const versionOf = (operations: RegisterHistory['operations'], readsFrom: ReadsFrom, access: number): number =>
+  isRead(operations[access]!) ? readsFrom[access]! : access
 
 /**
  * Returns a sparse edge set that has a cycle if and only if `allEdges` has one. Takes linear time, except when a client
@@ -80,11 +80,11 @@ const versionOf = (operations: Registers['operations'], readsFrom: ReadsFrom, at
  * ones. Otherwise a gate does: an auxiliary vertex, numbered from `registers.operations.length`, that follows all reads
  * (or writes) of the session so far.
  */
-export function fewEdges(
-  { registers: { operations }, each }: Sessions,
+export function sparseEdges(
+  { registers: { operations }, perClient }: Sessions,
   readsFrom: ReadsFrom,
   chosen: ReadonlySet<Guarantee>,
-  meter: Meter,
+  meter: StepMeter,
 ): VersionEdge[] {
   const edges: VersionEdge[] = []
   let gates = operations.length
@@ -97,55 +97,55 @@ export function fewEdges(
       second,
     })
   }
-  for (const session of each) {
-    let readGate = OPEN
-    let lastRead = OPEN
+  for (const session of perClient) {
+    let readGate = UNASSIGNED
+    let lastRead = UNASSIGNED
     const writes: number[] = []
-    const placeOf = new Map<number, number>()
+    const positionOf = new Map<number, number>()
     const gateAfter: number[] = []
-    for (const at of session) {
+    for (const access of session) {
       if (!meter.step()) return edges
-      if (isRead(operations[at]!)) {
-        const version = readsFrom[at]!
+      if (isRead(operations[access]!)) {
+        const version = readsFrom[access]!
         const lastWrite = writes.at(-1)
-        if (version === OPEN) continue
-        if (chosen.has('monotonic-reads') && lastRead !== OPEN && readsFrom[lastRead] !== version)
-          add(readsFrom[lastRead]!, version, lastRead, at)
+        if (version === UNASSIGNED) continue
+        if (chosen.has('monotonic-reads') && lastRead !== UNASSIGNED && readsFrom[lastRead] !== version)
+          add(readsFrom[lastRead]!, version, lastRead, access)
         if (chosen.has('read-your-writes') && lastWrite !== undefined) {
           // The latest write suffices if writes are already ordered, or if the initial value was read, which precedes
           // all writes.
           if (chosen.has('monotonic-writes') || version === INITIAL) {
-            if (lastWrite !== version) add(lastWrite, version, lastWrite, at)
+            if (lastWrite !== version) add(lastWrite, version, lastWrite, access)
           } else {
-            const own = placeOf.get(version)
-            const gate = own === undefined ? gateAfter.length - 1 : own - 1
-            if (gate >= 0) add(gateAfter[gate]!, version, writes[gate]!, at)
+            const ownPosition = positionOf.get(version)
+            const gate = ownPosition === undefined ? gateAfter.length - 1 : ownPosition - 1
+            if (gate >= 0) add(gateAfter[gate]!, version, writes[gate]!, access)
             for (
-              let later = own === undefined ? writes.length : own + 1;
+              let later = ownPosition === undefined ? writes.length : ownPosition + 1;
               later < writes.length && meter.step();
               later++
             )
-              add(writes[later]!, version, writes[later]!, at)
+              add(writes[later]!, version, writes[later]!, access)
           }
         }
         if (chosen.has('writes-follow-reads') && !chosen.has('monotonic-reads')) {
-          if (readGate !== OPEN) add(readGate, gates, lastRead, at)
+          if (readGate !== UNASSIGNED) add(readGate, gates, lastRead, access)
           readGate = gates++
-          add(version, readGate, at, at)
+          add(version, readGate, access, access)
         }
-        lastRead = at
+        lastRead = access
       } else {
         const lastWrite = writes.at(-1)
-        if (chosen.has('writes-follow-reads') && lastRead !== OPEN)
-          add(readGate === OPEN ? readsFrom[lastRead]! : readGate, at, lastRead, at)
-        if (chosen.has('monotonic-writes') && lastWrite !== undefined) add(lastWrite, at, lastWrite, at)
-        if (operations[at]!.status !== 'ok') continue
-        placeOf.set(at, writes.length)
-        writes.push(at)
+        if (chosen.has('writes-follow-reads') && lastRead !== UNASSIGNED)
+          add(readGate === UNASSIGNED ? readsFrom[lastRead]! : readGate, access, lastRead, access)
+        if (chosen.has('monotonic-writes') && lastWrite !== undefined) add(lastWrite, access, lastWrite, access)
+        if (operations[access]!.status !== 'ok') continue
+        positionOf.set(access, writes.length)
+        writes.push(access)
         if (!chosen.has('read-your-writes') || chosen.has('monotonic-writes')) continue
-        if (gateAfter.length > 0) add(gateAfter.at(-1)!, gates, at, at)
+        if (gateAfter.length > 0) add(gateAfter.at(-1)!, gates, access, access)
         gateAfter.push(gates)
-        add(at, gates++, at, at)
+        add(access, gates++, access, access)
       }
     }
   }
@@ -153,10 +153,10 @@ export function fewEdges(
 }
 
 /** Removes the auxiliary gate vertices from a cycle, merging each path through gates into one edge between versions. */
-export function withoutGates({ registers: { operations } }: Sessions, circle: readonly VersionEdge[]): VersionEdge[] {
-  const start = circle.findIndex(({ from }) => from < operations.length)
+export function withoutGates({ registers: { operations } }: Sessions, cycle: readonly VersionEdge[]): VersionEdge[] {
+  const start = cycle.findIndex(({ from }) => from < operations.length)
   const edges: VersionEdge[] = []
-  for (const edge of [...circle.slice(start), ...circle.slice(0, start)]) {
+  for (const edge of [...cycle.slice(start), ...cycle.slice(0, start)]) {
     const { to, second } = edge
     const last = edges.at(-1)
     if (edge.from < operations.length || last === undefined) edges.push(edge)
@@ -175,97 +175,98 @@ export function withoutGates({ registers: { operations } }: Sessions, circle: re
  * Returns the subgraph of versions that lie on a cycle or between two cycles, as outgoing edges by version. It is empty
  * if the graph is acyclic. Takes linear time.
  */
-function circling(edges: readonly VersionEdge[]): Map<number, VersionEdge[]> {
-  const out = grouped(edges, ({ from }) => from)
-  const into = grouped(edges, ({ to }) => to)
-  const gone = new Set<number>()
+function cyclicSubgraph(edges: readonly VersionEdge[]): Map<number, VersionEdge[]> {
+  const out = groupBy(edges, ({ from }) => from)
+  const into = groupBy(edges, ({ to }) => to)
+  const removed = new Set<number>()
   // Repeatedly remove vertices without predecessors, then those without successors: neither can be on a cycle.
   for (const [next, back, end] of [
     [out, into, 'to'],
     [into, out, 'from'],
   ] as const) {
-    const left = new Map(
-      [...back].map(([version, own]) => [
+    const degrees = new Map(
+      [...back].map(([version, versionEdges]) => [
         version,
-        own.filter(({ from, to }) => !gone.has(from) && !gone.has(to)).length,
+        versionEdges.filter(({ from, to }) => !removed.has(from) && !removed.has(to)).length,
       ]),
     )
     const free = [...new Set([...out.keys(), ...into.keys()])].filter(
-      version => !gone.has(version) && (left.get(version) ?? 0) === 0,
+      version => !removed.has(version) && (degrees.get(version) ?? 0) === 0,
     )
     for (let version = free.pop(); version !== undefined; version = free.pop()) {
-      gone.add(version)
+      removed.add(version)
       for (const edge of next.get(version) ?? []) {
-        if (gone.has(edge[end])) continue
-        const still = left.get(edge[end])! - 1
-        left.set(edge[end], still)
-        if (still === 0) free.push(edge[end])
+        if (removed.has(edge[end])) continue
+        const degree = degrees.get(edge[end])! - 1
+        degrees.set(edge[end], degree)
+        if (degree === 0) free.push(edge[end])
       }
     }
   }
-  return grouped(
-    edges.filter(({ from, to }) => !gone.has(from) && !gone.has(to)),
+  return groupBy(
+    edges.filter(({ from, to }) => !removed.has(from) && !removed.has(to)),
     ({ from }) => from,
   )
 }
 
-const alone = (edges: readonly VersionEdge[]): VersionEdge | undefined =>
+const findTrivialCycle = (edges: readonly VersionEdge[]): VersionEdge | undefined =>
   edges.find(({ from, to }) => to === INITIAL && from !== INITIAL) ?? edges.find(({ from, to }) => from === to)
 
 /**
  * Returns whether the edges contain a cycle. An edge to the initial version counts as one, because that version
  * precedes all others. Takes linear time.
  */
-export const hasCircle = (edges: readonly VersionEdge[]): boolean =>
-  alone(edges) !== undefined || circling(edges).size > 0
+export const hasCycle = (edges: readonly VersionEdge[]): boolean =>
+  findTrivialCycle(edges) !== undefined || cyclicSubgraph(edges).size > 0
 
 /** Returns the shortest cycle, or null if there is none. If the budget runs out, returns the shortest found so far. */
-export function shortestCircle(edges: readonly VersionEdge[], meter: Meter): VersionEdge[] | null {
-  const self = alone(edges)
+export function shortestCycle(edges: readonly VersionEdge[], meter: StepMeter): VersionEdge[] | null {
+  const self = findTrivialCycle(edges)
   if (self !== undefined) return [self]
-  const out = circling(edges)
+  const out = cyclicSubgraph(edges)
   const [first] = out.keys()
   if (first === undefined) return null
   // Every remaining version has an outgoing edge, so following edges must eventually close a cycle.
-  const way: VersionEdge[] = []
-  const placeOf = new Map<number, number>()
+  const path: VersionEdge[] = []
+  const positionOf = new Map<number, number>()
   let version = first
-  for (; !placeOf.has(version); version = way.at(-1)!.to) {
-    placeOf.set(version, way.length)
-    way.push(out.get(version)![0]!)
+  for (; !positionOf.has(version); version = path.at(-1)!.to) {
+    positionOf.set(version, path.length)
+    path.push(out.get(version)![0]!)
   }
-  let best = way.slice(placeOf.get(version))
+  let best = path.slice(positionOf.get(version))
   for (const start of out.keys()) {
-    best = circleThrough(start, out, best.length - 1, meter) ?? best
+    best = cycleThrough(start, out, best.length - 1, meter) ?? best
     if (best.length === 2 || !meter.step()) break
   }
   return best
 }
 
 /** Returns the shortest cycle through `start` with at most `maxLength` edges, or null. */
-function circleThrough(
+function cycleThrough(
   start: number,
   out: ReadonlyMap<number, readonly VersionEdge[]>,
   maxLength: number,
-  meter: Meter,
+  meter: StepMeter,
 ): VersionEdge[] | null {
-  const by = new Map<number, VersionEdge>()
-  let level = [start]
-  for (let length = 1; length <= maxLength && level.length > 0; length++) {
+  const reachedBy = new Map<number, VersionEdge>()
+  let frontier = [start]
+  for (let length = 1; length <= maxLength && frontier.length > 0; length++) {
     const next: number[] = []
-    for (const version of level) {
+    for (const version of frontier) {
       for (const edge of out.get(version) ?? []) {
-        if (by.has(edge.to) || !meter.step()) continue
-        by.set(edge.to, edge)
+        if (reachedBy.has(edge.to) || !meter.step()) continue
+        reachedBy.set(edge.to, edge)
         if (edge.to === start) {
-          const circle = [edge]
-          for (let at = edge.from; at !== start; at = by.get(at)!.from) circle.unshift(by.get(at)!)
-          return circle
+          const cycle = [edge]
+          for (let access = edge.from; access !== start; access = reachedBy.get(access)!.from)
+            cycle.unshift(reachedBy.get(access)!)
+          return cycle
         }
         next.push(edge.to)
       }
     }
-    level = next
+    frontier = next
   }
   return null
 }

@@ -11,22 +11,22 @@ import type { HistorySpec } from '../../sim/model/scenario.ts'
 import type { Json, MissionTypes } from '../../sim/model/types.ts'
 import type { Operation } from '../../consistency/history.ts'
 import { sameJson } from '../../consistency/json.ts'
-import { inTime } from '../../consistency/linearizable/order.ts'
-import { relax, relaxed } from '../../consistency/linearizable/relax.ts'
+import { realTimeOrder } from '../../consistency/linearizable/order.ts'
+import { relax, relaxSelected } from '../../consistency/linearizable/relax.ts'
 import { isLinearizable } from '../../consistency/linearizable/search.ts'
-import { explain } from '../../consistency/linearizable/explain/anomalies.ts'
-import type { Rules } from '../../consistency/linearizable/relax.ts'
-import { rulesFor } from '../../consistency/linearizable/useless.ts'
-import { linearizabilityText, witnessOf } from '../../consistency/linearizable/explain/witness.ts'
+import { explainViolation } from '../../consistency/linearizable/explain/anomalies.ts'
+import type { RelaxationRules } from '../../consistency/linearizable/relax.ts'
+import { relaxationRulesFor } from '../../consistency/linearizable/useless.ts'
+import { linearizabilityText, findWitness } from '../../consistency/linearizable/explain/witness.ts'
 import { describeOperation } from '../../consistency/linearizable/explain/words.ts'
 import type { ClientNaming } from '../../consistency/linearizable/explain/words.ts'
 import type { Model } from '../../consistency/model.ts'
 import { models } from '../../consistency/models/index.ts'
-import { answered, called, startOnline } from '../../consistency/online/index.ts'
-import type { Evidence, Outcome } from '../../consistency/online/index.ts'
+import { recordResponse, recordCall, createOnlineChecker } from '../../consistency/online/index.ts'
+import type { Evidence, EventOutcome } from '../../consistency/online/index.ts'
 import { ONLINE_LIMITS } from '../../consistency/online/state.ts'
 import type { OnlineLimits, OnlineState } from '../../consistency/online/state.ts'
-import { spendOf } from '../../consistency/verdict.ts'
+import { createSharedBudget } from '../../consistency/verdict.ts'
 import { endOf, seeCall } from './calls.ts'
 import type { CallFact, OpenCalls } from './calls.ts'
 import { readsTry } from './reads-try.ts'
@@ -87,14 +87,14 @@ export function linearizable<S extends MissionTypes>(
 ): Invariant<LinearizableState> {
   const kind = Object.hasOwn(models, spec.model) ? models[spec.model] : undefined
   if (kind === undefined) fail(`there is no model ${spec.model}`)
-  const model = kind.make(spec.init)
+  const model = kind.create(spec.init)
 
   const see = (state: LinearizableState, fact: CallFact, judge: Checker): void => {
     const event = seeCall(state.open, fact)
     if (event === null) return
     const { n: id, customer: client, atMs, operation } = event.invocation
     if (event.kind === 'called') {
-      called(state.online, model, {
+      recordCall(state.online, model, {
         id,
         client,
         ...spec.call(operation as S['operation']),
@@ -107,7 +107,7 @@ export function linearizable<S extends MissionTypes>(
       return
     }
     const { status, result } = endOf(spec, event)
-    const outcome: Outcome = answered(state.online, model, id, status, result, fact.n, fact.atMs)
+    const outcome: EventOutcome = recordResponse(state.online, model, id, status, result, fact.n, fact.atMs)
     if (outcome.verdict === 'violated') report(judge, spec.model, model, outcome.evidence, limits)
   }
 
@@ -116,7 +116,7 @@ export function linearizable<S extends MissionTypes>(
     severity: 'severe',
     concept: own.concept ?? 'consistency',
     prevention: own.prevention ?? linearizabilityText.prevention,
-    init: () => ({ online: startOnline(limits), open: {} }),
+    init: () => ({ online: createOnlineChecker(limits), open: {} }),
     folds: { asked: see, requested: see, replied: see, expired: see, unreached: see },
     coverage: readsTry(spec, model),
     sentence(values) {
@@ -135,7 +135,7 @@ export function linearizable<S extends MissionTypes>(
       }
       if (shape === TOO_FAR)
         return `${capital(describeOperation(operations[0] as Operation, naming))}. No order of all that happened to ${object === '' ? 'it' : object} explains that, but the reason lies too far back to be shown.`
-      return explain(type, { operations, from, before: inTime }, naming).sentence
+      return explainViolation(type, { operations, from, before: realTimeOrder }, naming).sentence
     },
   }
 }
@@ -157,13 +157,15 @@ function report(judge: Checker, type: string, model: Model, evidence: Evidence, 
     const latest = {
       ...evidence,
       operations: [
-        ...narrowed(evidence.operations, rulesFor(type, model, inTime), some => breaks(some, evidence.from)),
+        ...narrowed(evidence.operations, relaxationRulesFor(type, model, realTimeOrder), some =>
+          breaks(some, evidence.from),
+        ),
       ],
     }
     return retellable(type, model, latest, limits) ?? smallest(type, model, latest, breaksOf(model))
   }
-  const { operations, from } = isShown ? shown() : { operations: [evidence.answer], from: [] }
-  const shape = isShown ? explain(type, { operations, from, before: inTime }, naming).shape : TOO_FAR
+  const { operations, from } = isShown ? shown() : { operations: [evidence.response], from: [] }
+  const shape = isShown ? explainViolation(type, { operations, from, before: realTimeOrder }, naming).anomaly : TOO_FAR
   const last = lastOf(operations)
   const witness = operations.flatMap(({ call, ret }) => (ret === null ? [call] : [call, ret])).sort((a, b) => a - b)
   judge.reportViolation(
@@ -177,7 +179,7 @@ function report(judge: Checker, type: string, model: Model, evidence: Evidence, 
 
 /** Returns a test for whether operations violate linearizability. All calls to it share one step budget. */
 function breaksOf(model: Model): Breaks {
-  const spend = spendOf({ steps: STEPS_QUESTIONS })
+  const spend = createSharedBudget({ steps: STEPS_QUESTIONS })
   return (some, from) => {
     const outcome = spend(STEPS_QUESTION, meter => isLinearizable(model, some, meter, from))
     return outcome === 'unknown' ? 'unknown' : outcome === 'violated'
@@ -201,12 +203,12 @@ function retellable(
 ): Small | null {
   const [start] = from
   if (start === undefined || from.length > 1 || !model.equal(start, model.init)) return null
-  const rules = rulesFor(type, model, inTime)
+  const rules = relaxationRulesFor(type, model, realTimeOrder)
   const isTrue = (candidate: readonly Operation[]): boolean => {
     const answers = new Set(candidate.filter(({ status }) => status === 'ok').map(({ id }) => id))
     return (
       breaksOf(model)(
-        relaxed(all, ({ id }) => !answers.has(id), rules),
+        relaxSelected(all, ({ id }) => !answers.has(id), rules),
         from,
       ) === true
     )
@@ -225,14 +227,14 @@ function retellable(
   return (
     candidate(
       operations =>
-        witnessOf({
+        findWitness({
           type,
           model,
           partition,
           operations,
           from,
-          before: inTime,
-          breaks: breaksOf(model),
+          before: realTimeOrder,
+          violates: breaksOf(model),
           fromStart: true,
           naming,
         }).operations,
@@ -251,7 +253,7 @@ function retellable(
  */
 function narrowed(
   operations: readonly Operation[],
-  rules: Rules,
+  rules: RelaxationRules,
   breaks: (some: readonly Operation[]) => boolean | 'unknown',
 ): readonly Operation[] {
   const ends = operations.flatMap(({ ret }) => ret ?? []).sort((a, b) => b - a)
@@ -259,7 +261,7 @@ function narrowed(
   for (const size of LATEST) {
     const since = ends[size]
     if (since === undefined) break
-    const some = relaxed(operations, ({ ret }) => ret !== null && ret <= since, rules)
+    const some = relaxSelected(operations, ({ ret }) => ret !== null && ret <= since, rules)
     if (breaks(some) !== true) continue
     found = some
     break
@@ -269,16 +271,16 @@ function narrowed(
 
 /** Runs a fresh checker on `operations` alone, and returns the evidence for its last violation, or null. */
 function alone(model: Model, operations: readonly Operation[], limits: OnlineLimits): Evidence | null {
-  const online = startOnline(limits)
+  const online = createOnlineChecker(limits)
   const events = operations
     .flatMap(one => [{ at: one.call, one }, ...(one.ret === null ? [] : [{ at: one.ret, one }])])
     .sort((a, b) => a.at - b.at)
   let evidence: Evidence | null = null
   for (const { at, one } of events) {
-    const outcome: Outcome =
+    const outcome: EventOutcome =
       at === one.call
-        ? called(online, model, one)
-        : answered(online, model, one.id, one.status, one.result, at, one.atMs?.[1] ?? undefined)
+        ? recordCall(online, model, one)
+        : recordResponse(online, model, one.id, one.status, one.result, at, one.atMs?.[1] ?? undefined)
     if (outcome.verdict === 'violated') evidence = outcome.evidence
   }
   return evidence
@@ -290,7 +292,16 @@ function alone(model: Model, operations: readonly Operation[], limits: OnlineLim
  */
 function smallest(type: string, model: Model, { partition, operations, from }: Evidence, breaks: Breaks): Small {
   const start = [model.init]
-  const small = witnessOf({ type, model, partition, operations, from, before: inTime, breaks, naming })
+  const small = findWitness({
+    type,
+    model,
+    partition,
+    operations,
+    from,
+    before: realTimeOrder,
+    violates: breaks,
+    naming,
+  })
   const last = lastOf(small.operations)
   if (
     breaks(small.operations, start) === true &&
@@ -303,6 +314,6 @@ function smallest(type: string, model: Model, { partition, operations, from }: E
   // The discarded history may have left any state in `from`, so the violation must hold from those states too.
   const both = from.some(state => model.equal(state, model.init)) ? from : [...start, ...from]
   if (breaks(operations, both) !== true) return small
-  const alone = relax(operations, some => breaks(some, both), rulesFor(type, model, inTime))
+  const alone = relax(operations, some => breaks(some, both), relaxationRulesFor(type, model, realTimeOrder))
   return alone.length <= FROM_START_MAX ? { operations: alone, from: both } : small
 }

@@ -39,7 +39,7 @@ export function readsTry<S extends MissionTypes>(spec: HistorySpec<S>, model: Mo
       result: end?.result,
     }
     const object = entryAt(state.objects, model.partition(operation), () => ({ changed: false, firstSuccess: null }))
-    const isPure = model.pure(operation)
+    const isPure = model.isReadOnly(operation)
     if (end === null) {
       if (!isPure) object.changed = true
       return

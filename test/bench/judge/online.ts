@@ -1,5 +1,5 @@
 import { models } from '#shared/consistency/models/index.ts'
-import { startOnline, verdictOf } from '#shared/consistency/online/index.ts'
+import { createOnlineChecker, onlineVerdict } from '#shared/consistency/online/index.ts'
 import { play, traffic } from '../../shared/consistency/online/events.ts'
 import type { Traffic } from '../../shared/consistency/online/events.ts'
 
@@ -37,9 +37,9 @@ export const onlineSorts: { readonly [id: string]: { title: string; traffic: Tra
 
 /** Feeds a history of about 300,000 events to the checker and times each event. */
 export function measureOnline(title: string, sort: Traffic): OnlineCost {
-  const model = models['register']!.make(null)
+  const model = models['register']!.create(null)
   const events = traffic(1, sort)
-  const state = startOnline()
+  const state = createOnlineChecker()
   const us = new Float64Array(events.length)
   let atMs = 0
   let stateKb10Min = 0
@@ -59,7 +59,7 @@ export function measureOnline(title: string, sort: Traffic): OnlineCost {
   return {
     title,
     events: events.length,
-    verdict: verdictOf(state),
+    verdict: onlineVerdict(state),
     medianUs: share(0.5),
     p99Us: share(0.99),
     p999Us: share(0.999),

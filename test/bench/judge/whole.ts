@@ -1,9 +1,9 @@
 import { checkHistory } from '#shared/consistency/index.ts'
-import { grouped } from '#shared/consistency/grouped.ts'
+import { groupBy } from '#shared/consistency/grouped.ts'
 import type { History, Operation } from '#shared/consistency/history.ts'
 import { isLinearizable } from '#shared/consistency/linearizable/search.ts'
 import { models } from '#shared/consistency/models/index.ts'
-import { Meter, DEFAULT_STEPS } from '#shared/consistency/verdict.ts'
+import { StepMeter, DEFAULT_STEPS } from '#shared/consistency/verdict.ts'
 import { largeHistory } from '../../shared/consistency/large.ts'
 import { loadHistory } from '../../shared/consistency/load.ts'
 import { operationsOf, traffic } from '../../shared/consistency/online/events.ts'
@@ -47,11 +47,11 @@ export function madeLikeEtcd(): Known[] {
       seed % 3 === 0 || other === undefined
         ? operations
         : operations.map(one => (one === wrong ? { ...one, result: other.result } : one))
-    const model = models[ETCD_LIKE.type]!.make(init)
+    const model = models[ETCD_LIKE.type]!.create(init)
     return {
       name: `seed ${seed}`,
       history: { model: { type: ETCD_LIKE.type, init }, operations: observed },
-      linearizable: isLinearizable(model, observed, new Meter({ steps: Infinity })) === 'fine',
+      linearizable: isLinearizable(model, observed, new StepMeter({ steps: Infinity })) === 'fine',
     }
   })
 }
@@ -97,9 +97,9 @@ export function decideAll(known: readonly Known[]): number {
     },
     linearizable,
   } of known) {
-    const model = models[type]!.make(init)
-    const meter = new Meter({ steps: DEFAULT_STEPS })
-    const parts = [...grouped(operations, one => model.partition(one)).values()]
+    const model = models[type]!.create(init)
+    const meter = new StepMeter({ steps: DEFAULT_STEPS })
+    const parts = [...groupBy(operations, one => model.partition(one)).values()]
     if (parts.every(part => isLinearizable(model, part, meter) === 'fine') !== linearizable)
       throw new Error(`${name} was decided wrongly`)
   }

@@ -8,7 +8,7 @@ import { z } from 'zod'
 import { checkHelp } from '#server/cli/commands/check.ts'
 import { judge, reportLines } from '#server/cli/commands/check/report.ts'
 import { buildClientHistory, refusedMission } from '#server/cli/commands/check/source.ts'
-import { escaped } from '#shared/consistency/draw/text.ts'
+import { escapeXml } from '#shared/consistency/draw/text.ts'
 import { checks } from '#shared/consistency/index.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import { scenarios } from '#shared/missions/index.ts'
@@ -239,7 +239,7 @@ describe('options', () => {
             prevention: '',
             run: () => ({
               verdict: 'violated' as const,
-              witness: { operations: [], partition: null, from, edges: [], shape: '', sentence: 'Wrong.' },
+              witness: { operations: [], partition: null, from, edges: [], anomaly: '', sentence: 'Wrong.' },
             }),
           },
           1,
@@ -296,7 +296,7 @@ describe('options', () => {
               'dequeue',
               ...(name === 'set' ? ['add'] : []),
             ].filter(f => new RegExp(`\\b${f}\\b`).test(line))
-      const refused = kind.refuse({ f: '', key: null, arg: null, status: 'ok', result: undefined }) ?? ''
+      const refused = kind.validate({ f: '', key: null, arg: null, status: 'ok', result: undefined }) ?? ''
       expect([name, new Set(documented)]).toEqual([
         name,
         new Set([...refused.matchAll(/"(\w+)"/g)].map(match => match[1])),
@@ -432,7 +432,7 @@ describe('unusual files', () => {
     expect(out.match(/^ {2}\d before \d: \S.*$/gm)).toHaveLength(edges.length)
     const svg = readFileSync(join(folder, 'order.svg'), 'utf8')
     expect(svg.match(/marker-end/g)).toHaveLength(edges.length)
-    for (const { why } of edges) expect(svg).toContain(escaped(why))
+    for (const { why } of edges) expect(svg).toContain(escapeXml(why))
   })
 
   test('--check sessions on a queue is unknown, with the reason', async () => {
@@ -512,7 +512,7 @@ test('truncates long lists of operations and states, and counts the rest', () =>
         partition: 'x',
         from: [...operations.keys()],
         edges: [{ from: 3, to: 5, why: 'so it was' }],
-        shape: '',
+        anomaly: '',
         sentence: 'Wrong.',
       },
     }),

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import type { History, Operation } from '#shared/consistency/history.ts'
 import { checkHistory } from '#shared/consistency/index.ts'
-import { inTime, ofOneClient } from '#shared/consistency/linearizable/order.ts'
-import type { Before } from '#shared/consistency/linearizable/order.ts'
+import { realTimeOrder, programOrder } from '#shared/consistency/linearizable/order.ts'
+import type { Precedes } from '#shared/consistency/linearizable/order.ts'
 import type { Json } from '#shared/sim/model/json.ts'
 import { draws, seedsTo } from '../../draws.ts'
 import { largeHistory } from './large.ts'
@@ -25,7 +25,7 @@ function outcomes(held: readonly Json[], { f, arg, result }: Operation): (readon
   return held.flatMap((item, at) => (result === undefined || result === item ? [held.toSpliced(at, 1)] : []))
 }
 
-const canEnd = (held: readonly Json[], left: readonly Operation[], before: Before): boolean =>
+const canEnd = (held: readonly Json[], left: readonly Operation[], before: Precedes): boolean =>
   left.every(({ status }) => status !== 'ok') ||
   left.some(
     (next, at) =>
@@ -45,10 +45,10 @@ function numbering(): Toy {
 }
 
 test.each([
-  ['set', 'linearizable', inTime],
-  ['set', 'sequential', ofOneClient],
-  ['unordered-queue', 'linearizable', inTime],
-  ['unordered-queue', 'sequential', ofOneClient],
+  ['set', 'linearizable', realTimeOrder],
+  ['set', 'sequential', programOrder],
+  ['unordered-queue', 'linearizable', realTimeOrder],
+  ['unordered-queue', 'sequential', programOrder],
 ])('%s, %s: agrees with exhaustive search, and each witness is a violation on its own', (type, check, before) => {
   let violated = 0
   for (const seed of seedsTo(COUNT, [1440])) {
@@ -65,7 +65,7 @@ test.each([
     violated++
     expect(canEnd(init, judged.witness.operations, before), `seed ${seed}`).toBe(false)
     const mustBeNamed = type === 'set' && check === 'linearizable'
-    expect(mustBeNamed && judged.witness.shape === 'no-order', `seed ${seed}`).toBe(false)
+    expect(mustBeNamed && judged.witness.anomaly === 'no-order', `seed ${seed}`).toBe(false)
   }
   expect(violated).toBeGreaterThan(COUNT / 10)
 })
@@ -92,5 +92,7 @@ test.each([
   const operations = history.operations.map(one =>
     one === answers.at(-1) ? { ...one, result: answers.at(-4)!.result } : one,
   )
-  expect(checkHistory({ ...history, operations }, 'linearizable', { steps: 1 })).toMatchObject({ witness: { shape } })
+  expect(checkHistory({ ...history, operations }, 'linearizable', { steps: 1 })).toMatchObject({
+    witness: { anomaly: shape },
+  })
 })

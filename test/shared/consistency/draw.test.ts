@@ -1,15 +1,15 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { drawWitness } from '#shared/consistency/draw/index.ts'
-import { arrows } from '#shared/consistency/draw/arrows.ts'
-import { layoutOf } from '#shared/consistency/draw/layout.ts'
+import { drawArrows } from '#shared/consistency/draw/arrows.ts'
+import { computeLayout } from '#shared/consistency/draw/layout.ts'
 import type { Bar } from '#shared/consistency/draw/layout.ts'
 import { Router } from '#shared/consistency/draw/routes.ts'
 import type { Point } from '#shared/consistency/draw/routes.ts'
-import { escaped, wrapped, widthOf } from '#shared/consistency/draw/text.ts'
+import { escapeXml, wrapText, estimateWidth } from '#shared/consistency/draw/text.ts'
 import type { History, Operation } from '#shared/consistency/history.ts'
 import { models } from '#shared/consistency/models/index.ts'
-import type { Edge, Witness } from '#shared/consistency/verdict.ts'
+import type { WitnessEdge, Witness } from '#shared/consistency/verdict.ts'
 import type { Json } from '#shared/sim/model/json.ts'
 import { runs } from '../../draws.ts'
 
@@ -42,7 +42,7 @@ const witnessOf = (operations: readonly Operation[], more: Partial<Witness> = {}
   partition: '',
   from: [null],
   edges: [],
-  shape: 'stale-read',
+  anomaly: 'stale-read',
   sentence: 'Client 2 read 1, but 1 is older.',
   ...more,
 })
@@ -209,7 +209,7 @@ test('labels the axis with times if all are known, and otherwise with positions'
 })
 
 test('draws a labelled arrow and an explanation for each edge of a cycle', () => {
-  const edges: Edge[] = [
+  const edges: WitnessEdge[] = [
     { from: 0, to: 3, why: 'it was read' },
     { from: 3, to: 0, why: '<b>old</b>' },
     { from: 0, to: 1, why: 'same client' },
@@ -234,7 +234,7 @@ test('draws a labelled arrow and an explanation for each edge of a cycle', () =>
 
 test('sets many short edge explanations in two columns, and long ones in one', () => {
   const columnsOf = (why: string, many: number): number[] => {
-    const edges = Array.from({ length: many }, (_, n): Edge => ({ from: n % 4, to: (n + 1) % 4, why }))
+    const edges = Array.from({ length: many }, (_, n): WitnessEdge => ({ from: n % 4, to: (n + 1) % 4, why }))
     const places = elements(drawWitness(witnessOf(own, { edges }), history, captions))
       .filter(({ name, text }) => name === 'text' && / before \d: /.test(text))
       .map(({ attributes }) => [
@@ -315,7 +315,7 @@ describe('diagrams of arbitrary histories', () => {
     fc.assert(
       fc.property(random, fc.string({ unit: 'binary' }), (given, sentence) => {
         const { all, witness } = historyFrom(given)
-        const edges = witness.map((one, n): Edge => ({
+        const edges = witness.map((one, n): WitnessEdge => ({
           from: one.id,
           to: witness[(n + 1) % witness.length]?.id ?? 0,
           why: sentence,
@@ -378,14 +378,14 @@ describe('diagrams of arbitrary histories', () => {
   })
 
   test('arrows cross only the bars that they connect, and labels cover no bar', () => {
-    const model = models['register']?.make(null)
+    const model = models['register']?.create(null)
     if (model === undefined) throw new Error('no register')
     const halfBar = 16
     let straightCrossings = 0
     fc.assert(
       fc.property(random, fc.array(fc.tuple(fc.nat(), fc.nat()), { minLength: 1, maxLength: 8 }), (given, joins) => {
         const { all, witness } = historyFrom(given)
-        const layout = layoutOf(witnessOf(witness, { partition: null }), historyOf(all), model, 150, 1_096)
+        const layout = computeLayout(witnessOf(witness, { partition: null }), historyOf(all), model, 150, 1_096)
         const middles = new Map<Bar, number>()
         let y = 0
         for (const row of layout.rows)
@@ -400,7 +400,7 @@ describe('diagrams of arbitrary histories', () => {
               ),
           )
         const idOf = (n: number): number => witness[n % witness.length]?.id ?? 0
-        const edges = joins.flatMap(([from, to]): Edge[] =>
+        const edges = joins.flatMap(([from, to]): WitnessEdge[] =>
           idOf(from) === idOf(to) ? [] : [{ from: idOf(from), to: idOf(to), why: '' }],
         )
         const router = new Router(layout.bars, middles, halfBar, 140, 1_168)
@@ -426,7 +426,7 @@ describe('diagrams of arbitrary histories', () => {
             ends,
           ).length
         }
-        const { labels } = arrows(
+        const { labels } = drawArrows(
           witnessOf(witness, { edges: edges.slice(0, 3) }),
           layout,
           middles,
@@ -450,12 +450,12 @@ describe('diagrams of arbitrary histories', () => {
   })
 
   test('bars in a lane never overlap, and their horizontal order matches real-time order', () => {
-    const model = models['register']?.make(null)
+    const model = models['register']?.create(null)
     if (model === undefined) throw new Error('no register')
     fc.assert(
       fc.property(random, given => {
         const { all, witness } = historyFrom(given)
-        const { bars, rows } = layoutOf(witnessOf(witness, { partition: null }), historyOf(all), model, 100, 1_000)
+        const { bars, rows } = computeLayout(witnessOf(witness, { partition: null }), historyOf(all), model, 100, 1_000)
         for (const row of rows)
           for (const a of row.bars)
             for (const b of row.bars)
@@ -471,10 +471,10 @@ describe('diagrams of arbitrary histories', () => {
 })
 
 test('wraps long text and truncates it with an ellipsis', () => {
-  const lines = wrapped('word '.repeat(200), 400, 20, 3)
+  const lines = wrapText('word '.repeat(200), 400, 20, 3)
   expect(lines).toHaveLength(3)
   expect(lines[2]).toMatch(/…$/)
-  for (const line of lines) expect(widthOf(line, 20)).toBeLessThanOrEqual(400)
-  expect(wrapped('x'.repeat(500), 400, 20, 3)[0]).toMatch(/^x+…$/)
-  expect(escaped('<a b="c" d=\'e\'>&\u0007\ud800')).toBe('&lt;a b=&quot;c&quot; d=&#39;e&#39;&gt;&amp;??')
+  for (const line of lines) expect(estimateWidth(line, 20)).toBeLessThanOrEqual(400)
+  expect(wrapText('x'.repeat(500), 400, 20, 3)[0]).toMatch(/^x+…$/)
+  expect(escapeXml('<a b="c" d=\'e\'>&\u0007\ud800')).toBe('&lt;a b=&quot;c&quot; d=&#39;e&#39;&gt;&amp;??')
 })

@@ -51,22 +51,22 @@ function untruths(type: string, model: Model): string[] {
     if (model.describe(one) === '' || model.partition(one) !== 'x')
       found.add(`${one.f} has no name, or another partition`)
     const changes = (next: Json | undefined): boolean => next !== undefined && !model.equal(next, state)
-    if (model.pure(one) !== model.pure({ ...one, result: undefined }))
+    if (model.isReadOnly(one) !== model.isReadOnly({ ...one, result: undefined }))
       found.add(`whether ${one.f} is pure depends on its answer`)
-    if (model.pure(one) && changes(unanswered)) found.add(`${one.f} is not pure`)
-    const still = model.still?.(one) ?? model.pure(one)
+    if (model.isReadOnly(one) && changes(unanswered)) found.add(`${one.f} is not pure`)
+    const still = model.isReadOnlyGivenResult?.(one) ?? model.isReadOnly(one)
     const sets = model.sets?.(one)
     if (still && changes(after)) found.add(`${one.f} is not still`)
-    if (model.pure(one) && !still) found.add(`${one.f} is pure and not still`)
+    if (model.isReadOnly(one) && !still) found.add(`${one.f} is pure and not still`)
     if (sets !== undefined && after !== undefined && (sets.always || changes(after)) && !model.equal(after, sets.state))
       found.add(`${one.f} does not set`)
     if (model.total === true && !still && (after === undefined || sets?.always === false))
       found.add(`${one.f} is not total`)
-    if (model.hopeless !== undefined && still && one.result !== undefined) {
+    if (model.cannotSatisfy !== undefined && still && one.result !== undefined) {
       // Apply any operations in between, except setters.
       let now: Json | undefined = state
       for (let steps = 0; steps < 4 && now !== undefined; steps++) {
-        if (model.hopeless(state, one) && model.step(now, one) !== undefined) found.add(`${one.f} is not hopeless`)
+        if (model.cannotSatisfy(state, one) && model.step(now, one) !== undefined) found.add(`${one.f} is not hopeless`)
         const between = operation(now)
         now = model.sets?.(between) === undefined ? model.step(now, between) : now
       }
@@ -83,23 +83,23 @@ describe('models satisfy the Model contract', () => {
   test.each(types)('%s', type => {
     const kind = kindOf(type)
     for (const init of toys[type]?.inits ?? []) {
-      expect(kind.refuseInit(init)).toBeNull()
-      expect(untruths(type, kind.make(init))).toEqual([])
+      expect(kind.validateInit(init)).toBeNull()
+      expect(untruths(type, kind.create(init))).toEqual([])
     }
-    expect(kind.refuseInit(kind.defaultInit)).toBeNull()
+    expect(kind.validateInit(kind.defaultInit)).toBeNull()
   })
 
   const lies: [string, (model: Model) => Partial<Model>, string][] = [
-    ['register', () => ({ pure: () => true }), 'write is not pure'],
+    ['register', () => ({ isReadOnly: () => true }), 'write is not pure'],
     ['register', () => ({ sets: () => ({ state: 1, always: true }) }), 'write does not set'],
-    ['cas-register', () => ({ still: () => true }), 'cas is not still'],
+    ['cas-register', () => ({ isReadOnlyGivenResult: () => true }), 'cas is not still'],
     ['cas-register', () => ({ total: true }), 'cas is not total'],
     [
       'cas-register',
       model => ({ sets: one => (one.f === 'cas' ? undefined : model.sets?.(one)) }),
       'read is not hopeless',
     ],
-    ['kv', () => ({ hopeless: (state, { result }) => state !== result }), 'get is not hopeless'],
+    ['kv', () => ({ cannotSatisfy: (state, { result }) => state !== result }), 'get is not hopeless'],
     [
       'counter',
       () => ({ step: (state, { f }) => (f === 'read' ? state : Number(state) + 1) }),
@@ -120,7 +120,7 @@ describe('models satisfy the Model contract', () => {
   let draws = 0
   const random = (): number => draws++
   test.each(lies)('detects a faulty %s', (type, lie, untruth) => {
-    const model = kindOf(type).make(kindOf(type).defaultInit)
+    const model = kindOf(type).create(kindOf(type).defaultInit)
     expect(untruths(type, { ...model, ...lie(model) })).toContain(untruth)
   })
 })
@@ -131,7 +131,7 @@ describe('model validation says what was expected', () => {
     arg: Json,
     result?: Json,
     key: string | null = null,
-  ): Parameters<ModelKind['refuse']>[0] => ({ f, arg, result, status: 'ok', key })
+  ): Parameters<ModelKind['validate']>[0] => ({ f, arg, result, status: 'ok', key })
   test.each([
     ['register', request('get', null), 'f must be "read" or "write"'],
     ['register', request('read', 1), 'a read takes no arg'],
@@ -157,14 +157,14 @@ describe('model validation says what was expected', () => {
     ['queue', request('pop', null), 'f must be "enqueue" or "dequeue"'],
     ['queue', request('enqueue', null), 'enqueue needs an arg: a value, not null, which stands for an empty queue'],
     ['queue', request('dequeue', 1), 'dequeue takes no arg'],
-  ])('%s: %o', (type, operation, errorText) => expect(kindOf(type).refuse(operation)).toBe(errorText))
+  ])('%s: %o', (type, operation, errorText) => expect(kindOf(type).validate(operation)).toBe(errorText))
 
   test.each([
     ['kv', null, 'init must be a text, which every key holds at the start'],
     ['mutex', 0, 'init must be true (locked) or false (free)'],
     ['counter', '0', 'init must be a whole number'],
     ['queue', [null], 'init must be an array of values, none of them null: what waits at the start'],
-  ])('initial state of a %s: %o', (type, init, errorText) => expect(kindOf(type).refuseInit(init)).toBe(errorText))
+  ])('initial state of a %s: %o', (type, init, errorText) => expect(kindOf(type).validateInit(init)).toBe(errorText))
 
   test('accepts valid operations', () => {
     const fitting: [string, ReturnType<typeof request>][] = [
@@ -177,6 +177,6 @@ describe('model validation says what was expected', () => {
       ['counter', request('read', null, -1)],
       ['queue', request('dequeue', null, null)],
     ]
-    expect(fitting.map(([type, operation]) => kindOf(type).refuse(operation))).toEqual(fitting.map(() => null))
+    expect(fitting.map(([type, operation]) => kindOf(type).validate(operation))).toEqual(fitting.map(() => null))
   })
 })

@@ -3,15 +3,15 @@
 import { describe, expect, test } from 'vitest'
 import { z } from 'zod'
 import { checkHistory } from '#shared/consistency/index.ts'
-import { holds } from '#shared/consistency/linearizable/explain/anomalies.ts'
-import { inTime } from '#shared/consistency/linearizable/order.ts'
+import { showsAnomaly } from '#shared/consistency/linearizable/explain/anomalies.ts'
+import { realTimeOrder } from '#shared/consistency/linearizable/order.ts'
 import { isLinearizable } from '#shared/consistency/linearizable/search.ts'
 import { models } from '#shared/consistency/models/index.ts'
-import { startOnline, verdictOf } from '#shared/consistency/online/index.ts'
+import { createOnlineChecker, onlineVerdict } from '#shared/consistency/online/index.ts'
 import { ONLINE_LIMITS } from '#shared/consistency/online/state.ts'
 import { readHistory } from '#shared/consistency/read/index.ts'
 import type { ReadOptions } from '#shared/consistency/read/index.ts'
-import { Meter, DEFAULT_STEPS } from '#shared/consistency/verdict.ts'
+import { StepMeter, DEFAULT_STEPS } from '#shared/consistency/verdict.ts'
 import { needs } from '../../needs.ts'
 import { program } from '../../server/cli/run.ts'
 import { loadHistory } from './load.ts'
@@ -50,11 +50,11 @@ describe.skipIf(needs('histories'))(OUTSIDE_HISTORIES, () => {
   })
 
   test('get their known verdict from the online checker', () => {
-    const limits = { ...ONLINE_LIMITS, waiting: 5_000, unanswered: 5_000, steps: 5_000_000 }
+    const limits = { ...ONLINE_LIMITS, waiting: 5_000, indeterminate: 5_000, steps: 5_000_000 }
     for (const file of files) {
       const { model, operations } = loadHistory(file.text)
-      const state = playAll(models[model.type]!.make(model.init), eventsOf(operations), startOnline(limits))
-      expect(verdictOf(state), file.name).toBe(knownVerdict(file))
+      const state = playAll(models[model.type]!.create(model.init), eventsOf(operations), createOnlineChecker(limits))
+      expect(onlineVerdict(state), file.name).toBe(knownVerdict(file))
     }
   })
 
@@ -84,15 +84,15 @@ describe.skipIf(needs('histories'))(OUTSIDE_HISTORIES, () => {
         const history = loadHistory(text)
         const result = checkHistory(history, 'linearizable', { steps: WITNESS_STEPS })
         if (result.verdict !== 'violated') throw new Error(`${name}: ${result.verdict}`)
-        const { operations, from, shape } = result.witness
-        const model = models[history.model.type]!.make(history.model.init)
-        expect(isLinearizable(model, operations, new Meter({ steps: WITNESS_STEPS }), from), name).toBe('violated')
-        expect(holds(shape, history.model.type, { operations, from, before: inTime }), name).toBe(true)
+        const { operations, from, anomaly: shape } = result.witness
+        const model = models[history.model.type]!.create(history.model.init)
+        expect(isLinearizable(model, operations, new StepMeter({ steps: WITNESS_STEPS }), from), name).toBe('violated')
+        expect(showsAnomaly(shape, history.model.type, { operations, from, before: realTimeOrder }), name).toBe(true)
         return result.witness
       })
     const sizes = witnesses.map(({ operations }) => operations.length).toSorted((a, b) => a - b)
     expect(sizes.length).toBeGreaterThan(20)
     expect(sizes[sizes.length >> 1]).toBeLessThanOrEqual(4)
-    expect(witnesses.filter(({ shape }) => shape === 'no-order').length).toBeLessThanOrEqual(sizes.length / 4)
+    expect(witnesses.filter(({ anomaly: shape }) => shape === 'no-order').length).toBeLessThanOrEqual(sizes.length / 4)
   })
 })

@@ -1,10 +1,10 @@
 // Compares features that occur only in external histories with brute force.
 import { describe, expect, test } from 'vitest'
-import { withFailed } from '#shared/consistency/failed.ts'
+import { withFailedOperations } from '#shared/consistency/failed.ts'
 import type { History, Operation } from '#shared/consistency/history.ts'
 import { checkHistory, checks } from '#shared/consistency/index.ts'
-import { inTime } from '#shared/consistency/linearizable/order.ts'
-import { unanswered } from '#shared/consistency/linearizable/relax.ts'
+import { realTimeOrder } from '#shared/consistency/linearizable/order.ts'
+import { toIndeterminate } from '#shared/consistency/linearizable/relax.ts'
 import type { Model } from '#shared/consistency/model.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import { readHistory } from '#shared/consistency/read/index.ts'
@@ -23,7 +23,7 @@ import type { Toy } from './random.ts'
 const COUNT = draws({ test: 150, soak: 30_000 })
 const SEEDS = seedsTo(COUNT)
 const budget = { steps: 1_000_000 }
-const modelOf = ({ model }: History): Model => models[model.type]!.make(model.init)
+const modelOf = ({ model }: History): Model => models[model.type]!.create(model.init)
 const small = (seed: number): History => smallHistory(seed, { operations: 5, clients: 3, keys: 2 })
 const verdictOf = (fine: boolean): string => (fine ? 'fine' : 'violated')
 
@@ -128,10 +128,10 @@ test.each(Object.keys(models).filter(type => type !== 'cas-register'))(
       }
       const judged = checkHistory(history, 'linearizable', budget)
       if (judged.verdict !== 'violated') continue
-      const { operations, from } = withFailed(judged.witness, history)
+      const { operations, from } = withFailedOperations(judged.witness, history)
       const failed = operations.filter(({ status }) => status === 'fail')
       const explains = (some: readonly Operation[]): boolean =>
-        hasOrder(modelOf(history), [...operations, ...some.map(unanswered)], from, inTime)
+        hasOrder(modelOf(history), [...operations, ...some.map(toIndeterminate)], from, realTimeOrder)
       expect(explains(failed), `seed ${seed}`).toBe(failed.length > 0)
       for (const at of failed.keys()) expect(explains(failed.toSpliced(at, 1)), `seed ${seed}`).toBe(false)
       shown += failed.length

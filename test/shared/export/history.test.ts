@@ -168,7 +168,7 @@ test('histories of 30 random rounds fit their model, with unique positions and s
     const { model, operations } = historyOf(round.facts, spec)
     expect(model).toEqual({ type: 'cas-register', init: null })
     expect(
-      operations.map(one => models[model.type]?.refuse(one) ?? null).filter(wrong => wrong !== null),
+      operations.map(one => models[model.type]?.validate(one) ?? null).filter(wrong => wrong !== null),
       `seed ${seed}`,
     ).toEqual([])
     const positions = operations.flatMap(({ call, ret }) => (ret === null ? [call] : [call, ret]))

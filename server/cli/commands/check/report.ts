@@ -1,9 +1,9 @@
-import { isStart } from '#shared/consistency/draw/index.ts'
-import { withFailed } from '#shared/consistency/failed.ts'
+import { isInitialState } from '#shared/consistency/draw/index.ts'
+import { withFailedOperations } from '#shared/consistency/failed.ts'
 import type { History, Operation, Status } from '#shared/consistency/history.ts'
 import { formatValue } from '#shared/consistency/linearizable/explain/words.ts'
 import { models } from '#shared/consistency/models/index.ts'
-import { foremost } from '#shared/consistency/verdict.ts'
+import { selectForDisplay } from '#shared/consistency/verdict.ts'
 import type { Check, Witness } from '#shared/consistency/verdict.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import type { Json } from '#shared/sim/model/json.ts'
@@ -25,7 +25,7 @@ interface WitnessOperation {
   call: number
   ret: number | null
   /** The file's original `call` and `ret`, if they were timestamps and not positions. */
-  stamps: Operation['stamps']
+  stamps: Operation['timestamps']
   /** Times in ms, or null if unknown. */
   callMs: number | null
   retMs: number | null
@@ -80,7 +80,7 @@ export function judge(
   const { history, notes } = source
   const startMs = nowMs()
   // No step limit: the user set a time budget and expects the search to use all of it.
-  const verdict = check.run(history, { steps: Number.MAX_SAFE_INTEGER, spent: () => nowMs() - startMs > budgetMs })
+  const verdict = check.run(history, { steps: Number.MAX_SAFE_INTEGER, shouldStop: () => nowMs() - startMs > budgetMs })
   const ms = Math.round((nowMs() - startMs) * 10) / 10
   const common = {
     file,
@@ -97,13 +97,13 @@ export function judge(
     case 'unknown':
       return { report: { ...common, verdict: 'unknown', why: verdict.why }, broken: null }
     case 'violated': {
-      const witness = withFailed(verdict.witness, history)
+      const witness = withFailedOperations(verdict.witness, history)
       return {
         broken: { history, witness },
         report: {
           ...common,
           verdict: 'violated',
-          shape: witness.shape,
+          shape: witness.anomaly,
           sentence: witness.sentence,
           key: witness.partition,
           from: witness.from,
@@ -118,7 +118,7 @@ export function judge(
 }
 
 function operationsOf(witness: Witness, history: History, lineOf: (id: number) => number | null): WitnessOperation[] {
-  const model = models[history.model.type]?.make(history.model.init)
+  const model = models[history.model.type]?.create(history.model.init)
   assert(model !== undefined, `a history that was read has a model, not ${history.model.type}`)
   const originals = new Map(history.operations.map(operation => [operation.id, operation]))
   return witness.operations.map(operation => {
@@ -135,7 +135,7 @@ function operationsOf(witness: Witness, history: History, lineOf: (id: number) =
       status,
       call,
       ret: original.ret,
-      stamps: original.stamps,
+      stamps: original.timestamps,
       callMs: original.atMs?.[0] ?? null,
       retMs: original.atMs?.[1] ?? null,
       relaxed: original.ret !== null && operation.ret === null,
@@ -158,7 +158,7 @@ export function reportLines(report: FileReport, title: string): string[] {
       // If the violation is not confined to one key, show each operation's key.
       const keyed = report.key === null && report.witness.some(({ key }) => key !== null)
       const numbers = new Map(report.witness.map(({ id }, n) => [id, n + 1]))
-      const printed = foremost(report.witness, PRINTED_MAX)
+      const printed = selectForDisplay(report.witness, PRINTED_MAX)
       return [
         `${report.file}: violated. ${about}`,
         ...indented([
@@ -166,7 +166,7 @@ export function reportLines(report: FileReport, title: string): string[] {
           ...(report.key === null || report.key === ''
             ? []
             : [`All of this is about ${JSON.stringify(report.key)}; other keys do not matter for it.`]),
-          ...(isStart(report.from, report.init) || report.from.length === 0
+          ...(isInitialState(report.from, report.init) || report.from.length === 0
             ? []
             : [`Just before these, its state was ${formatStates(report.from)}.`]),
           ...table(

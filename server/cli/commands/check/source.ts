@@ -2,7 +2,7 @@ import type { History } from '#shared/consistency/history.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import { readHistory } from '#shared/consistency/read/index.ts'
 import type { ReadOptions } from '#shared/consistency/read/index.ts'
-import { initOf } from '#shared/consistency/read/init.ts'
+import { parseInit } from '#shared/consistency/read/init.ts'
 import { historyOf } from '#shared/export/history.ts'
 import type { Replayed } from '#shared/recording/replay.ts'
 import { assert } from '#shared/sim/model/assert.ts'
@@ -61,8 +61,8 @@ export function buildClientHistory(
       error: `this replay differs from the recording at fact ${grouped(round.divergedAtFact)} or soon after: it is not what was recorded.`,
     }
   const history = historyOf(round.facts, spec)
-  const init = options.init === undefined ? spec.init : initOf(options.init, spec.model, 'json')
-  const wrong = models[spec.model]?.refuseInit(init) ?? null
+  const init = options.init === undefined ? spec.init : parseInit(options.init, spec.model, 'json')
+  const wrong = models[spec.model]?.validateInit(init) ?? null
   if (wrong !== null)
     return { ok: false, line: null, error: `the state at the start does not fit the model ${spec.model}: ${wrong}.` }
   const notes = [

@@ -1,8 +1,8 @@
 import type { Json } from '../../../sim/model/json.ts'
-import { grouped } from '../../grouped.ts'
+import { groupBy } from '../../grouped.ts'
 import type { Operation } from '../../history.ts'
-import { identityOf } from '../../json.ts'
-import { elementsOf, has, sizeOf } from '../../models/set.ts'
+import { jsonKey } from '../../json.ts'
+import { elementsOf, hasElement, distinctCount } from '../../models/set.ts'
 
 /**
  * Returns one or two completed operations on a set that no order explains, whenever the other adds take effect after
@@ -14,37 +14,37 @@ import { elementsOf, has, sizeOf } from '../../models/set.ts'
  * called) precedes the next read. There are no other constraints. Each read therefore gets the earliest linearization
  * point that they allow. If that point is too late for some response, so is every other.
  */
-export function setConflict(operations: readonly Operation[], init: Json): readonly Operation[] | null {
+export function findSetConflict(operations: readonly Operation[], init: Json): readonly Operation[] | null {
   const byCall = operations.filter(({ status }) => status !== 'fail').sort((a, b) => a.call - b.call)
   const reads = byCall
     .filter(({ f, status, result }) => f === 'read' && status === 'ok' && result !== undefined)
-    .sort((a, b) => sizeOf(a.result) - sizeOf(b.result))
+    .sort((a, b) => distinctCount(a.result) - distinctCount(b.result))
   const adds = byCall.filter(({ f }) => f === 'add')
-  const addsOf = grouped(adds, ({ arg }) => identityOf(arg))
+  const addsOf = groupBy(adds, ({ arg }) => jsonKey(arg))
 
   let previous: Operation | undefined
   /** The read with the latest linearization point so far. */
-  let latest: { read: Operation; moment: number } | undefined
+  let latest: { read: Operation; point: number } | undefined
   /** Returns a conflict if an operation in `later`, which must follow all reads so far, returned too early for that. */
-  const overTooSoon = (later: readonly Operation[]): readonly Operation[] | null => {
+  const findEarlyReturn = (later: readonly Operation[]): readonly Operation[] | null => {
     if (latest === undefined) return null
-    const { read, moment } = latest
-    const early = later.find(({ ret }) => ret !== null && ret < moment)
+    const { read, point } = latest
+    const early = later.find(({ ret }) => ret !== null && ret < point)
     return early === undefined ? null : [early, read]
   }
 
   for (const read of reads) {
-    const held = previous?.result ?? init
-    if (elementsOf(held).some(element => !has(read.result, element)))
+    const previousElements = previous?.result ?? init
+    if (elementsOf(previousElements).some(element => !hasElement(read.result, element)))
       return previous === undefined ? [read] : [previous, read]
-    const bringing = elementsOf(read.result)
-      .filter(element => !has(held, element))
-      .map(element => addsOf.get(identityOf(element)) ?? [])
-    const moment = bringing.reduce((last, [first]) => Math.max(last, first?.call ?? Infinity), read.call)
-    const conflict = moment > read.ret! ? [read] : overTooSoon([...bringing.flat(), read])
+    const newElementAdds = elementsOf(read.result)
+      .filter(element => !hasElement(previousElements, element))
+      .map(element => addsOf.get(jsonKey(element)) ?? [])
+    const point = newElementAdds.reduce((last, [first]) => Math.max(last, first?.call ?? Infinity), read.call)
+    const conflict = point > read.ret! ? [read] : findEarlyReturn([...newElementAdds.flat(), read])
     if (conflict !== null) return conflict
-    if (latest === undefined || moment > latest.moment) latest = { read, moment }
+    if (latest === undefined || point > latest.point) latest = { read, point }
     previous = read
   }
-  return overTooSoon(adds.filter(({ arg }) => !has(previous?.result, arg)))
+  return findEarlyReturn(adds.filter(({ arg }) => !hasElement(previous?.result, arg)))
 }

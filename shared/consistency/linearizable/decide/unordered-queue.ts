@@ -1,58 +1,58 @@
 import type { Json } from '../../../sim/model/json.ts'
-import { grouped } from '../../grouped.ts'
+import { groupBy } from '../../grouped.ts'
 import type { Operation } from '../../history.ts'
-import { identityOf } from '../../json.ts'
+import { jsonKey } from '../../json.ts'
 
 /** One value: its count in the initial queue, its enqueues, and the completed dequeues that returned it. */
 interface Item {
-  atStart: number
+  initialCount: number
   enqueues: readonly Operation[]
   dequeues: readonly Operation[]
 }
 
 /** An interval in which an item was certainly in the queue, and the operations that prove it. */
-interface Stay {
+interface Residence {
   begin: number
   end: number
   operations: readonly Operation[]
 }
 
 function itemsOf(operations: readonly Operation[], init: readonly Json[]): Item[] {
-  const atStart = grouped(init, identityOf)
-  const enqueues = grouped(
+  const initialCount = groupBy(init, jsonKey)
+  const enqueues = groupBy(
     operations.filter(({ f }) => f === 'enqueue'),
-    ({ arg }) => identityOf(arg),
+    ({ arg }) => jsonKey(arg),
   )
-  const dequeues = grouped(
+  const dequeues = groupBy(
     operations.filter(({ status, result = null }) => status === 'ok' && result !== null),
-    ({ result }) => identityOf(result),
+    ({ result }) => jsonKey(result),
   )
-  return [...new Set([...atStart.keys(), ...enqueues.keys(), ...dequeues.keys()])].map(item => ({
-    atStart: atStart.get(item)?.length ?? 0,
+  return [...new Set([...initialCount.keys(), ...enqueues.keys(), ...dequeues.keys()])].map(item => ({
+    initialCount: initialCount.get(item)?.length ?? 0,
     enqueues: enqueues.get(item) ?? [],
     dequeues: dequeues.get(item) ?? [],
   }))
 }
 
 /** Returns whether the value was at some point dequeued more often than it can have been enqueued. */
-const isOverdrawn = ({ atStart, enqueues, dequeues }: Item): boolean =>
+const isOverdrawn = ({ initialCount, enqueues, dequeues }: Item): boolean =>
   dequeues
     .toSorted((a, b) => a.ret! - b.ret!)
-    .slice(atStart)
-    .some(({ ret }, at) => ret! < (enqueues[at]?.call ?? Infinity))
+    .slice(initialCount)
+    .some(({ ret }, index) => ret! < (enqueues[index]?.call ?? Infinity))
 
 /**
  * Returns the interval of each item, from the return of its enqueue to the call of its dequeue, sorted by start. The
  * items must be distinct. Items that no dequeue returned are matched in order with the indeterminate dequeues.
  */
-function staysOf(items: readonly Item[], unanswered: readonly Operation[]): Stay[] {
-  const takers = unanswered.values()
+function computeResidences(items: readonly Item[], indeterminate: readonly Operation[]): Residence[] {
+  const spareDequeues = indeterminate.values()
   return items
-    .map(item => ({ ...item, begin: item.atStart > 0 ? -Infinity : (item.enqueues[0]?.ret ?? Infinity) }))
+    .map(item => ({ ...item, begin: item.initialCount > 0 ? -Infinity : (item.enqueues[0]?.ret ?? Infinity) }))
     .sort((a, b) => Number(a.begin > b.begin) - Number(a.begin < b.begin))
     .map(({ begin, enqueues, dequeues }) => ({
       begin,
-      end: (dequeues[0] ?? takers.next().value)?.call ?? Infinity,
+      end: (dequeues[0] ?? spareDequeues.next().value)?.call ?? Infinity,
       operations: [...enqueues, ...dequeues],
     }))
 }
@@ -60,12 +60,13 @@ function staysOf(items: readonly Item[], unanswered: readonly Operation[]): Stay
 /**
  * Returns the first operation whose duration is entirely covered by the intervals. `operations` must be in call order.
  */
-function firstCovered(operations: readonly Operation[], stays: readonly Stay[]): Operation | undefined {
+function firstCovered(operations: readonly Operation[], residences: readonly Residence[]): Operation | undefined {
   let next = 0
   let emptyAt = -Infinity
   return operations.find(({ call, ret }) => {
     emptyAt = Math.max(emptyAt, call)
-    for (; next < stays.length && stays[next]!.begin < emptyAt; next++) emptyAt = Math.max(emptyAt, stays[next]!.end)
+    for (; next < residences.length && residences[next]!.begin < emptyAt; next++)
+      emptyAt = Math.max(emptyAt, residences[next]!.end)
     return ret! < emptyAt
   })
 }
@@ -81,7 +82,7 @@ function firstCovered(operations: readonly Operation[], stays: readonly Stay[]):
  * The conflict may omit a dequeued item together with both its operations, because an order that explains the history
  * stays valid without them.
  */
-export function queueConflict(
+export function findQueueConflict(
   operations: readonly Operation[],
   init: readonly Json[],
 ): readonly Operation[] | null | 'unknown' {
@@ -94,13 +95,14 @@ export function queueConflict(
   const empties = dequeues.filter(({ result }) => result === null)
   if (dequeues.some(({ status, result }) => (status === 'ok') === (result === undefined))) return 'unknown'
   if (empties.length === 0) return null
-  if (items.some(({ atStart, enqueues }) => atStart + enqueues.length > 1)) return 'unknown'
+  if (items.some(({ initialCount, enqueues }) => initialCount + enqueues.length > 1)) return 'unknown'
 
-  const unanswered = dequeues.filter(({ status }) => status === 'info')
-  const stays = staysOf(items, unanswered)
-  const empty = firstCovered(empties, stays)
+  const indeterminate = dequeues.filter(({ status }) => status === 'info')
+  const residences = computeResidences(items, indeterminate)
+  const empty = firstCovered(empties, residences)
   if (empty === undefined) return null
-  const cameAndWent = ({ end, operations: own }: Stay): boolean => own.length === 2 && end < empty.call
-  const waiting = stays.filter(stay => stay.begin < empty.ret! && !cameAndWent(stay))
-  return [empty, ...unanswered, ...waiting.flatMap(stay => stay.operations)]
+  const isDequeuedEarlier = ({ end, operations: itemOps }: Residence): boolean =>
+    itemOps.length === 2 && end < empty.call
+  const waiting = residences.filter(residence => residence.begin < empty.ret! && !isDequeuedEarlier(residence))
+  return [empty, ...indeterminate, ...waiting.flatMap(residence => residence.operations)]
 }

@@ -1,8 +1,8 @@
 import { and, capital } from '../../../i18n/format.ts'
-import { grouped } from '../../grouped.ts'
+import { groupBy } from '../../grouped.ts'
 import type { Operation } from '../../history.ts'
-import { answered, firstOf } from './scene.ts'
-import type { Scene, Shape, Explanation } from './scene.ts'
+import { completedOperations, firstNonNull } from './scene.ts'
+import type { Subhistory, AnomalyDetector, Explanation } from './scene.ts'
 import {
   countJump,
   countTooHigh,
@@ -15,17 +15,17 @@ import {
   itemFromThinAir,
   lostItem,
   outOfOrder,
-  tooOften,
+  createExcessDetector,
 } from './objects.ts'
-import { heldNoMore, notHeld, stillHeld } from './owners.ts'
+import { noLongerHeld, notHeld, stillHeld } from './owners.ts'
 import {
-  cameBack,
-  casRefused,
+  valueReappeared,
+  casRejected,
   casTwice,
   newOldInversion,
   readBeforeWrite,
   readsDisagree,
-  refusedThenMet,
+  rejectedThenObserved,
   staleRead,
   thinAir,
 } from './register.ts'
@@ -50,33 +50,33 @@ import {
 import { describeOperation, formatReturnTime, defaultNaming, formatValue } from './words.ts'
 import type { ClientNaming } from './words.ts'
 
-const ofRegister = {
+const registerDetectors = {
   'thin-air': thinAir,
   'read-before-write': readBeforeWrite,
   'stale-read': staleRead,
   'new-old-inversion': newOldInversion,
-  'came-back': cameBack,
+  'came-back': valueReappeared,
   'reads-disagree': readsDisagree,
-} as const satisfies { [name: string]: Shape }
+} as const satisfies { [name: string]: AnomalyDetector }
 
-const ofAnyQueue = {
+const queueDetectors = {
   'thin-air': itemFromThinAir,
   'read-before-write': itemBeforeEnqueue,
   'double-dequeue': doubleDequeue,
   'lost-item': lostItem,
-} as const satisfies { [name: string]: Shape }
+} as const satisfies { [name: string]: AnomalyDetector }
 
 /**
  * The named anomalies of each model, by the model's registry name, simplest first. A witness that matches none is
  * classified as `no-order`.
  */
-export const shapes: { readonly [type: string]: { readonly [name: string]: Shape } } = {
-  register: ofRegister,
+export const anomalyDetectors: { readonly [type: string]: { readonly [name: string]: AnomalyDetector } } = {
+  register: registerDetectors,
   'cas-register': {
-    ...ofRegister,
+    ...registerDetectors,
     'cas-twice': casTwice,
-    'cas-refused': casRefused,
-    'refused-then-met': refusedThenMet,
+    'cas-refused': casRejected,
+    'refused-then-met': rejectedThenObserved,
   },
   kv: {
     'read-before-write': textBeforeWrite,
@@ -87,25 +87,25 @@ export const shapes: { readonly [type: string]: { readonly [name: string]: Shape
     'append-order': appendOrder,
     'texts-disagree': textsDisagree,
     'new-old-inversion': withoutAppends(newOldInversion),
-    'came-back': withoutAppends(cameBack),
+    'came-back': withoutAppends(valueReappeared),
     'reads-disagree': withoutAppends(readsDisagree),
   },
   mutex: {
     'double-acquire': doubleAcquire,
     'double-release': doubleRelease,
     'held-from-start': heldFromStart,
-    'too-often': tooOften('acquire', 'release'),
+    'too-often': createExcessDetector('acquire', 'release'),
   },
   'owned-mutex': {
     'still-held': stillHeld,
-    'held-no-more': heldNoMore,
+    'held-no-more': noLongerHeld,
     'not-held': notHeld,
     'double-acquire': doubleAcquire,
-    'too-often': tooOften('acquire'),
+    'too-often': createExcessDetector('acquire'),
   },
   counter: { 'count-too-low': countTooLow, 'count-too-high': countTooHigh, 'count-jump': countJump },
-  queue: { ...ofAnyQueue, 'out-of-order': outOfOrder },
-  'unordered-queue': ofAnyQueue,
+  queue: { ...queueDetectors, 'out-of-order': outOfOrder },
+  'unordered-queue': queueDetectors,
   set: {
     'thin-air': elementFromThinAir,
     'read-before-write': elementBeforeAdd,
@@ -118,39 +118,41 @@ export const shapes: { readonly [type: string]: { readonly [name: string]: Shape
 }
 
 /** Splits a subhistory by key, because every anomaly concerns a single object. */
-function scenesOf(scene: Scene): readonly Scene[] {
-  const objects = grouped(scene.operations, ({ key }) => key)
-  return objects.size < 2 ? [scene] : [...objects.values()].map(operations => ({ ...scene, operations }))
+function splitByKey(history: Subhistory): readonly Subhistory[] {
+  const objects = groupBy(history.operations, ({ key }) => key)
+  return objects.size < 2 ? [history] : [...objects.values()].map(operations => ({ ...history, operations }))
 }
 
-const shapesOf = (type: string): { readonly [name: string]: Shape } =>
-  Object.hasOwn(shapes, type) ? shapes[type]! : {}
+const detectorsFor = (type: string): { readonly [name: string]: AnomalyDetector } =>
+  Object.hasOwn(anomalyDetectors, type) ? anomalyDetectors[type]! : {}
 
 /** Returns the explanation of the named anomaly, or null if the subhistory does not show it. */
-export function find(shape: string, type: string, scene: Scene): Explanation | null {
-  const known = shapesOf(type)
-  return Object.hasOwn(known, shape) ? firstOf(scenesOf(scene), part => known[shape]!.find(part)) : null
+export function findAnomaly(anomaly: string, type: string, history: Subhistory): Explanation | null {
+  const detectors = detectorsFor(type)
+  return Object.hasOwn(detectors, anomaly)
+    ? firstNonNull(splitByKey(history), part => detectors[anomaly]!.find(part))
+    : null
 }
 
 /**
  * The maximum number of operations that are searched for a named anomaly. Detection is cubic at worst, or quadratic for
  * strings and counters. For a set, only completed operations count, because the others take linear time.
  */
-const NAMED_MAX = 100
-const NAMED_MAX_OF: { readonly [type: string]: number } = { kv: 1_000, counter: 1_000 }
+const DETECTION_OPS_MAX = 100
+const DETECTION_OPS_MAX_BY_MODEL: { readonly [type: string]: number } = { kv: 1_000, counter: 1_000 }
 
-function namesOf(type: string, scene: Scene): readonly string[] {
-  const { length } = type === 'set' ? answered(scene) : scene.operations
-  return length <= (NAMED_MAX_OF[type] ?? NAMED_MAX) ? Object.keys(shapesOf(type)) : []
+function anomaliesToTry(type: string, history: Subhistory): readonly string[] {
+  const { length } = type === 'set' ? completedOperations(history) : history.operations
+  return length <= (DETECTION_OPS_MAX_BY_MODEL[type] ?? DETECTION_OPS_MAX) ? Object.keys(detectorsFor(type)) : []
 }
 
 /**
  * Returns whether the subhistory shows the named anomaly. For `no-order`, returns whether no named anomaly is found.
  */
-export function holds(shape: string, type: string, scene: Scene): boolean {
-  return shape === 'no-order'
-    ? namesOf(type, scene).every(other => find(other, type, scene) === null)
-    : find(shape, type, scene) !== null
+export function showsAnomaly(anomaly: string, type: string, history: Subhistory): boolean {
+  return anomaly === 'no-order'
+    ? anomaliesToTry(type, history).every(other => findAnomaly(other, type, history) === null)
+    : findAnomaly(anomaly, type, history) !== null
 }
 
 const LISTED_MAX = 8
@@ -158,14 +160,14 @@ const LISTED_MAX = 8
 const STATES_LISTED_MAX = 5
 
 /** The name of an anomaly, its explanation, and the operations that the explanation mentions. */
-export interface Explained {
-  shape: string
+export interface Classification {
+  anomaly: string
   sentence: string
-  cast: readonly Operation[]
+  mentioned: readonly Operation[]
 }
 
 /** Lists the possible initial states, or returns a generic phrase if there are too many. */
-function describeStartStates({ from }: Scene): string {
+function describeStartStates({ from }: Subhistory): string {
   const listed = from.map(formatValue)
   return listed.length > STATES_LISTED_MAX ? ', whatever came before' : ` (at the start: ${and(listed, 'or')})`
 }
@@ -175,20 +177,25 @@ function describeStartStates({ from }: Scene): string {
  * the check. `type` is the model's registry name, and `naming` names the clients. A large witness is classified as
  * `no-order` without a search, because detection takes cubic time.
  */
-export function explain(type: string, scene: Scene, naming: ClientNaming = defaultNaming): Explained {
-  for (const shape of namesOf(type, scene)) {
-    const explanation = find(shape, type, scene)
-    if (explanation !== null) return { shape, sentence: explanation.sentence(naming), cast: explanation.cast }
+export function explainViolation(
+  type: string,
+  history: Subhistory,
+  naming: ClientNaming = defaultNaming,
+): Classification {
+  for (const anomaly of anomaliesToTry(type, history)) {
+    const explanation = findAnomaly(anomaly, type, history)
+    if (explanation !== null)
+      return { anomaly, sentence: explanation.sentence(naming), mentioned: explanation.mentioned }
   }
-  const { operations } = scene
+  const { operations } = history
   const listed = operations.slice(0, LISTED_MAX)
   const more = operations.length - listed.length
-  const list = listed.map(one => `${describeOperation(one, naming)}${formatReturnTime(one)}`).join('; ')
+  const list = listed.map(op => `${describeOperation(op, naming)}${formatReturnTime(op)}`).join('; ')
   return {
-    shape: 'no-order',
-    cast: operations,
+    anomaly: 'no-order',
+    mentioned: operations,
     sentence: capital(
-      `no order of these ${operations.length} operations explains their answers${describeStartStates(scene)}: ${list}${more > 0 ? `; and ${more} more` : ''}.`,
+      `no order of these ${operations.length} operations explains their answers${describeStartStates(history)}: ${list}${more > 0 ? `; and ${more} more` : ''}.`,
     ),
   }
 }

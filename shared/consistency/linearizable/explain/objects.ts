@@ -2,12 +2,12 @@
 
 import { and, capital } from '../../../i18n/format.ts'
 import type { Json } from '../../../sim/model/json.ts'
-import { grouped } from '../../grouped.ts'
+import { groupBy } from '../../grouped.ts'
 import type { Operation } from '../../history.ts'
 import { sameJson } from '../../json.ts'
-import { answered, firstOf } from './scene.ts'
-import type { Scene, Shape } from './scene.ts'
-import { reach } from '../useless.ts'
+import { completedOperations, firstNonNull } from './scene.ts'
+import type { Subhistory, AnomalyDetector } from './scene.ts'
+import { counterBounds } from '../useless.ts'
 import {
   formatCallTime,
   formatClients,
@@ -21,26 +21,26 @@ import {
 import type { ClientNaming } from './words.ts'
 
 /** Creates a detector for two acquires, or two releases, between which the opposite operation cannot lie. */
-function twice(f: 'acquire' | 'release', done: string, missing: string): Shape {
+function createDoubleDetector(f: 'acquire' | 'release', verb: string, oppositeVerb: string): AnomalyDetector {
   return {
-    find(scene) {
-      const same = answered(scene).filter(one => one.f === f)
-      const others = scene.operations.filter(one => one.f !== f)
-      return firstOf(same, one =>
-        firstOf(same, other => {
-          if (one.call >= other.call) return null
-          const aside = (between: Operation): boolean =>
-            (scene.before(between, one) && scene.before(between, other)) ||
-            (scene.before(one, between) && scene.before(other, between))
-          return !others.every(aside)
+    find(history) {
+      const same = completedOperations(history).filter(op => op.f === f)
+      const others = history.operations.filter(op => op.f !== f)
+      return firstNonNull(same, op =>
+        firstNonNull(same, other => {
+          if (op.call >= other.call) return null
+          const isOutside = (between: Operation): boolean =>
+            (history.before(between, op) && history.before(between, other)) ||
+            (history.before(op, between) && history.before(other, between))
+          return !others.every(isOutside)
             ? null
             : {
-                cast: [one, other],
+                mentioned: [op, other],
                 sentence: naming =>
                   capital(
-                    scene.before(one, other)
-                      ? `${describeOperation(one, naming)}${formatReturnTime(one)}, and after that ${naming.client(other.client)} ${done} it${formatReturnTime(other)} ${one.client === other.client ? 'again' : 'too'}, but nobody can have ${missing} it between.`
-                      : `${formatClients([one, other], naming)} ${one.client === other.client ? 'twice' : 'both'} ${done} ${formatLock(one)}, but nobody can have ${missing} it between.`,
+                    history.before(op, other)
+                      ? `${describeOperation(op, naming)}${formatReturnTime(op)}, and after that ${naming.client(other.client)} ${verb} it${formatReturnTime(other)} ${op.client === other.client ? 'again' : 'too'}, but nobody can have ${oppositeVerb} it between.`
+                      : `${formatClients([op, other], naming)} ${op.client === other.client ? 'twice' : 'both'} ${verb} ${formatLock(op)}, but nobody can have ${oppositeVerb} it between.`,
                   ),
               }
         }),
@@ -49,26 +49,26 @@ function twice(f: 'acquire' | 'release', done: string, missing: string): Shape {
   }
 }
 
-export const doubleAcquire = twice('acquire', 'acquired', 'released')
-export const doubleRelease = twice('release', 'released', 'acquired')
+export const doubleAcquire = createDoubleDetector('acquire', 'acquired', 'released')
+export const doubleRelease = createDoubleDetector('release', 'released', 'acquired')
 
 /**
  * An acquire of an initially held lock, or a release of an initially free one, that no opposite operation can precede.
  */
-export const heldFromStart: Shape = {
-  find(scene) {
-    return firstOf(answered(scene), one => {
-      const locked = one.f === 'acquire'
+export const heldFromStart: AnomalyDetector = {
+  find(history) {
+    return firstNonNull(completedOperations(history), op => {
+      const locked = op.f === 'acquire'
       if (
-        !scene.from.every(state => state === locked) ||
-        !scene.operations.every(other => other.f === one.f || scene.before(one, other))
+        !history.from.every(state => state === locked) ||
+        !history.operations.every(other => other.f === op.f || history.before(op, other))
       )
         return null
       return {
-        cast: [one],
+        mentioned: [op],
         sentence: naming =>
           capital(
-            `${describeOperation(one, naming)}${formatReturnTime(one)}, but it was ${locked ? 'locked' : 'free'} at the start and nobody had ${locked ? 'released' : 'acquired'} it yet.`,
+            `${describeOperation(op, naming)}${formatReturnTime(op)}, but it was ${locked ? 'locked' : 'free'} at the start and nobody had ${locked ? 'released' : 'acquired'} it yet.`,
           ),
       }
     })
@@ -80,33 +80,33 @@ export const heldFromStart: Shape = {
  * (`opposites`). If the violation depends on the initial state (`fromStart`), `opposites` has all that can precede the
  * last one.
  */
-interface Crowd {
-  many: readonly Operation[]
-  back: readonly Operation[]
+interface ExcessGroup {
+  excess: readonly Operation[]
+  opposites: readonly Operation[]
   fromStart: boolean
 }
 
 /** Returns the smallest group of `f` operations that cannot alternate with the opposite ones. Takes cubic time. */
-function fewestTooMany(scene: Scene, f: 'acquire' | 'release'): Crowd | null {
-  const done = answered(scene).filter(one => one.f === f)
-  const ended = done.toSorted((a, b) => a.ret! - b.ret!)
-  const others = scene.operations.filter(one => one.f !== f)
+function findSmallestExcess(history: Subhistory, f: 'acquire' | 'release'): ExcessGroup | null {
+  const completed = completedOperations(history).filter(op => op.f === f)
+  const byReturn = completed.toSorted((a, b) => a.ret! - b.ret!)
+  const others = history.operations.filter(op => op.f !== f)
   // The first operation needs an opposite one before it only if the initial state does not allow it.
-  const needsFirst = scene.from.every(state => state === (f === 'acquire'))
-  let best: Crowd | null = null
+  const needsFirst = history.from.every(state => state === (f === 'acquire'))
+  let best: ExcessGroup | null = null
   for (const fromStart of needsFirst ? [true, false] : [false]) {
-    for (const first of fromStart ? done.slice(0, 1) : done) {
-      const many: Operation[] = []
-      for (const one of ended) {
-        if (one.call < first.call) continue
-        many.push(one)
-        if (best !== null && many.length >= best.many.length) break
-        const back = others.filter(
+    for (const first of fromStart ? completed.slice(0, 1) : completed) {
+      const excess: Operation[] = []
+      for (const op of byReturn) {
+        if (op.call < first.call) continue
+        excess.push(op)
+        if (best !== null && excess.length >= best.excess.length) break
+        const opposites = others.filter(
           other =>
-            !many.every(each => scene.before(each, other)) &&
-            (fromStart || !many.every(each => scene.before(other, each))),
+            !excess.every(each => history.before(each, other)) &&
+            (fromStart || !excess.every(each => history.before(other, each))),
         )
-        if (many.length > back.length + (fromStart ? 0 : 1)) best = { many: [...many], back, fromStart }
+        if (excess.length > opposites.length + (fromStart ? 0 : 1)) best = { excess: [...excess], opposites, fromStart }
       }
     }
   }
@@ -114,21 +114,21 @@ function fewestTooMany(scene: Scene, f: 'acquire' | 'release'): Crowd | null {
 }
 
 /** Creates a detector for more acquires, or releases, in some interval than strict alternation allows. */
-export const tooOften = (...deeds: readonly ('acquire' | 'release')[]): Shape => ({
-  find(scene) {
-    return firstOf(deeds, f => {
-      const crowd = fewestTooMany(scene, f)
-      if (crowd === null) return null
-      const { many, back, fromStart } = crowd
+export const createExcessDetector = (...operationNames: readonly ('acquire' | 'release')[]): AnomalyDetector => ({
+  find(history) {
+    return firstNonNull(operationNames, f => {
+      const group = findSmallestExcess(history, f)
+      if (group === null) return null
+      const { excess, opposites, fromStart } = group
       const other = f === 'acquire' ? 'released' : 'acquired'
       return {
-        cast: [...many, ...back],
+        mentioned: [...excess, ...opposites],
         sentence: naming =>
           capital(
-            `${formatLock(many[0]!)} was ${fromStart ? `${f === 'acquire' ? 'locked' : 'free'} at the start and ` : ''}${f}d ${formatTimes(many.length)}, by ${formatClients(many, naming)}, but ${
-              back.length === 0
+            `${formatLock(excess[0]!)} was ${fromStart ? `${f === 'acquire' ? 'locked' : 'free'} at the start and ` : ''}${f}d ${formatTimes(excess.length)}, by ${formatClients(excess, naming)}, but ${
+              opposites.length === 0
                 ? `nobody can have ${other} it`
-                : `can have been ${other} only ${formatTimes(back.length)}`
+                : `can have been ${other} only ${formatTimes(opposites.length)}`
             } ${fromStart ? 'by then' : 'between'}.`,
           ),
       }
@@ -136,17 +136,17 @@ export const tooOften = (...deeds: readonly ('acquire' | 'release')[]): Shape =>
   },
 })
 
-const reads = (scene: Scene): readonly Operation[] =>
-  answered(scene).filter(({ f, result }) => f === 'read' && typeof result === 'number')
+const reads = (history: Subhistory): readonly Operation[] =>
+  completedOperations(history).filter(({ f, result }) => f === 'read' && typeof result === 'number')
 
-export const countTooLow: Shape = {
-  find(scene) {
-    return firstOf(reads(scene), read => {
-      const { min } = reach(read, scene.operations, scene.before, scene.from)
+export const countTooLow: AnomalyDetector = {
+  find(history) {
+    return firstNonNull(reads(history), read => {
+      const { min } = counterBounds(read, history.operations, history.before, history.from)
       return Number(read.result) >= min
         ? null
         : {
-            cast: [read],
+            mentioned: [read],
             sentence: naming =>
               capital(
                 `${describeOperation(read, naming)}${formatCallTime(read)}, but after all that was over before, it can have been no less than ${min}.`,
@@ -156,14 +156,14 @@ export const countTooLow: Shape = {
   },
 }
 
-export const countTooHigh: Shape = {
-  find(scene) {
-    return firstOf(reads(scene), read => {
-      const { max } = reach(read, scene.operations, scene.before, scene.from)
+export const countTooHigh: AnomalyDetector = {
+  find(history) {
+    return firstNonNull(reads(history), read => {
+      const { max } = counterBounds(read, history.operations, history.before, history.from)
       return Number(read.result) <= max
         ? null
         : {
-            cast: [read],
+            mentioned: [read],
             sentence: naming =>
               capital(
                 `${describeOperation(read, naming)}${formatCallTime(read)}, but with all that had begun by then, it can have been no more than ${max}.`,
@@ -174,23 +174,23 @@ export const countTooHigh: Shape = {
 }
 
 /** Two reads differ by an amount that the updates between them cannot explain. */
-export const countJump: Shape = {
-  find(scene) {
-    return firstOf(reads(scene), earlier =>
-      firstOf(reads(scene), later => {
-        if (!scene.before(earlier, later)) return null
-        const between = scene.operations.filter(one => !scene.before(one, earlier) && !scene.before(later, one))
-        const { min, max } = reach(
+export const countJump: AnomalyDetector = {
+  find(history) {
+    return firstNonNull(reads(history), earlier =>
+      firstNonNull(reads(history), later => {
+        if (!history.before(earlier, later)) return null
+        const between = history.operations.filter(op => !history.before(op, earlier) && !history.before(later, op))
+        const { min, max } = counterBounds(
           later,
-          between.map(one => (scene.before(earlier, one) ? one : { ...one, status: 'info' as const })),
-          scene.before,
+          between.map(op => (history.before(earlier, op) ? op : { ...op, status: 'info' as const })),
+          history.before,
           [Number(earlier.result)],
         )
         const count = Number(later.result)
         return count >= min && count <= max
           ? null
           : {
-              cast: [earlier, later],
+              mentioned: [earlier, later],
               sentence: naming =>
                 capital(
                   `${describeOperation(earlier, naming)}${formatReturnTime(earlier)}, and after that ${describeOperation(later, naming)}${formatCallTime(later)}, but with what can have come between, it can have been no ${count < min ? `less than ${min}` : `more than ${max}`}.`,
@@ -201,14 +201,14 @@ export const countJump: Shape = {
   },
 }
 
-const dequeues = (scene: Scene): readonly Operation[] =>
-  answered(scene).filter(({ f, result }) => f === 'dequeue' && result !== undefined)
-const enqueues = ({ operations }: Scene, value: Json): readonly Operation[] =>
+const dequeues = (history: Subhistory): readonly Operation[] =>
+  completedOperations(history).filter(({ f, result }) => f === 'dequeue' && result !== undefined)
+const enqueues = ({ operations }: Subhistory, value: Json): readonly Operation[] =>
   operations.filter(({ f, arg }) => f === 'enqueue' && sameJson(arg, value))
 /** Returns the largest count of `value` in any initial state. */
-const waiting = ({ from }: Scene, value: Json): number =>
+const initialCount = ({ from }: Subhistory, value: Json): number =>
   from.reduce<number>(
-    (max, state) => Math.max(max, (state as readonly Json[]).filter(one => sameJson(one, value)).length),
+    (max, state) => Math.max(max, (state as readonly Json[]).filter(op => sameJson(op, value)).length),
     0,
   )
 
@@ -216,122 +216,122 @@ const waiting = ({ from }: Scene, value: Json): number =>
  * Enqueues (`remaining`) that outnumber the dequeues that may have removed their items (`removers`), so that at least
  * one item was certainly still queued.
  */
-interface LeftOver {
-  left: readonly Operation[]
-  takers: readonly Operation[]
+interface Surplus {
+  remaining: readonly Operation[]
+  removers: readonly Operation[]
 }
 
 /**
  * Returns evidence that an item enqueued by `enqueued` was still queued when `op` took effect, or null if all of them
  * may have been dequeued by then.
  */
-function leftOver(scene: Scene, one: Operation, put: readonly Operation[]): LeftOver | null {
-  const others = scene.operations.filter(other => other !== one && other.f === 'dequeue' && !scene.before(one, other))
+function findSurplus(history: Subhistory, op: Operation, enqueued: readonly Operation[]): Surplus | null {
+  const others = history.operations.filter(other => other !== op && other.f === 'dequeue' && !history.before(op, other))
   // A dequeue without a result may have removed any item.
-  const takers = others.filter(({ result }) => result === undefined)
-  const left: Operation[] = []
-  for (const [, alike] of grouped(put, ({ arg }) => JSON.stringify(arg))) {
-    const taking = others.filter(({ result }) => sameJson(result, alike[0]!.arg))
-    if (taking.length >= alike.length) continue
-    left.push(...alike)
-    takers.push(...taking)
-    if (left.length > takers.length) return { left: left.slice(0, takers.length + 1), takers }
+  const removers = others.filter(({ result }) => result === undefined)
+  const remaining: Operation[] = []
+  for (const [, sameValue] of groupBy(enqueued, ({ arg }) => JSON.stringify(arg))) {
+    const dequeuesOfValue = others.filter(({ result }) => sameJson(result, sameValue[0]!.arg))
+    if (dequeuesOfValue.length >= sameValue.length) continue
+    remaining.push(...sameValue)
+    removers.push(...dequeuesOfValue)
+    if (remaining.length > removers.length) return { remaining: remaining.slice(0, removers.length + 1), removers }
   }
   return null
 }
 
-const describeRemovals = ({ takers }: LeftOver, what: string): string =>
-  takers.length === 0
+const describeRemovals = ({ removers }: Surplus, what: string): string =>
+  removers.length === 0
     ? `nobody had taken ${what} out`
-    : `at most ${takers.length === 1 ? 'one' : takers.length} of them can have been taken out`
+    : `at most ${removers.length === 1 ? 'one' : removers.length} of them can have been taken out`
 
 /** The maximum number of enqueues that a sentence names. */
-const NAMED_MAX = 4
+const LISTED_MAX = 4
 
 /** Formats a subject and verb, such as `client 1's enqueue of 5 and client 2's enqueue of 6 were`. */
-const describeEnqueues = ({ left }: LeftOver, naming: ClientNaming): string => {
-  const names = left.map(one => describeAsNoun(one, naming))
+const describeEnqueues = ({ remaining }: Surplus, naming: ClientNaming): string => {
+  const names = remaining.map(op => describeAsNoun(op, naming))
   return names.length === 1
     ? `${names[0]} was`
-    : names.length > NAMED_MAX
+    : names.length > LISTED_MAX
       ? `${names.length} enqueues, of which ${names[0]} is one, were`
       : `${and(names)} were`
 }
 
-export const itemFromThinAir: Shape = {
-  find(scene) {
-    return firstOf(dequeues(scene), one => {
-      const value = one.result!
-      return value === null || waiting(scene, value) > 0 || enqueues(scene, value).length > 0
+export const itemFromThinAir: AnomalyDetector = {
+  find(history) {
+    return firstNonNull(dequeues(history), op => {
+      const value = op.result!
+      return value === null || initialCount(history, value) > 0 || enqueues(history, value).length > 0
         ? null
         : {
-            cast: [one],
+            mentioned: [op],
             sentence: naming =>
               capital(
-                `${describeOperation(one, naming)}${formatCallTime(one)}, but nobody had enqueued ${formatValue(value)}.`,
+                `${describeOperation(op, naming)}${formatCallTime(op)}, but nobody had enqueued ${formatValue(value)}.`,
               ),
           }
     })
   },
 }
 
-export const itemBeforeEnqueue: Shape = {
-  find(scene) {
-    return firstOf(dequeues(scene), one => {
-      const value = one.result!
-      const all = value === null ? [] : enqueues(scene, value)
+export const itemBeforeEnqueue: AnomalyDetector = {
+  find(history) {
+    return firstNonNull(dequeues(history), op => {
+      const value = op.result!
+      const all = value === null ? [] : enqueues(history, value)
       const first = all[0]
-      return first === undefined || waiting(scene, value) > 0 || !all.every(other => scene.before(one, other))
+      return first === undefined || initialCount(history, value) > 0 || !all.every(other => history.before(op, other))
         ? null
         : {
-            cast: [one, first],
+            mentioned: [op, first],
             sentence: naming =>
               capital(
-                `${describeOperation(one, naming)}${formatReturnTime(one)} before anybody began to enqueue it: the first to do so was ${naming.client(first.client)}${formatCallTime(first)}.`,
+                `${describeOperation(op, naming)}${formatReturnTime(op)} before anybody began to enqueue it: the first to do so was ${naming.client(first.client)}${formatCallTime(first)}.`,
               ),
           }
     })
   },
 }
 
-export const doubleDequeue: Shape = {
-  find(scene) {
-    return firstOf(dequeues(scene), ({ result }) => {
+export const doubleDequeue: AnomalyDetector = {
+  find(history) {
+    return firstNonNull(dequeues(history), ({ result }) => {
       const value = result!
       if (value === null) return null
-      const taking = dequeues(scene).filter(one => sameJson(one.result, value))
-      const came = enqueues(scene, value).length + waiting(scene, value)
-      return taking.length <= came
+      const dequeuesOfValue = dequeues(history).filter(op => sameJson(op.result, value))
+      const enqueueCount = enqueues(history, value).length + initialCount(history, value)
+      return dequeuesOfValue.length <= enqueueCount
         ? null
         : {
-            cast: [...taking, ...enqueues(scene, value)],
+            mentioned: [...dequeuesOfValue, ...enqueues(history, value)],
             sentence: naming =>
-              `${formatValue(value)} was dequeued ${formatTimes(taking.length)}, by ${formatClients(taking, naming)}, but was in the queue only ${formatTimes(came)} by then.`,
+              `${formatValue(value)} was dequeued ${formatTimes(dequeuesOfValue.length)}, by ${formatClients(dequeuesOfValue, naming)}, but was in the queue only ${formatTimes(enqueueCount)} by then.`,
           }
     })
   },
 }
 
 /** An item was dequeued ahead of items that were enqueued before it. */
-export const outOfOrder: Shape = {
-  find(scene) {
-    return firstOf(dequeues(scene), taken => {
-      const value = taken.result!
-      if (value === null || waiting(scene, value) > 0) return null
-      const all = enqueues(scene, value)
-      const over = leftOver(
-        scene,
-        taken,
-        answered(scene).filter(
-          one => one.f === 'enqueue' && !sameJson(one.arg, value) && all.every(later => scene.before(one, later)),
+export const outOfOrder: AnomalyDetector = {
+  find(history) {
+    return firstNonNull(dequeues(history), dequeue => {
+      const value = dequeue.result!
+      if (value === null || initialCount(history, value) > 0) return null
+      const all = enqueues(history, value)
+      const surplus = findSurplus(
+        history,
+        dequeue,
+        completedOperations(history).filter(
+          op => op.f === 'enqueue' && !sameJson(op.arg, value) && all.every(later => history.before(op, later)),
         ),
       )
-      if (over === null) return null
+      if (surplus === null) return null
       return {
-        cast: [...over.left, ...over.takers, taken],
+        mentioned: [...surplus.remaining, ...surplus.removers, dequeue],
         sentence: naming =>
           capital(
-            `${describeOperation(taken, naming)}${formatCallTime(taken)}, but ${describeEnqueues(over, naming)} over before anybody began to enqueue ${formatValue(value)}, and ${describeRemovals(over, formatValue(over.left[0]!.arg))}.`,
+            `${describeOperation(dequeue, naming)}${formatCallTime(dequeue)}, but ${describeEnqueues(surplus, naming)} over before anybody began to enqueue ${formatValue(value)}, and ${describeRemovals(surplus, formatValue(surplus.remaining[0]!.arg))}.`,
           ),
       }
     })
@@ -339,22 +339,22 @@ export const outOfOrder: Shape = {
 }
 
 /** A dequeue found the queue empty although an item was certainly in it. */
-export const lostItem: Shape = {
-  find(scene) {
-    return firstOf(
-      dequeues(scene).filter(({ result }) => result === null),
+export const lostItem: AnomalyDetector = {
+  find(history) {
+    return firstNonNull(
+      dequeues(history).filter(({ result }) => result === null),
       empty => {
-        const over = leftOver(
-          scene,
+        const surplus = findSurplus(
+          history,
           empty,
-          answered(scene).filter(one => one.f === 'enqueue' && scene.before(one, empty)),
+          completedOperations(history).filter(op => op.f === 'enqueue' && history.before(op, empty)),
         )
-        if (over === null) return null
+        if (surplus === null) return null
         return {
-          cast: [...over.left, ...over.takers, empty],
+          mentioned: [...surplus.remaining, ...surplus.removers, empty],
           sentence: naming =>
             capital(
-              `${describeOperation(empty, naming)}${formatCallTime(empty)}, but ${describeEnqueues(over, naming)} over by then${over.left.length === 1 ? formatReturnTime(over.left[0]!) : ''}, and ${describeRemovals(over, 'it')}.`,
+              `${describeOperation(empty, naming)}${formatCallTime(empty)}, but ${describeEnqueues(surplus, naming)} over by then${surplus.remaining.length === 1 ? formatReturnTime(surplus.remaining[0]!) : ''}, and ${describeRemovals(surplus, 'it')}.`,
             ),
         }
       },

@@ -2,8 +2,8 @@
 
 import { capital } from '../../../i18n/format.ts'
 import type { Operation } from '../../history.ts'
-import { answered, firstOf } from './scene.ts'
-import type { Scene, Shape } from './scene.ts'
+import { completedOperations, firstNonNull } from './scene.ts'
+import type { Subhistory, AnomalyDetector } from './scene.ts'
 import { describeOperation, formatReturnTime, formatValue } from './words.ts'
 import type { ClientNaming } from './words.ts'
 
@@ -11,30 +11,30 @@ const ownerName = ({ arg, client }: Operation, naming: ClientNaming): string =>
   arg === client ? naming.client(client) : formatValue(arg)
 
 /** Returns whether the opposite operation for the owner of `first` can lie between `first` and `last`. */
-const canUndo = ({ operations, before }: Scene, first: Operation, last: Operation): boolean =>
-  operations.some(one => one.f !== first.f && one.arg === first.arg && !before(one, first) && !before(last, one))
+const canUndo = ({ operations, before }: Subhistory, first: Operation, last: Operation): boolean =>
+  operations.some(op => op.f !== first.f && op.arg === first.arg && !before(op, first) && !before(last, op))
 
 /**
  * Creates a detector for an `f` operation followed by one that requires its owner to have reversed it (`needsUndoing`),
  * where the owner cannot have done so.
  */
-function notUndone(
+function createUnreversedDetector(
   f: 'acquire' | 'release',
-  undone: string,
+  ending: string,
   needsUndoing: (first: Operation, last: Operation) => boolean,
-): Shape {
+): AnomalyDetector {
   return {
-    find(scene) {
-      const all = answered(scene)
-      return firstOf(all, last =>
-        firstOf(all, first =>
-          first.f !== f || !scene.before(first, last) || !needsUndoing(first, last) || canUndo(scene, first, last)
+    find(history) {
+      const all = completedOperations(history)
+      return firstNonNull(all, last =>
+        firstNonNull(all, first =>
+          first.f !== f || !history.before(first, last) || !needsUndoing(first, last) || canUndo(history, first, last)
             ? null
             : {
-                cast: [first, last],
+                mentioned: [first, last],
                 sentence: naming =>
                   capital(
-                    `${describeOperation(first, naming)}${formatReturnTime(first)}, and after that ${describeOperation(last, naming)}${formatReturnTime(last)}, but ${ownerName(first, naming)} ${undone}.`,
+                    `${describeOperation(first, naming)}${formatReturnTime(first)}, and after that ${describeOperation(last, naming)}${formatReturnTime(last)}, but ${ownerName(first, naming)} ${ending}.`,
                   ),
               },
         ),
@@ -43,27 +43,27 @@ function notUndone(
   }
 }
 
-export const stillHeld = notUndone(
+export const stillHeld = createUnreversedDetector(
   'acquire',
   'still held it',
   (first, last) => last.f === 'acquire' || last.arg !== first.arg,
 )
 
-export const heldNoMore = notUndone(
+export const noLongerHeld = createUnreversedDetector(
   'release',
   'held it no more',
   (first, last) => last.f === 'release' && last.arg === first.arg,
 )
 
-export const notHeld: Shape = {
-  find: scene =>
-    firstOf(answered(scene), release =>
+export const notHeld: AnomalyDetector = {
+  find: history =>
+    firstNonNull(completedOperations(history), release =>
       release.f !== 'release' ||
-      scene.from.includes(release.arg) ||
-      scene.operations.some(one => one.f === 'acquire' && one.arg === release.arg && !scene.before(release, one))
+      history.from.includes(release.arg) ||
+      history.operations.some(op => op.f === 'acquire' && op.arg === release.arg && !history.before(release, op))
         ? null
         : {
-            cast: [release],
+            mentioned: [release],
             sentence: naming =>
               capital(
                 `${describeOperation(release, naming)}${formatReturnTime(release)}, but ${ownerName(release, naming)} did not hold it.`,

@@ -6,9 +6,9 @@ import type { Json } from '../../../sim/model/json.ts'
 import type { Operation } from '../../history.ts'
 import { sameJson } from '../../json.ts'
 import { Numbering } from '../numbering.ts'
-import { answered, firstOf } from './scene.ts'
-import type { Scene, Shape } from './scene.ts'
-import { found, leaves } from '../useless.ts'
+import { completedOperations, firstNonNull } from './scene.ts'
+import type { Subhistory, AnomalyDetector } from './scene.ts'
+import { observedValue, writtenValue } from '../useless.ts'
 import {
   formatCallTime,
   formatClients,
@@ -21,44 +21,44 @@ import {
 import type { ClientNaming } from './words.ts'
 
 /** Returns the completed operations that observed a value, each with that value. */
-const meetings = (scene: Scene): { one: Operation; value: Json }[] =>
-  answered(scene).flatMap(one => {
-    const value = found(one)
-    return value === undefined ? [] : [{ one, value }]
+const observations = (history: Subhistory): { op: Operation; value: Json }[] =>
+  completedOperations(history).flatMap(op => {
+    const value = observedValue(op)
+    return value === undefined ? [] : [{ op, value }]
   })
 
 /** Returns the distinct values observed. */
-function valuesMet(scene: Scene): Json[] {
+function observedValues(history: Subhistory): Json[] {
   const values = new Numbering()
-  return meetings(scene).flatMap(({ value }) => (values.add(value) ? [value] : []))
+  return observations(history).flatMap(({ value }) => (values.add(value) ? [value] : []))
 }
 
 /** Cache of the writers of each value, per operation list. Detectors query it for every pair of operations. */
-const brought = new WeakMap<readonly Operation[], { values: Numbering; by: Operation[][] }>()
+const writersCache = new WeakMap<readonly Operation[], { values: Numbering; writers: Operation[][] }>()
 
-function bringers({ operations }: Scene, value: Json): readonly Operation[] {
-  let known = brought.get(operations)
-  if (known === undefined) {
+function writersOf({ operations }: Subhistory, value: Json): readonly Operation[] {
+  let cached = writersCache.get(operations)
+  if (cached === undefined) {
     const values = new Numbering()
-    const by: Operation[][] = []
-    for (const one of operations) {
-      const left = leaves(one)
-      if (left === undefined) continue
-      if (values.add(left)) by.push([one])
-      else by[values.of(left)!]!.push(one)
+    const writers: Operation[][] = []
+    for (const op of operations) {
+      const written = writtenValue(op)
+      if (written === undefined) continue
+      if (values.add(written)) writers.push([op])
+      else writers[values.numberOf(written)!]!.push(op)
     }
-    brought.set(operations, (known = { values, by }))
+    writersCache.set(operations, (cached = { values, writers }))
   }
-  const number = known.values.of(value)
-  return number === undefined ? [] : known.by[number]!
+  const number = cached.values.numberOf(value)
+  return number === undefined ? [] : cached.writers[number]!
 }
 
-const atStart = ({ from }: Scene, value: Json): boolean => from.some(state => sameJson(state, value))
+const isInitialValue = ({ from }: Subhistory, value: Json): boolean => from.some(state => sameJson(state, value))
 
 /** Returns the register's value just after a completed operation, or undefined if it is not certain. */
-function heldAfter(one: Operation): Json | undefined {
-  const left = leaves(one)
-  return left === undefined ? found(one) : one.f === 'cas' && one.result !== true ? undefined : left
+function valueAfter(op: Operation): Json | undefined {
+  const written = writtenValue(op)
+  return written === undefined ? observedValue(op) : op.f === 'cas' && op.result !== true ? undefined : written
 }
 
 /**
@@ -67,60 +67,61 @@ function heldAfter(one: Operation): Json | undefined {
  * it. No update in the chain may be selected by `isPast` or follow `until`. A compare-and-set in the chain needs its
  * expected value to be reachable in the same way, through an update that does not follow it.
  */
-function canCome(
-  scene: Scene,
+function canHoldValue(
+  history: Subhistory,
   value: Json,
   start: readonly Json[],
-  over: (bringer: Operation) => boolean,
+  isPast: (writer: Operation) => boolean,
   until: Operation,
 ): boolean {
-  if (start.some(one => sameJson(one, value))) return true
-  const isBetween = (one: Operation): boolean => one !== until && !over(one) && !scene.before(until, one)
+  if (start.some(op => sameJson(op, value))) return true
+  const isBetween = (op: Operation): boolean => op !== until && !isPast(op) && !history.before(until, op)
   // Usually there is a plain write or no writer at all. Only compare-and-sets need the slower search below.
-  const bringing = bringers(scene, value).filter(isBetween)
-  if (bringing.length === 0 || bringing.some(({ f }) => f !== 'cas')) return bringing.length > 0
+  const candidates = writersOf(history, value).filter(isBetween)
+  if (candidates.length === 0 || candidates.some(({ f }) => f !== 'cas')) return candidates.length > 0
   // Search backwards from the value to a write or a start value. The loop also visits entries added while it runs.
-  const leading = new Set(bringing)
-  for (const change of leading) {
-    if (change.f !== 'cas') return true
-    const [needed] = change.arg as readonly [Json, Json]
-    if (start.some(one => sameJson(one, needed))) return true
-    for (const one of bringers(scene, needed)) if (isBetween(one) && !scene.before(change, one)) leading.add(one)
+  const chainOps = new Set(candidates)
+  for (const update of chainOps) {
+    if (update.f !== 'cas') return true
+    const [needed] = update.arg as readonly [Json, Json]
+    if (start.some(op => sameJson(op, needed))) return true
+    for (const op of writersOf(history, needed)) if (isBetween(op) && !history.before(update, op)) chainOps.add(op)
   }
   return false
 }
 
 /** Returns the completed operations that certainly wrote a value. */
-const certain = (scene: Scene): readonly Operation[] =>
-  answered(scene).filter(one => leaves(one) !== undefined && (one.f !== 'cas' || one.result === true))
+const certainWrites = (history: Subhistory): readonly Operation[] =>
+  completedOperations(history).filter(op => writtenValue(op) !== undefined && (op.f !== 'cas' || op.result === true))
 
-export const thinAir: Shape = {
-  find(scene) {
-    return firstOf(meetings(scene), ({ one, value }) =>
-      atStart(scene, value) || bringers(scene, value).length > 0
+export const thinAir: AnomalyDetector = {
+  find(history) {
+    return firstNonNull(observations(history), ({ op, value }) =>
+      isInitialValue(history, value) || writersOf(history, value).length > 0
         ? null
         : {
-            cast: [one],
+            mentioned: [op],
             sentence: naming =>
               capital(
-                `${describeOperation(one, naming)}${formatCallTime(one)}, but nobody had written ${formatValue(value)}.`,
+                `${describeOperation(op, naming)}${formatCallTime(op)}, but nobody had written ${formatValue(value)}.`,
               ),
           },
     )
   },
 }
 
-export const readBeforeWrite: Shape = {
-  find(scene) {
-    return firstOf(meetings(scene), ({ one, value }) => {
-      const all = bringers(scene, value)
+export const readBeforeWrite: AnomalyDetector = {
+  find(history) {
+    return firstNonNull(observations(history), ({ op, value }) => {
+      const all = writersOf(history, value)
       const first = all[0]
-      if (first === undefined || atStart(scene, value) || !all.every(bringer => scene.before(one, bringer))) return null
+      if (first === undefined || isInitialValue(history, value) || !all.every(writer => history.before(op, writer)))
+        return null
       return {
-        cast: [one, first],
+        mentioned: [op, first],
         sentence: naming =>
           capital(
-            `${describeOperation(one, naming)}${formatReturnTime(one)} before anybody began to write ${formatValue(value)}: the first to do so was ${naming.client(first.client)}${formatCallTime(first)}.`,
+            `${describeOperation(op, naming)}${formatReturnTime(op)} before anybody began to write ${formatValue(value)}: the first to do so was ${naming.client(first.client)}${formatCallTime(first)}.`,
           ),
       }
     })
@@ -131,29 +132,35 @@ export const readBeforeWrite: Shape = {
  * Returns the writer of `value` that returned last, if all its writers precede every operation in `later`. Otherwise
  * returns null.
  */
-function lastWriter(scene: Scene, value: Json, ...later: readonly Operation[]): Operation | null {
-  const all = bringers(scene, value)
-  return all.length === 0 || !all.every(one => later.every(other => scene.before(one, other)))
+function lastWriter(history: Subhistory, value: Json, ...later: readonly Operation[]): Operation | null {
+  const all = writersOf(history, value)
+  return all.length === 0 || !all.every(op => later.every(other => history.before(op, other)))
     ? null
-    : all.reduce((last, one) => (one.ret! > last.ret! ? one : last))
+    : all.reduce((last, op) => (op.ret! > last.ret! ? op : last))
 }
 
 /** A value was observed after a completed write of another value, and cannot have been rewritten in between. */
-export const staleRead: Shape = {
-  find(scene) {
-    return firstOf(meetings(scene), ({ one, value }) =>
-      firstOf(certain(scene), newer => {
+export const staleRead: AnomalyDetector = {
+  find(history) {
+    return firstNonNull(observations(history), ({ op, value }) =>
+      firstNonNull(certainWrites(history), newer => {
         if (
-          !scene.before(newer, one) ||
-          canCome(scene, value, [leaves(newer)!], bringer => bringer === newer || scene.before(bringer, newer), one)
+          !history.before(newer, op) ||
+          canHoldValue(
+            history,
+            value,
+            [writtenValue(newer)!],
+            writer => writer === newer || history.before(writer, newer),
+            op,
+          )
         )
           return null
-        const older = lastWriter(scene, value, newer)
+        const older = lastWriter(history, value, newer)
         return {
-          cast: older === null ? [newer, one] : [older, newer, one],
+          mentioned: older === null ? [newer, op] : [older, newer, op],
           sentence: naming =>
             capital(
-              `${describeOperation(one, naming)}${formatCallTime(one)}, but ${describeAsNoun(newer, naming)} was over by then${formatReturnTime(newer)}, and ${
+              `${describeOperation(op, naming)}${formatCallTime(op)}, but ${describeAsNoun(newer, naming)} was over by then${formatReturnTime(newer)}, and ${
                 older === null
                   ? `nobody can have written ${formatValue(value)} after it`
                   : `${formatValue(value)} had last been written before it, by ${naming.client(older.client)}`
@@ -166,21 +173,22 @@ export const staleRead: Shape = {
 }
 
 /** A value was observed after another value had been observed, and cannot have been rewritten in between. */
-export const newOldInversion: Shape = {
-  find(scene) {
-    const all = meetings(scene)
-    return firstOf(all, ({ one, value }) =>
-      firstOf(all, ({ one: earlier, value: newer }) => {
-        if (sameJson(newer, value) || !scene.before(earlier, one)) return null
+export const newOldInversion: AnomalyDetector = {
+  find(history) {
+    const all = observations(history)
+    return firstNonNull(all, ({ op, value }) =>
+      firstNonNull(all, ({ op: earlier, value: newer }) => {
+        if (sameJson(newer, value) || !history.before(earlier, op)) return null
         // An operation that precedes all writers of the newer value also precedes its observation.
-        const bringNewer = atStart(scene, newer) ? [] : bringers(scene, newer)
-        const over = (bringer: Operation): boolean =>
-          bringer === earlier ||
-          scene.before(bringer, earlier) ||
-          (bringNewer.length > 0 && bringNewer.every(other => scene.before(bringer, other)))
-        if (canCome(scene, value, [heldAfter(earlier)!], over, one)) return null
-        const older = lastWriter(scene, value, earlier)
-        const olderStill = older !== null || bringNewer.length === 0 ? null : lastWriter(scene, value, ...bringNewer)
+        const newerWriters = isInitialValue(history, newer) ? [] : writersOf(history, newer)
+        const isPast = (writer: Operation): boolean =>
+          writer === earlier ||
+          history.before(writer, earlier) ||
+          (newerWriters.length > 0 && newerWriters.every(other => history.before(writer, other)))
+        if (canHoldValue(history, value, [valueAfter(earlier)!], isPast, op)) return null
+        const older = lastWriter(history, value, earlier)
+        const olderStill =
+          older !== null || newerWriters.length === 0 ? null : lastWriter(history, value, ...newerWriters)
         const ending = (naming: ClientNaming): string =>
           older !== null
             ? `${formatValue(value)} had last been written before ${naming.client(earlier.client)} asked, by ${naming.client(older.client)}`
@@ -188,10 +196,14 @@ export const newOldInversion: Shape = {
               ? `${formatValue(value)} had last been written before anybody began to write ${formatValue(newer)}, by ${naming.client(olderStill.client)}`
               : `nobody can have written ${formatValue(value)} between`
         return {
-          cast: [...(older !== null ? [older] : olderStill !== null ? [olderStill, ...bringNewer] : []), earlier, one],
+          mentioned: [
+            ...(older !== null ? [older] : olderStill !== null ? [olderStill, ...newerWriters] : []),
+            earlier,
+            op,
+          ],
           sentence: naming =>
             capital(
-              `${describeOperation(earlier, naming)}${formatReturnTime(earlier)}, and after that ${describeOperation(one, naming)}${formatCallTime(one)}, but ${ending(naming)}.`,
+              `${describeOperation(earlier, naming)}${formatReturnTime(earlier)}, and after that ${describeOperation(op, naming)}${formatCallTime(op)}, but ${ending(naming)}.`,
             ),
         }
       }),
@@ -200,32 +212,32 @@ export const newOldInversion: Shape = {
 }
 
 /** Two operations observed different values, and in neither order can the second value have been written in between. */
-export const readsDisagree: Shape = {
-  find(scene) {
-    const all = meetings(scene)
-    return firstOf(all, ({ one, value }) =>
-      firstOf(all, ({ one: other, value: otherValue }) => {
+export const readsDisagree: AnomalyDetector = {
+  find(history) {
+    const all = observations(history)
+    return firstNonNull(all, ({ op, value }) =>
+      firstNonNull(all, ({ op: other, value: otherValue }) => {
         const after = (first: Operation, until: Operation, wanted: Json): boolean =>
-          !scene.before(until, first) &&
-          canCome(
-            scene,
+          !history.before(until, first) &&
+          canHoldValue(
+            history,
             wanted,
-            [heldAfter(first)!],
-            bringer => bringer === first || scene.before(bringer, first),
+            [valueAfter(first)!],
+            writer => writer === first || history.before(writer, first),
             until,
           )
         if (
-          one.call >= other.call ||
+          op.call >= other.call ||
           sameJson(value, otherValue) ||
-          after(one, other, otherValue) ||
-          after(other, one, value)
+          after(op, other, otherValue) ||
+          after(other, op, value)
         )
           return null
         return {
-          cast: [one, other],
+          mentioned: [op, other],
           sentence: naming =>
             capital(
-              `${describeOperation(one, naming)}${formatCallTime(one)} and ${describeOperation(other, naming)}${formatCallTime(other)}, but whichever came first, nobody can then have written what the other found.`,
+              `${describeOperation(op, naming)}${formatCallTime(op)} and ${describeOperation(other, naming)}${formatCallTime(other)}, but whichever came first, nobody can then have written what the other found.`,
             ),
         }
       }),
@@ -237,29 +249,29 @@ export const readsDisagree: Shape = {
  * A compare-and-set was rejected, but its expected value was observed afterwards and cannot have been written in
  * between.
  */
-export const refusedThenMet: Shape = {
-  find(scene) {
-    const refusals = answered(scene).filter(({ f, result }) => f === 'cas' && result === false)
-    return firstOf(refusals, refused =>
-      firstOf(meetings(scene), ({ one, value }) => {
-        if (!sameJson((refused.arg as readonly [Json, Json])[0], value) || !scene.before(refused, one)) return null
+export const rejectedThenObserved: AnomalyDetector = {
+  find(history) {
+    const rejections = completedOperations(history).filter(({ f, result }) => f === 'cas' && result === false)
+    return firstNonNull(rejections, rejected =>
+      firstNonNull(observations(history), ({ op, value }) => {
+        if (!sameJson((rejected.arg as readonly [Json, Json])[0], value) || !history.before(rejected, op)) return null
         // The values that the register may have held at the rejection.
         const others = [
-          ...scene.from,
-          ...scene.operations
-            .filter(other => !scene.before(refused, other))
+          ...history.from,
+          ...history.operations
+            .filter(other => !history.before(rejected, other))
             .flatMap(other => {
-              const left = leaves(other)
-              return left === undefined ? [] : [left]
+              const written = writtenValue(other)
+              return written === undefined ? [] : [written]
             }),
         ].filter(other => !sameJson(other, value))
-        return canCome(scene, value, others, bringer => scene.before(bringer, refused), one)
+        return canHoldValue(history, value, others, writer => history.before(writer, rejected), op)
           ? null
           : {
-              cast: [refused, one],
+              mentioned: [rejected, op],
               sentence: naming =>
                 capital(
-                  `${describeOperation(refused, naming)}${formatReturnTime(refused)}, so it did not hold ${formatValue(value)}; and after that ${describeOperation(one, naming)}${formatCallTime(one)}, but nobody can have written ${formatValue(value)} between.`,
+                  `${describeOperation(rejected, naming)}${formatReturnTime(rejected)}, so it did not hold ${formatValue(value)}; and after that ${describeOperation(op, naming)}${formatCallTime(op)}, but nobody can have written ${formatValue(value)} between.`,
                 ),
             }
       }),
@@ -271,68 +283,77 @@ export const refusedThenMet: Shape = {
  * A chain of successive operations at which the register alternately did and did not hold a value. `writeCount` is the
  * number of writes of that value that the chain requires.
  */
-interface Turns {
-  came: number
+interface Alternation {
+  writeCount: number
   chain: readonly Operation[]
 }
 
 /** Returns the chain that requires the most writes of `value`. Takes quadratic time. */
-function longestAlternation(scene: Scene, value: Json): Turns | null {
-  const there = new Map<Operation, Turns>()
-  const gone = new Map<Operation, Turns>()
-  let longest: Turns | null = null
-  const better = (a: Turns | undefined, b: Turns): Turns => (a === undefined || b.came > a.came ? b : a)
+function longestAlternation(history: Subhistory, value: Json): Alternation | null {
+  const present = new Map<Operation, Alternation>()
+  const absent = new Map<Operation, Alternation>()
+  let longest: Alternation | null = null
+  const better = (a: Alternation | undefined, b: Alternation): Alternation =>
+    a === undefined || b.writeCount > a.writeCount ? b : a
   /** Returns the best extension to `op` of a preceding chain in `others`, or `start` if none is better. */
-  const onTo = (one: Operation, others: ReadonlyMap<Operation, Turns>, start: Turns, comes: number): Turns => {
+  const extendTo = (
+    op: Operation,
+    others: ReadonlyMap<Operation, Alternation>,
+    start: Alternation,
+    addedWrites: number,
+  ): Alternation => {
     let best = start
-    for (const [other, { came, chain }] of others) {
-      if (came + comes <= best.came) continue
-      if (other === one) best = { came: came + comes, chain }
-      else if (scene.before(other, one)) best = { came: came + comes, chain: [...chain, one] }
+    for (const [other, { writeCount, chain }] of others) {
+      if (writeCount + addedWrites <= best.writeCount) continue
+      if (other === op) best = { writeCount: writeCount + addedWrites, chain }
+      else if (history.before(other, op)) best = { writeCount: writeCount + addedWrites, chain: [...chain, op] }
     }
     return best
   }
-  for (const one of answered(scene)) {
-    for (const held of [found(one), heldAfter(one)]) {
+  for (const op of completedOperations(history)) {
+    for (const held of [observedValue(op), valueAfter(op)]) {
       if (held === undefined) continue
       if (sameJson(held, value))
-        there.set(
-          one,
-          better(there.get(one), onTo(one, gone, { came: atStart(scene, value) ? 0 : 1, chain: [one] }, 1)),
+        present.set(
+          op,
+          better(
+            present.get(op),
+            extendTo(op, absent, { writeCount: isInitialValue(history, value) ? 0 : 1, chain: [op] }, 1),
+          ),
         )
-      else gone.set(one, better(gone.get(one), onTo(one, there, { came: 0, chain: [one] }, 0)))
+      else absent.set(op, better(absent.get(op), extendTo(op, present, { writeCount: 0, chain: [op] }, 0)))
     }
-    const turns = there.get(one)
-    if (turns !== undefined) longest = better(longest ?? undefined, turns)
+    const alternation = present.get(op)
+    if (alternation !== undefined) longest = better(longest ?? undefined, alternation)
   }
   return longest
 }
 
 /** A value disappeared and reappeared more often than it can have been written. */
-export const cameBack: Shape = {
-  find(scene) {
-    return firstOf(valuesMet(scene), value => {
-      const turns = longestAlternation(scene, value)
-      if (turns === null) return null
-      const { came, chain } = turns
+export const valueReappeared: AnomalyDetector = {
+  find(history) {
+    return firstNonNull(observedValues(history), value => {
+      const alternation = longestAlternation(history, value)
+      if (alternation === null) return null
+      const { writeCount, chain } = alternation
       const first = chain[0]!
       const last = chain.at(-1)!
-      const fromStart = sameJson(found(first), value) || sameJson(heldAfter(first), value)
+      const fromStart = sameJson(observedValue(first), value) || sameJson(valueAfter(first), value)
       // A value held at the start of the chain may have been written before it. All other writes lie within it.
-      const sinceEver = fromStart && !atStart(scene, value)
-      const bringing = bringers(scene, value)
-        .filter(one => one === last || !scene.before(last, one))
-        .filter(one => sinceEver || one === first || !scene.before(one, first))
-      return came <= bringing.length
+      const includesEarlierWrites = fromStart && !isInitialValue(history, value)
+      const candidates = writersOf(history, value)
+        .filter(op => op === last || !history.before(last, op))
+        .filter(op => includesEarlierWrites || op === first || !history.before(op, first))
+      return writeCount <= candidates.length
         ? null
         : {
-            cast: [...chain, ...bringing],
+            mentioned: [...chain, ...candidates],
             sentence: naming =>
               capital(
-                `${chain.map(one => describeOperation(one, naming)).join(', then ')}${formatCallTime(last)}, but ${
-                  bringing.length === 0
+                `${chain.map(op => describeOperation(op, naming)).join(', then ')}${formatCallTime(last)}, but ${
+                  candidates.length === 0
                     ? `nobody can have written ${formatValue(value)} in that time`
-                    : `${formatValue(value)} can have been written only ${formatTimes(bringing.length)} ${sinceEver ? 'by then' : 'in that time'}`
+                    : `${formatValue(value)} can have been written only ${formatTimes(candidates.length)} ${includesEarlierWrites ? 'by then' : 'in that time'}`
                 }.`,
               ),
           }
@@ -341,22 +362,24 @@ export const cameBack: Shape = {
 }
 
 /** More compare-and-sets from a value succeeded than the writes of that value allow. */
-export const casTwice: Shape = {
-  find(scene) {
-    return firstOf(valuesMet(scene), value => {
-      const taking = certain(scene).filter(one => one.f === 'cas' && sameJson(found(one), value))
+export const casTwice: AnomalyDetector = {
+  find(history) {
+    return firstNonNull(observedValues(history), value => {
+      const successes = certainWrites(history).filter(op => op.f === 'cas' && sameJson(observedValue(op), value))
       // The first compare-and-set may find the initial value.
-      const start = atStart(scene, value)
-      const came = bringers(scene, value).filter(one => !start || !taking.every(other => scene.before(one, other)))
-      return taking.length <= came.length + (start ? 1 : 0)
+      const start = isInitialValue(history, value)
+      const writes = writersOf(history, value).filter(
+        op => !start || !successes.every(other => history.before(op, other)),
+      )
+      return successes.length <= writes.length + (start ? 1 : 0)
         ? null
         : {
-            cast: [...taking, ...came],
+            mentioned: [...successes, ...writes],
             sentence: naming =>
-              `${taking.length} compare-and-sets from ${formatValue(value)}${taking[0]!.key === null ? '' : ` of ${taking[0]!.key}`} were done, by ${formatClients(taking, naming)}, but ${
-                start && came.length === 0
+              `${successes.length} compare-and-sets from ${formatValue(value)}${successes[0]!.key === null ? '' : ` of ${successes[0]!.key}`} were done, by ${formatClients(successes, naming)}, but ${
+                start && writes.length === 0
                   ? `nobody can have written ${formatValue(value)} between`
-                  : `${formatValue(value)} was written only ${formatTimes(came.length)} ${start ? 'between' : 'by then'}`
+                  : `${formatValue(value)} was written only ${formatTimes(writes.length)} ${start ? 'between' : 'by then'}`
               }.`,
           }
     })
@@ -364,42 +387,45 @@ export const casTwice: Shape = {
 }
 
 /** A compare-and-set was rejected although the register held its expected value throughout. */
-export const casRefused: Shape = {
-  find(scene) {
-    return firstOf(
-      answered(scene).filter(({ f, result }) => f === 'cas' && result === false),
-      refused => {
-        const value = (refused.arg as readonly [Json, Json])[0]
-        const others = scene.operations.filter(one => {
-          const left = leaves(one)
-          return left !== undefined && !sameJson(left, value)
+export const casRejected: AnomalyDetector = {
+  find(history) {
+    return firstNonNull(
+      completedOperations(history).filter(({ f, result }) => f === 'cas' && result === false),
+      rejected => {
+        const value = (rejected.arg as readonly [Json, Json])[0]
+        const others = history.operations.filter(op => {
+          const written = writtenValue(op)
+          return written !== undefined && !sameJson(written, value)
         })
         const ending = (naming: string): string => `, though it held ${naming} all the time`
-        if (scene.from.every(state => sameJson(state, value)) && others.every(other => scene.before(refused, other))) {
+        if (
+          history.from.every(state => sameJson(state, value)) &&
+          others.every(other => history.before(rejected, other))
+        ) {
           return {
-            cast: [refused],
+            mentioned: [rejected],
             sentence: naming =>
               capital(
-                `${describeOperation(refused, naming)}${formatCallTime(refused)}${ending(`${formatValue(value)}, the value at the start,`)}.`,
+                `${describeOperation(rejected, naming)}${formatCallTime(rejected)}${ending(`${formatValue(value)}, the value at the start,`)}.`,
               ),
           }
         }
-        return firstOf(answered(scene), shows => {
-          const after = leaves(shows)
-          const left = after === undefined ? found(shows) : after
+        return firstNonNull(completedOperations(history), evidence => {
+          const after = writtenValue(evidence)
+          const written = after === undefined ? observedValue(evidence) : after
           if (
-            left === undefined ||
-            !sameJson(left, value) ||
-            (shows.f === 'cas' && shows.result !== true) ||
-            !scene.before(shows, refused)
+            written === undefined ||
+            !sameJson(written, value) ||
+            (evidence.f === 'cas' && evidence.result !== true) ||
+            !history.before(evidence, rejected)
           )
             return null
-          if (!others.every(other => scene.before(other, shows) || scene.before(refused, other))) return null
+          if (!others.every(other => history.before(other, evidence) || history.before(rejected, other))) return null
           return {
-            cast: [shows, refused],
+            mentioned: [evidence, rejected],
             sentence: naming =>
               capital(
-                `${describeOperation(shows, naming)}${formatReturnTime(shows)}, and after that ${describeOperation(refused, naming)}${formatCallTime(refused)}${ending(formatValue(value))}: nobody can have changed it between.`,
+                `${describeOperation(evidence, naming)}${formatReturnTime(evidence)}, and after that ${describeOperation(rejected, naming)}${formatCallTime(rejected)}${ending(formatValue(value))}: nobody can have changed it between.`,
               ),
           }
         })

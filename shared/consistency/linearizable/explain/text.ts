@@ -3,9 +3,9 @@
 
 import { capital } from '../../../i18n/format.ts'
 import type { Operation } from '../../history.ts'
-import { answered, firstOf } from './scene.ts'
-import type { Scene, Shape } from './scene.ts'
-import { canBeMade } from './texts.ts'
+import { completedOperations, firstNonNull } from './scene.ts'
+import type { Subhistory, AnomalyDetector } from './scene.ts'
+import { canBuildString } from './texts.ts'
 import {
   formatCallTime,
   describeOperation,
@@ -15,26 +15,26 @@ import {
   formatValue,
 } from './words.ts'
 
-const gets = (scene: Scene): { get: Operation; text: string }[] =>
-  answered(scene).flatMap(get => (typeof get.result === 'string' ? [{ get, text: get.result }] : []))
+const gets = (history: Subhistory): { get: Operation; text: string }[] =>
+  completedOperations(history).flatMap(get => (typeof get.result === 'string' ? [{ get, text: get.result }] : []))
 
 const textOf = ({ arg }: Operation): string => arg as string
 
 /** Returns whether a put of a prefix of `text` can lie between `first` and `get`. */
-const canBegin = ({ operations, before }: Scene, first: Operation, get: Operation, text: string): boolean =>
+const putCanIntervene = ({ operations, before }: Subhistory, first: Operation, get: Operation, text: string): boolean =>
   operations.some(put => put.f === 'put' && text.startsWith(textOf(put)) && !before(put, first) && !before(get, put))
 
 /** Returns the operations that may precede `get`. */
-const notAfter = (get: Operation, scene: Scene): readonly Operation[] =>
-  scene.operations.filter(one => !scene.before(get, one))
+const notAfter = (get: Operation, history: Subhistory): readonly Operation[] =>
+  history.operations.filter(op => !history.before(get, op))
 
-export const textFromThinAir: Shape = {
-  find(scene) {
-    return firstOf(gets(scene), ({ get, text }) =>
-      canBeMade(text, notAfter(get, scene), scene.from)
+export const textFromThinAir: AnomalyDetector = {
+  find(history) {
+    return firstNonNull(gets(history), ({ get, text }) =>
+      canBuildString(text, notAfter(get, history), history.from)
         ? null
         : {
-            cast: [get],
+            mentioned: [get],
             sentence: naming =>
               capital(
                 `${describeOperation(get, naming)}${formatCallTime(get)}, but what had been put and appended by then cannot make that text.`,
@@ -45,28 +45,28 @@ export const textFromThinAir: Shape = {
 }
 
 /** A get returned a string that requires an update that was called only later. */
-export const textBeforeWrite: Shape = {
-  find(scene) {
-    return firstOf(gets(scene), ({ get, text }) => {
-      if (canBeMade(text, notAfter(get, scene), scene.from)) return null
-      const alike = (one: Operation, other: Operation): boolean => one.f === other.f && one.arg === other.arg
-      const isIn = (one: Operation): boolean =>
-        textOf(one) !== '' &&
-        (one.f === 'put' ? text.startsWith(textOf(one)) : one.f === 'append' && text.includes(textOf(one)))
-      const needed = scene.operations.find(
-        one =>
-          scene.before(get, one) &&
-          isIn(one) &&
-          !canBeMade(
+export const textBeforeWrite: AnomalyDetector = {
+  find(history) {
+    return firstNonNull(gets(history), ({ get, text }) => {
+      if (canBuildString(text, notAfter(get, history), history.from)) return null
+      const isSameUpdate = (op: Operation, other: Operation): boolean => op.f === other.f && op.arg === other.arg
+      const contributes = (op: Operation): boolean =>
+        textOf(op) !== '' &&
+        (op.f === 'put' ? text.startsWith(textOf(op)) : op.f === 'append' && text.includes(textOf(op)))
+      const needed = history.operations.find(
+        op =>
+          history.before(get, op) &&
+          contributes(op) &&
+          !canBuildString(
             text,
-            scene.operations.filter(other => !alike(one, other) || !scene.before(get, other)),
-            scene.from,
+            history.operations.filter(other => !isSameUpdate(op, other) || !history.before(get, other)),
+            history.from,
           ),
       )
       return needed === undefined
         ? null
         : {
-            cast: [get, needed],
+            mentioned: [get, needed],
             sentence: naming =>
               capital(
                 `${describeOperation(get, naming)}${formatReturnTime(get)} before ${naming.client(needed.client)} began to ${describeRequest(needed)}${formatCallTime(needed)}, without which there is no such text.`,
@@ -76,15 +76,19 @@ export const textBeforeWrite: Shape = {
   },
 }
 
-export const lostAppend: Shape = {
-  find(scene) {
-    const appends = answered(scene).filter(({ f }) => f === 'append')
-    return firstOf(gets(scene), ({ get, text }) =>
-      firstOf(appends, append => {
-        if (!scene.before(append, get) || text.includes(textOf(append)) || canBegin(scene, append, get, text))
+export const lostAppend: AnomalyDetector = {
+  find(history) {
+    const appends = completedOperations(history).filter(({ f }) => f === 'append')
+    return firstNonNull(gets(history), ({ get, text }) =>
+      firstNonNull(appends, append => {
+        if (
+          !history.before(append, get) ||
+          text.includes(textOf(append)) ||
+          putCanIntervene(history, append, get, text)
+        )
           return null
         return {
-          cast: [append, get],
+          mentioned: [append, get],
           sentence: naming =>
             capital(
               `${describeAsNoun(append, naming)} was over${formatReturnTime(append)} before ${naming.client(get.client)} asked for the text${formatCallTime(get)}, but the answer ${formatValue(text)} lacks it, and no put between explains that.`,
@@ -96,15 +100,19 @@ export const lostAppend: Shape = {
 }
 
 /** The result of a get does not extend that of an earlier get, and no put between them explains it. */
-export const textShrank: Shape = {
-  find(scene) {
-    const all = gets(scene)
-    return firstOf(all, ({ get: earlier, text: longer }) =>
-      firstOf(all, ({ get: later, text }) => {
-        if (!scene.before(earlier, later) || text.startsWith(longer) || canBegin(scene, earlier, later, text))
+export const textShrank: AnomalyDetector = {
+  find(history) {
+    const all = gets(history)
+    return firstNonNull(all, ({ get: earlier, text: longer }) =>
+      firstNonNull(all, ({ get: later, text }) => {
+        if (
+          !history.before(earlier, later) ||
+          text.startsWith(longer) ||
+          putCanIntervene(history, earlier, later, text)
+        )
           return null
         return {
-          cast: [earlier, later],
+          mentioned: [earlier, later],
           sentence: naming =>
             capital(
               `${describeOperation(earlier, naming)}${formatReturnTime(earlier)}, and after that ${describeOperation(later, naming)}${formatCallTime(later)}, which does not begin with the earlier text, and no put between explains that.`,
@@ -116,19 +124,19 @@ export const textShrank: Shape = {
 }
 
 /** Neither of two results is a prefix of the other, and no put between the gets explains it. */
-export const appendOrder: Shape = {
-  find(scene) {
-    const all = gets(scene)
-    return firstOf(all, ({ get: one, text }) =>
-      firstOf(all, ({ get: other, text: otherText }) => {
+export const appendOrder: AnomalyDetector = {
+  find(history) {
+    const all = gets(history)
+    return firstNonNull(all, ({ get: op, text }) =>
+      firstNonNull(all, ({ get: other, text: otherText }) => {
         if (text.startsWith(otherText) || otherText.startsWith(text)) return null
-        return canBegin(scene, one, other, otherText) || canBegin(scene, other, one, text)
+        return putCanIntervene(history, op, other, otherText) || putCanIntervene(history, other, op, text)
           ? null
           : {
-              cast: [one, other],
+              mentioned: [op, other],
               sentence: naming =>
                 capital(
-                  `${describeOperation(one, naming)}${formatCallTime(one)} and ${describeOperation(other, naming)}${formatCallTime(other)}: neither is the beginning of the other, and no put between explains that.`,
+                  `${describeOperation(op, naming)}${formatCallTime(op)} and ${describeOperation(other, naming)}${formatCallTime(other)}: neither is the beginning of the other, and no put between explains that.`,
                 ),
             }
       }),
@@ -137,20 +145,20 @@ export const appendOrder: Shape = {
 }
 
 /** One result extends another, but the operations that can lie between the gets cannot produce the extra text. */
-export const textsDisagree: Shape = {
-  find(scene) {
-    const all = gets(scene)
-    return firstOf(all, ({ get: shorter, text }) =>
-      firstOf(all, ({ get: longer, text: longerText }) => {
+export const textsDisagree: AnomalyDetector = {
+  find(history) {
+    const all = gets(history)
+    return firstNonNull(all, ({ get: shorter, text }) =>
+      firstNonNull(all, ({ get: longer, text: longerText }) => {
         if (!longerText.startsWith(text) || longerText === text) return null
         if (
-          canBegin(scene, shorter, longer, longerText) ||
-          canBegin(scene, longer, shorter, text) ||
-          canBeMade(longerText, appendsBetween(scene, shorter, longer), [text])
+          putCanIntervene(history, shorter, longer, longerText) ||
+          putCanIntervene(history, longer, shorter, text) ||
+          canBuildString(longerText, appendsBetween(history, shorter, longer), [text])
         )
           return null
         return {
-          cast: [shorter, longer],
+          mentioned: [shorter, longer],
           sentence: naming =>
             capital(
               `${describeOperation(shorter, naming)}${formatCallTime(shorter)} and ${describeOperation(longer, naming)}${formatCallTime(longer)}, which goes on from there, but nobody can have appended the rest between, and no put between explains it.`,
@@ -161,10 +169,10 @@ export const textsDisagree: Shape = {
   },
 }
 
-const appendsBetween = ({ operations, before }: Scene, first: Operation, last: Operation): readonly Operation[] =>
-  operations.filter(one => one.f === 'append' && !before(one, first) && !before(last, one))
+const appendsBetween = ({ operations, before }: Subhistory, first: Operation, last: Operation): readonly Operation[] =>
+  operations.filter(op => op.f === 'append' && !before(op, first) && !before(last, op))
 
 /** Restricts a register anomaly to histories without appends. */
-export const withoutAppends = (shape: Shape): Shape => ({
-  find: scene => (scene.operations.some(({ f }) => f === 'append') ? null : shape.find(scene)),
+export const withoutAppends = (detector: AnomalyDetector): AnomalyDetector => ({
+  find: history => (history.operations.some(({ f }) => f === 'append') ? null : detector.find(history)),
 })

@@ -2,21 +2,21 @@ import type { Json } from '../../../sim/model/json.ts'
 import type { Operation } from '../../history.ts'
 import type { Model } from '../../model.ts'
 import type { Witness } from '../../verdict.ts'
-import { cutOff } from '../cut.ts'
-import type { BreaksFrom } from '../cut.ts'
-import { inTime } from '../order.ts'
-import type { Before } from '../order.ts'
-import { firstBreak, relax, relaxed, unanswered } from '../relax.ts'
-import type { Rules } from '../relax.ts'
-import type { Scene } from './scene.ts'
-import { explain, find } from './anomalies.ts'
-import type { Explained } from './anomalies.ts'
-import { rulesFor } from '../useless.ts'
+import { findViolatingSuffix } from '../cut.ts'
+import type { ViolatesFrom } from '../cut.ts'
+import { realTimeOrder } from '../order.ts'
+import type { Precedes } from '../order.ts'
+import { firstViolatingPrefix, relax, relaxSelected, toIndeterminate } from '../relax.ts'
+import type { RelaxationRules } from '../relax.ts'
+import type { Subhistory } from './scene.ts'
+import { explainViolation, findAnomaly } from './anomalies.ts'
+import type { Classification } from './anomalies.ts'
+import { relaxationRulesFor } from '../useless.ts'
 import { defaultNaming } from './words.ts'
 import type { ClientNaming } from './words.ts'
 
 /** The violation for which a witness is wanted. */
-export interface Subject {
+export interface WitnessRequest {
   /** The model's registry name. */
   type: string
   model: Model
@@ -27,12 +27,12 @@ export interface Subject {
   /** The possible initial states of each partition. */
   from: readonly Json[]
   /** The order that the check enforces: `realTimeOrder` or `programOrder`. */
-  before: Before
+  before: Precedes
   /**
    * Tests whether a subset of the operations violates the check from all the given initial states. The results
    * `unknown` and `stopped` may leave unnecessary operations in the witness.
    */
-  breaks: BreaksFrom
+  violates: ViolatesFrom
   /** Requires the witness to start from the history's initial state, however long that makes it. */
   fromStart?: boolean
   naming?: ClientNaming
@@ -42,13 +42,13 @@ export interface Subject {
  * The largest witness that is minimised operation by operation. An explanation that needs more operations is a counting
  * argument, which needs them all.
  */
-const RELAXED_MAX = 200
+const MINIMISE_OPS_MAX = 200
 /**
  * A witness of up to `SHORT_WITNESS_MAX` operations from the history's initial state is preferred to one from a later
  * state. It is searched for only in histories of up to `SHORT_HISTORY_MAX` operations.
  */
-const PLAIN_MAX = 4
-const PLAIN_HISTORY_MAX = 100
+const SHORT_WITNESS_MAX = 4
+const SHORT_HISTORY_MAX = 100
 
 /**
  * Returns a small witness of a violation, with its explanation. If the history up to its first violation shows a named
@@ -60,92 +60,100 @@ const PLAIN_HISTORY_MAX = 100
  * operation. It is informative, and comes too late to explain the read. Makes O(n) calls to `violates`, mostly on few
  * operations, or O(log n) for a named anomaly.
  */
-export function witnessOf(subject: Subject): Witness {
-  const { type, model, from, before, breaks, operations, naming = defaultNaming } = subject
-  const rules = rulesFor(type, model, before)
-  const sceneOf = (some: readonly Operation[], states: readonly Json[]): Scene => ({
-    operations: inOrder(some),
+export function findWitness(request: WitnessRequest): Witness {
+  const { type, model, from, before, violates, operations, naming = defaultNaming } = request
+  const rules = relaxationRulesFor(type, model, before)
+  const toSubhistory = (subset: readonly Operation[], states: readonly Json[]): Subhistory => ({
+    operations: sortByCall(subset),
     from: states,
     before,
   })
-  const toWitnessAs = (scene: Scene, as: Explained): Witness => {
-    const both = as.shape === 'thin-air' ? withLaterWrite(subject, scene) : null
-    return both === null ? buildExplainedWitness(subject, scene, as) : buildExplainedWitness(subject, both)
+  const toWitnessAs = (history: Subhistory, classification: Classification): Witness => {
+    const extended = classification.anomaly === 'thin-air' ? withLaterWrite(request, history) : null
+    return extended === null
+      ? buildExplainedWitness(request, history, classification)
+      : buildExplainedWitness(request, extended)
   }
-  const toWitness = (scene: Scene): Witness => toWitnessAs(scene, explain(type, scene, naming))
-  const toNamedWitness = (scene: Scene): Witness | null => {
-    const as = explain(type, scene, naming)
-    return as.shape === 'no-order' ? null : toWitnessAs(scene, as)
+  const toWitness = (history: Subhistory): Witness => toWitnessAs(history, explainViolation(type, history, naming))
+  const toNamedWitness = (history: Subhistory): Witness | null => {
+    const classification = explainViolation(type, history, naming)
+    return classification.anomaly === 'no-order' ? null : toWitnessAs(history, classification)
   }
 
-  const all = sceneOf(
+  const all = toSubhistory(
     operations.filter(({ status }) => status !== 'fail'),
     from,
   )
   // Strings and sets reveal their own past, so try them before the slower search for the first violation.
-  const text = type === 'kv' || type === 'set' ? toNamedWitness(all) : null
-  const known =
-    text !== null || before !== inTime
+  const direct = type === 'kv' || type === 'set' ? toNamedWitness(all) : null
+  const prefix =
+    direct !== null || before !== realTimeOrder
       ? all
-      : sceneOf(
-          firstBreak(operations, some => breaks(some, from), rules),
+      : toSubhistory(
+          firstViolatingPrefix(operations, subset => violates(subset, from), rules),
           from,
         )
-  const named = text ?? toNamedWitness(known)
-  if (named !== null && named.operations.length <= PLAIN_MAX) return named
+  const named = direct ?? toNamedWitness(prefix)
+  if (named !== null && named.operations.length <= SHORT_WITNESS_MAX) return named
 
-  const smallest = (scene: Scene, tries?: number): Scene =>
-    sceneOf(
-      relax(scene.operations, less => breaks(less, scene.from), rules, tries),
-      scene.from,
+  const minimise = (history: Subhistory, tries?: number): Subhistory =>
+    toSubhistory(
+      relax(history.operations, reduced => violates(reduced, history.from), rules, tries),
+      history.from,
     )
-  const whole =
+  const fromInitial =
     named ??
-    (known.operations.length <= PLAIN_HISTORY_MAX || before !== inTime
-      ? toWitness(smallest(known, before === inTime ? 1 : undefined))
+    (prefix.operations.length <= SHORT_HISTORY_MAX || before !== realTimeOrder
+      ? toWitness(minimise(prefix, before === realTimeOrder ? 1 : undefined))
       : null)
-  if (whole !== null && whole.shape !== 'no-order' && whole.operations.length <= PLAIN_MAX) return whole
-  const end =
-    before === inTime && subject.fromStart !== true ? cutOff(type, known.operations, from, breaks, rules) : null
-  if (end === null) return whole ?? toWitness(smallest(known))
-  const rest = sceneOf(end.operations, end.from)
-  const short = toNamedWitness(rest) ?? toWitness(smallest(rest))
-  return whole === null ? short : plainer(whole, short)
+  if (fromInitial !== null && fromInitial.anomaly !== 'no-order' && fromInitial.operations.length <= SHORT_WITNESS_MAX)
+    return fromInitial
+  const suffix =
+    before === realTimeOrder && request.fromStart !== true
+      ? findViolatingSuffix(type, prefix.operations, from, violates, rules)
+      : null
+  if (suffix === null) return fromInitial ?? toWitness(minimise(prefix))
+  const rest = toSubhistory(suffix.operations, suffix.from)
+  const short = toNamedWitness(rest) ?? toWitness(minimise(rest))
+  return fromInitial === null ? short : pickSimpler(fromInitial, short)
 }
 
 /**
  * Returns the witness that shows a named anomaly, if only one does and both are short. Otherwise returns the smaller.
  */
-function plainer(whole: Witness, end: Witness): Witness {
-  const isWholeNamed = whole.shape !== 'no-order'
+function pickSimpler(fromInitial: Witness, suffix: Witness): Witness {
+  const isInitialNamed = fromInitial.anomaly !== 'no-order'
   if (
-    isWholeNamed !== (end.shape !== 'no-order') &&
-    Math.max(whole.operations.length, end.operations.length) <= 2 * PLAIN_MAX
+    isInitialNamed !== (suffix.anomaly !== 'no-order') &&
+    Math.max(fromInitial.operations.length, suffix.operations.length) <= 2 * SHORT_WITNESS_MAX
   )
-    return isWholeNamed ? whole : end
-  return end.operations.length < whole.operations.length ? end : whole
+    return isInitialNamed ? fromInitial : suffix
+  return suffix.operations.length < fromInitial.operations.length ? suffix : fromInitial
 }
 
 /** Extends a thin-air read with the later writes of its value. Returns null if there are none. */
-function withLaterWrite({ type, model, operations, breaks }: Subject, scene: Scene): Scene | null {
-  const { from, before } = scene
-  const { idle } = rulesFor(type, model, before)
-  const answered = scene.operations.filter(({ status }) => status === 'ok')
+function withLaterWrite({ type, model, operations, violates }: WitnessRequest, history: Subhistory): Subhistory | null {
+  const { from, before } = history
+  const { isReadOnly } = relaxationRulesFor(type, model, before)
+  const completed = history.operations.filter(({ status }) => status === 'ok')
   const later = operations
     .filter(
-      one =>
-        one.status !== 'fail' &&
-        !idle(one) &&
-        !scene.operations.some(({ id }) => id === one.id) &&
-        answered.every(other => before(other, one)),
+      op =>
+        op.status !== 'fail' &&
+        !isReadOnly(op) &&
+        !history.operations.some(({ id }) => id === op.id) &&
+        completed.every(other => before(other, op)),
     )
-    .map(unanswered)
+    .map(toIndeterminate)
   // Keep only the writes that would explain the read if they had come in time.
-  const both = {
-    ...scene,
-    operations: inOrder(rulesFor(type, model, () => false).helpful([...scene.operations, ...later])),
+  const extended = {
+    ...history,
+    operations: sortByCall(relaxationRulesFor(type, model, () => false).dropUseless([...history.operations, ...later])),
   }
-  return explain(type, both).shape === 'read-before-write' && breaks(both.operations, from) === true ? both : null
+  return explainViolation(type, extended).anomaly === 'read-before-write' &&
+    violates(extended.operations, from) === true
+    ? extended
+    : null
 }
 
 /**
@@ -157,41 +165,43 @@ function withLaterWrite({ type, model, operations, breaks }: Subject, scene: Sce
  * explains the subhistory would also explain the witness.
  */
 export function buildExplainedWitness(
-  { type, model, partition, naming = defaultNaming }: Pick<Subject, 'type' | 'model' | 'partition' | 'naming'>,
-  scene: Scene,
-  as: Explained = explain(type, scene, naming),
+  { type, model, partition, naming = defaultNaming }: Pick<WitnessRequest, 'type' | 'model' | 'partition' | 'naming'>,
+  history: Subhistory,
+  classification: Classification = explainViolation(type, history, naming),
 ): Witness {
-  const { shape, sentence, cast } = as
-  const { idle, helpful } = rulesFor(type, model, scene.before)
-  if (shape === 'no-order')
-    return { operations: scene.operations, partition, from: scene.from, edges: [], shape, sentence }
+  const { anomaly, sentence, mentioned } = classification
+  const { isReadOnly, dropUseless } = relaxationRulesFor(type, model, history.before)
+  if (anomaly === 'no-order')
+    return { operations: history.operations, partition, from: history.from, edges: [], anomaly, sentence }
   // Keep the operations that the sentence mentions even if they explain nothing, such as a write that came too late.
-  const rules: Rules = {
-    idle,
-    helpful: some => {
-      const retainedIds = new Set([...helpful(some), ...cast].map(({ id }) => id))
-      return some.filter(({ id }) => retainedIds.has(id))
+  const rules: RelaxationRules = {
+    isReadOnly,
+    dropUseless: subset => {
+      const retainedIds = new Set([...dropUseless(subset), ...mentioned].map(({ id }) => id))
+      return subset.filter(({ id }) => retainedIds.has(id))
     },
   }
-  const isSame = (some: readonly Operation[]): boolean =>
-    find(shape, type, { ...scene, operations: some })?.sentence(naming) === sentence
-  const isCast = new Set(cast)
-  const few = [
-    (one: Operation): boolean => !isCast.has(one),
-    (one: Operation): boolean => !isCast.has(one) && idle(one),
+  const hasSameSentence = (subset: readonly Operation[]): boolean =>
+    findAnomaly(anomaly, type, { ...history, operations: subset })?.sentence(naming) === sentence
+  const mentionedSet = new Set(mentioned)
+  const selectors = [
+    (op: Operation): boolean => !mentionedSet.has(op),
+    (op: Operation): boolean => !mentionedSet.has(op) && isReadOnly(op),
   ]
-  const start = few.map(which => relaxed(scene.operations, which, rules)).find(isSame) ?? scene.operations
-  let operations = start.length <= RELAXED_MAX ? relax(start, isSame, rules, 1) : start
+  const start =
+    selectors.map(selector => relaxSelected(history.operations, selector, rules)).find(hasSameSentence) ??
+    history.operations
+  let operations = start.length <= MINIMISE_OPS_MAX ? relax(start, hasSameSentence, rules, 1) : start
   // `relax` also drops operations that a step makes useless, which can change the sentence. This pass keeps them.
-  const nonDroppingRules: Rules = { idle, helpful: some => some }
-  for (const one of operations.length <= RELAXED_MAX ? operations : []) {
-    const less = relaxed(operations, other => other === one, nonDroppingRules)
-    if (one.status === 'ok' && isSame(less)) operations = less
+  const nonDroppingRules: RelaxationRules = { isReadOnly, dropUseless: subset => subset }
+  for (const op of operations.length <= MINIMISE_OPS_MAX ? operations : []) {
+    const reduced = relaxSelected(operations, other => other === op, nonDroppingRules)
+    if (op.status === 'ok' && hasSameSentence(reduced)) operations = reduced
   }
-  return { operations: inOrder(operations), partition, from: scene.from, edges: [], shape, sentence }
+  return { operations: sortByCall(operations), partition, from: history.from, edges: [], anomaly, sentence }
 }
 
-const inOrder = (operations: readonly Operation[]): readonly Operation[] =>
+const sortByCall = (operations: readonly Operation[]): readonly Operation[] =>
   [...operations].sort((a, b) => a.call - b.call)
 
 /** The description of linearizability that the check and the invariant share. */

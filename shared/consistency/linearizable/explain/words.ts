@@ -1,9 +1,9 @@
 import type { Json } from '../../../sim/model/json.ts'
 import type { Operation } from '../../history.ts'
 import { and, clockText } from '../../../i18n/format.ts'
-import { valueText } from '../../json.ts'
-import { answersOld } from '../../models/replaced.ts'
-import { leaves, rise } from '../useless.ts'
+import { formatJson } from '../../json.ts'
+import { returnsPrevious } from '../../models/replaced.ts'
+import { writtenValue, counterDelta } from '../useless.ts'
 
 /** The naming of clients in explanations. The default is `client 3`. */
 export interface ClientNaming {
@@ -11,16 +11,16 @@ export interface ClientNaming {
 }
 export const defaultNaming: ClientNaming = { client: client => `client ${client}` }
 
-const SHOWN_MAX = 40
+const VALUE_CHARS_MAX = 40
 
 /**
  * Formats a value for display. A long string keeps only its end, because the latest appends are the most informative.
  */
 export function formatValue(value: Json | undefined): string {
-  if (typeof value === 'string' && value.length > SHOWN_MAX)
-    return `"…${JSON.stringify(value.slice(-SHOWN_MAX)).slice(1)}`
-  const text = valueText(value)
-  return text.length > 2 * SHOWN_MAX ? `${text.slice(0, 2 * SHOWN_MAX)}…` : text
+  if (typeof value === 'string' && value.length > VALUE_CHARS_MAX)
+    return `"…${JSON.stringify(value.slice(-VALUE_CHARS_MAX)).slice(1)}`
+  const text = formatJson(value)
+  return text.length > 2 * VALUE_CHARS_MAX ? `${text.slice(0, 2 * VALUE_CHARS_MAX)}…` : text
 }
 
 /** Formats the call time as ` (at 02:14)`, or returns an empty string if it is unknown. */
@@ -40,74 +40,80 @@ export function formatClients(operations: readonly Operation[], naming: ClientNa
 }
 
 /** Formats the key after a preposition, such as ` from x`. Returns an empty string in a single-object history. */
-export const place = (word: string, { key }: Operation): string => (key === null ? '' : ` ${word} ${key}`)
+export const formatKey = (preposition: string, { key }: Operation): string =>
+  key === null ? '' : ` ${preposition} ${key}`
 
 /** Names the lock, such as `the lock of x`. */
-export const formatLock = (one: Operation): string => `the lock${place('of', one)}`
+export const formatLock = (op: Operation): string => `the lock${formatKey('of', op)}`
 
 /** Formats a lock's owner, such as ` for "a"`, unless the owner is the client itself. */
 const formatOwner = ({ arg, client }: Operation): string =>
   arg === null || arg === client ? '' : ` for ${formatValue(arg)}`
 
 /** Verb phrases for each operation name: the past tense for a completed operation, and the infinitive for a request. */
-const deeds: { readonly [f: string]: (operation: Operation) => readonly [did: string, toDo: string] } = {
-  read: one => [
-    one.result === undefined ? `read${place('from', one)}` : `read ${formatValue(one.result)}${place('from', one)}`,
-    `read${place('from', one)}`,
+const verbPhrases: { readonly [f: string]: (operation: Operation) => readonly [did: string, toDo: string] } = {
+  read: op => [
+    op.result === undefined ? `read${formatKey('from', op)}` : `read ${formatValue(op.result)}${formatKey('from', op)}`,
+    `read${formatKey('from', op)}`,
   ],
-  get: one => [
-    one.result === undefined ? `got${place('what is at', one)}` : `got ${formatValue(one.result)}${place('from', one)}`,
-    `get${place('what is at', one)}`,
+  get: op => [
+    op.result === undefined
+      ? `got${formatKey('what is at', op)}`
+      : `got ${formatValue(op.result)}${formatKey('from', op)}`,
+    `get${formatKey('what is at', op)}`,
   ],
-  write: one => [
-    `wrote ${formatValue(one.arg)}${place('to', one)}`,
-    `write ${formatValue(one.arg)}${place('to', one)}`,
+  write: op => [
+    `wrote ${formatValue(op.arg)}${formatKey('to', op)}`,
+    `write ${formatValue(op.arg)}${formatKey('to', op)}`,
   ],
-  put: one => [`put ${formatValue(one.arg)}${place('at', one)}`, `put ${formatValue(one.arg)}${place('at', one)}`],
-  append: one => [
-    `appended ${formatValue(one.arg)}${place('to', one)}`,
-    `append ${formatValue(one.arg)}${place('to', one)}`,
+  put: op => [`put ${formatValue(op.arg)}${formatKey('at', op)}`, `put ${formatValue(op.arg)}${formatKey('at', op)}`],
+  append: op => [
+    `appended ${formatValue(op.arg)}${formatKey('to', op)}`,
+    `append ${formatValue(op.arg)}${formatKey('to', op)}`,
   ],
-  cas(one) {
-    const [from, to] = one.arg as readonly [Json, Json]
-    const change = `${place('of', one)} from ${formatValue(from)} to ${formatValue(to)}`
+  cas(op) {
+    const [from, to] = op.arg as readonly [Json, Json]
+    const change = `${formatKey('of', op)} from ${formatValue(from)} to ${formatValue(to)}`
     return [
-      `${one.result === true ? 'did' : one.result === false ? 'was refused' : 'made'} a compare-and-set${change}`,
+      `${op.result === true ? 'did' : op.result === false ? 'was refused' : 'made'} a compare-and-set${change}`,
       `compare-and-set${change}`,
     ]
   },
-  acquire: one => [`acquired ${formatLock(one)}${formatOwner(one)}`, `acquire ${formatLock(one)}${formatOwner(one)}`],
-  release: one => [`released ${formatLock(one)}${formatOwner(one)}`, `release ${formatLock(one)}${formatOwner(one)}`],
-  add: one => [`added ${formatValue(one.arg)}${place('to', one)}`, `add ${formatValue(one.arg)}${place('to', one)}`],
-  increment: one => [`added ${rise(one)}${place('to', one)}`, `add ${rise(one)}${place('to', one)}`],
-  decrement: one => [`took ${-rise(one)}${place('from', one)}`, `take ${-rise(one)}${place('from', one)}`],
-  enqueue: one => [
-    `enqueued ${formatValue(one.arg)}${place('in', one)}`,
-    `enqueue ${formatValue(one.arg)}${place('in', one)}`,
+  acquire: op => [`acquired ${formatLock(op)}${formatOwner(op)}`, `acquire ${formatLock(op)}${formatOwner(op)}`],
+  release: op => [`released ${formatLock(op)}${formatOwner(op)}`, `release ${formatLock(op)}${formatOwner(op)}`],
+  add: op => [`added ${formatValue(op.arg)}${formatKey('to', op)}`, `add ${formatValue(op.arg)}${formatKey('to', op)}`],
+  increment: op => [`added ${counterDelta(op)}${formatKey('to', op)}`, `add ${counterDelta(op)}${formatKey('to', op)}`],
+  decrement: op => [
+    `took ${-counterDelta(op)}${formatKey('from', op)}`,
+    `take ${-counterDelta(op)}${formatKey('from', op)}`,
   ],
-  dequeue: one => [
-    one.result === null
-      ? `found the queue empty${place('at', one)}`
-      : one.result === undefined
-        ? `dequeued${place('from', one)}`
-        : `dequeued ${formatValue(one.result)}${place('from', one)}`,
-    `dequeue${place('from', one)}`,
+  enqueue: op => [
+    `enqueued ${formatValue(op.arg)}${formatKey('in', op)}`,
+    `enqueue ${formatValue(op.arg)}${formatKey('in', op)}`,
+  ],
+  dequeue: op => [
+    op.result === null
+      ? `found the queue empty${formatKey('at', op)}`
+      : op.result === undefined
+        ? `dequeued${formatKey('from', op)}`
+        : `dequeued ${formatValue(op.result)}${formatKey('from', op)}`,
+    `dequeue${formatKey('from', op)}`,
   ],
 }
 
 /** Describes an operation, such as `client 3 read 4`, or `client 3 asked to write 4` if it did not complete. */
 export function describeOperation(operation: Operation, naming: ClientNaming): string {
-  const deed = deeds[operation.f]?.(operation) ?? [
+  const phrases = verbPhrases[operation.f]?.(operation) ?? [
     `did ${operation.f} ${formatValue(operation.arg)}`,
     `do ${operation.f} ${formatValue(operation.arg)}`,
   ]
-  const old = answersOld(operation) ? ` where it found ${formatValue(operation.result)}` : ''
-  return `${naming.client(operation.client)} ${operation.status === 'ok' ? deed[0] + old : `asked to ${deed[1]}`}`
+  const previousValueText = returnsPrevious(operation) ? ` where it found ${formatValue(operation.result)}` : ''
+  return `${naming.client(operation.client)} ${operation.status === 'ok' ? phrases[0] + previousValueText : `asked to ${phrases[1]}`}`
 }
 
 /** Describes the request as an infinitive, such as `write 4`. */
 export const describeRequest = (operation: Operation): string =>
-  deeds[operation.f]?.(operation)[1] ?? `do ${operation.f} ${formatValue(operation.arg)}`
+  verbPhrases[operation.f]?.(operation)[1] ?? `do ${operation.f} ${formatValue(operation.arg)}`
 
 const nouns: { readonly [f: string]: string } = {
   read: 'read',
@@ -125,6 +131,6 @@ const nouns: { readonly [f: string]: string } = {
 export function describeAsNoun(operation: Operation, naming: ClientNaming): string {
   const noun = nouns[operation.f] ?? operation.f
   const what =
-    operation.f === 'cas' ? (leaves(operation) ?? (operation.arg as readonly [Json, Json])[1]) : operation.arg
+    operation.f === 'cas' ? (writtenValue(operation) ?? (operation.arg as readonly [Json, Json])[1]) : operation.arg
   return `${naming.client(operation.client)}'s ${noun}${noun.endsWith(' of') || noun.endsWith(' to') ? ` ${formatValue(what)}` : ''}`
 }

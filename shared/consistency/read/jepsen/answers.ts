@@ -1,21 +1,21 @@
 import { keywordOf, sameEdn } from '../edn-json.ts'
 import type { Edn } from '../edn-json.ts'
-import { answerOf, invokedValue } from './pair.ts'
-import type { Pair } from './pair.ts'
+import { responseValue, invokedValue } from './pair.ts'
+import type { EventPair } from './pair.ts'
 
 /** Returns whether a response is a bare acknowledgement, such as Redis's `OK` or memcached's `STORED`. */
-export const isAcknowledgement = (answer: Edn): boolean =>
-  answer === true ||
-  /^(?:ok|done|success|stored)$/i.test(typeof answer === 'string' ? answer : (keywordOf(answer) ?? ''))
+export const isAcknowledgement = (response: Edn): boolean =>
+  response === true ||
+  /^(?:ok|done|success|stored)$/i.test(typeof response === 'string' ? response : (keywordOf(response) ?? ''))
 
 /**
  * The effective argument of an update. `rejected` marks a compare-and-set that found another value. `assumption` is the
  * text of a note about the interpretation.
  */
-interface Change {
+interface Update {
   arg: Edn
-  refused?: true
-  assumes?: string
+  rejected?: true
+  assumption?: string
 }
 
 /**
@@ -24,39 +24,39 @@ interface Change {
  * other completion is used only if the invocation had none, and only if it is not an error keyword such as
  * `:timed-out`.
  */
-export function changeOf(pair: Pair, model: string): Change {
+export function interpretUpdate(pair: EventPair, model: string): Update {
   const {
     invoke: { f },
     end,
   } = pair
   const invoked = invokedValue(pair)
-  const answer = answerOf(pair)
+  const response = responseValue(pair)
   if (end?.type !== 'ok') return { arg: invoked ?? (keywordOf(end?.value) === null ? (end?.value ?? null) : null) }
-  if (answer === null || sameEdn(answer, invoked)) return { arg: invoked }
-  if (f === 'cas' && answer === false)
+  if (response === null || sameEdn(response, invoked)) return { arg: invoked }
+  if (f === 'cas' && response === false)
     return {
       arg: invoked,
-      refused: true,
-      assumes:
+      rejected: true,
+      assumption:
         'A :cas answered false was taken to have found another value. If it may fail for other reasons, log it as :fail.',
     }
   // After an invocation with nil, `true` may be the value that the client chose rather than an acknowledgement.
-  if (isAcknowledgement(answer) && (invoked !== null || answer !== true || model === 'counter'))
+  if (isAcknowledgement(response) && (invoked !== null || response !== true || model === 'counter'))
     return {
       arg: invoked,
-      assumes: 'An answer such as "OK" or true was taken to mean done, with the value that was invoked.',
+      assumption: 'An answer such as "OK" or true was taken to mean done, with the value that was invoked.',
     }
   // An `:add` invoked with nil can only take its amount from the response.
-  if (model === 'counter' && typeof answer === 'number' && (invoked !== null || f !== 'add'))
+  if (model === 'counter' && typeof response === 'number' && (invoked !== null || f !== 'add'))
     return {
       arg: invoked,
-      assumes:
+      assumption:
         'The counter was taken to change by what was invoked, 1 for nil. The numbers answered were NOT judged: if they are its values, log them as reads too; if they are the amounts, put them into the :invoke.',
     }
-  if (invoked === null) return { arg: answer }
+  if (invoked === null) return { arg: response }
   return {
-    arg: answer,
-    assumes:
+    arg: response,
+    assumption:
       'An :ok says another value than was invoked. That of the :ok counts, as in Knossos. If it is only a reply, such as a count or the old value, log nil there.',
   }
 }

@@ -2,8 +2,8 @@
 // candidates are inferred from the `:f` values that occur in it.
 
 import type { Json } from '../../../sim/model/json.ts'
-import { modelNamed } from '../fit.ts'
-import { quoted, Unreadable } from '../text.ts'
+import { requireModel } from '../fit.ts'
+import { quoteInput, HistoryParseError } from '../text.ts'
 
 /**
  * How a Jepsen `:f` and `:value` map to a model's operation. `f` is the model's name for it, if different. `nil` is the
@@ -18,7 +18,7 @@ import { quoted, Unreadable } from '../text.ts'
  *
  * `plain`: the value is ignored.
  */
-export interface Reading {
+export interface OperationMapping {
   kind: 'reads' | 'takes' | 'sets' | 'plain'
   f?: string
   nil?: Json
@@ -28,17 +28,17 @@ export interface Reading {
 /** One set of Jepsen operation names for a model. `assumption` is the note to show if this model was inferred. */
 export interface Dialect {
   model: string
-  readings: { readonly [f: string]: Reading }
-  assumes?: string
+  mappings: { readonly [f: string]: OperationMapping }
+  assumption?: string
   /** Set if the model is never inferred, because no history can show that it is intended. */
   onlyByName?: true
 }
 
-const reads: Reading = { kind: 'reads' }
-const sets: Reading = { kind: 'sets' }
-const plain: Reading = { kind: 'plain' }
+const reads: OperationMapping = { kind: 'reads' }
+const sets: OperationMapping = { kind: 'sets' }
+const plain: OperationMapping = { kind: 'plain' }
 // A compare-and-set that found another value is logged as `:fail` and has no effect, so `:ok` means that it swapped.
-const cas: Reading = { ...sets, result: true }
+const cas: OperationMapping = { ...sets, result: true }
 const register = { read: reads, write: sets, delete: { ...plain, f: 'write' } }
 const store = { get: { ...reads, f: 'read' }, put: { ...sets, f: 'write' }, delete: register.delete }
 const lock = { acquire: plain, release: plain }
@@ -46,11 +46,11 @@ const queue = { enqueue: sets, dequeue: { kind: 'takes' }, drain: { kind: 'takes
 
 /** Ordered from most to least likely. */
 const dialects: readonly Dialect[] = [
-  { model: 'register', readings: register },
-  { model: 'cas-register', readings: { ...register, cas } },
+  { model: 'register', mappings: register },
+  { model: 'cas-register', mappings: { ...register, cas } },
   {
     model: 'kv',
-    readings: {
+    mappings: {
       get: { ...reads, nil: '' },
       put: { ...sets, nil: '' },
       append: sets,
@@ -58,53 +58,54 @@ const dialects: readonly Dialect[] = [
     },
   },
   // A store with non-string values is modelled as one register per key.
-  { model: 'register', readings: store },
-  { model: 'cas-register', readings: { ...store, cas } },
+  { model: 'register', mappings: store },
+  { model: 'cas-register', mappings: { ...store, cas } },
   {
     model: 'mutex',
-    readings: lock,
-    assumes: 'Taken as a lock that anybody may release; with --model owned-mutex only the process that holds it may.',
+    mappings: lock,
+    assumption:
+      'Taken as a lock that anybody may release; with --model owned-mutex only the process that holds it may.',
   },
-  { model: 'owned-mutex', readings: lock, onlyByName: true },
+  { model: 'owned-mutex', mappings: lock, onlyByName: true },
   {
     model: 'counter',
-    readings: { read: { ...reads, nil: 0 }, add: { ...sets, f: 'increment' }, increment: sets, decrement: sets },
+    mappings: { read: { ...reads, nil: 0 }, add: { ...sets, f: 'increment' }, increment: sets, decrement: sets },
   },
   {
     model: 'queue',
-    readings: queue,
-    assumes: 'Taken as first in, first out; with --model unordered-queue items may leave in any order.',
+    mappings: queue,
+    assumption: 'Taken as first in, first out; with --model unordered-queue items may leave in any order.',
   },
-  { model: 'unordered-queue', readings: queue, onlyByName: true },
-  { model: 'set', readings: { read: { ...reads, nil: [] }, add: sets } },
+  { model: 'unordered-queue', mappings: queue, onlyByName: true },
+  { model: 'set', mappings: { read: { ...reads, nil: [] }, add: sets } },
 ]
 
 /** Returns the mapping for an operation name. An unknown operation is passed through for the model to reject. */
-export const readingOf = ({ readings }: Dialect, f: string): Reading =>
-  Object.hasOwn(readings, f) ? readings[f]! : sets
+export const mappingFor = ({ mappings }: Dialect, f: string): OperationMapping =>
+  Object.hasOwn(mappings, f) ? mappings[f]! : sets
 
 /**
  * Returns the dialects that support all the invoked operations, most likely first. If `model` is given, only its
  * dialects are considered, and unsupported operations are left for the model to reject. Otherwise throws
  * `HistoryParseError` at the first operation that rules out every dialect.
  */
-export function dialectsOf(
+export function matchingDialects(
   invocations: readonly { f: string; at: number }[],
   model: string | null,
 ): readonly Dialect[] {
-  if (model !== null) modelNamed(model, null)
-  let left = dialects.filter(dialect => (model === null ? dialect.onlyByName !== true : dialect.model === model))
-  for (const { f, at } of invocations) {
-    const having = left.filter(({ readings }) => Object.hasOwn(readings, f))
-    if (having.length > 0) left = having
+  if (model !== null) requireModel(model, null)
+  let candidates = dialects.filter(dialect => (model === null ? dialect.onlyByName !== true : dialect.model === model))
+  for (const { f, at: offset } of invocations) {
+    const supporting = candidates.filter(({ mappings }) => Object.hasOwn(mappings, f))
+    if (supporting.length > 0) candidates = supporting
     else if (model === null) {
-      const known = left.map(one => `${one.model}: ${Object.keys(one.readings).join(', ')}`)
-      const names = new Set(invocations.map(one => one.f))
-      throw new Unreadable(
-        `expected the operations of one model (${known.join('; ')}); found ${quoted([...names].join(', '))}`,
-        at,
+      const known = candidates.map(item => `${item.model}: ${Object.keys(item.mappings).join(', ')}`)
+      const names = new Set(invocations.map(item => item.f))
+      throw new HistoryParseError(
+        `expected the operations of one model (${known.join('; ')}); found ${quoteInput([...names].join(', '))}`,
+        offset,
       )
     }
   }
-  return left
+  return candidates
 }

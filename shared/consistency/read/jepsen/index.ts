@@ -5,43 +5,43 @@
 import type { Operation } from '../../history.ts'
 import { isRead } from '../../registers.ts'
 import type { Edn } from '../edn-json.ts'
-import { ednJson, ednText, keywordOf } from '../edn-json.ts'
-import { fit, startNote } from '../fit.ts'
-import type { Note, Parsed, Placed, ReadOptions } from '../fit.ts'
-import { initOf } from '../init.ts'
+import { ednToJson, formatEdn, keywordOf } from '../edn-json.ts'
+import { validateHistory, defaultInitNote } from '../fit.ts'
+import type { ParseNote, ParsedHistory, LocatedOperation, ReadOptions } from '../fit.ts'
+import { parseInit } from '../init.ts'
 import type { Notation } from '../init.ts'
-import { attempt, quoted, Unreadable } from '../text.ts'
-import { refuseTransaction } from '../transactions.ts'
-import { dialectsOf } from './dialects.ts'
+import { tryParse, quoteInput, HistoryParseError } from '../text.ts'
+import { assertNotTransaction } from '../transactions.ts'
+import { matchingDialects } from './dialects.ts'
 import type { Dialect } from './dialects.ts'
-import { withoutDrains } from './drains.ts'
-import type { Entries, Entry } from './forms.ts'
-import { withKeys } from './keys.ts'
-import type { JepsenEvent, Pair } from './pair.ts'
-import { callsOf } from './values.ts'
-import { withVersions } from './versions.ts'
+import { expandDrains } from './drains.ts'
+import type { RawEvents, RawEvent } from './forms.ts'
+import { extractKeys } from './keys.ts'
+import type { JepsenEvent, EventPair } from './pair.ts'
+import { translatePairs } from './values.ts'
+import { normalizeVersions } from './versions.ts'
 
-const shown = (value: Edn | undefined): string => (value === undefined ? 'nothing' : quoted(ednText(value)))
+const quoteEdn = (value: Edn | undefined): string => (value === undefined ? 'nothing' : quoteInput(formatEdn(value)))
 
 /** Validates an entry and converts it to an event. Returns null for the nemesis, which is not a client. */
-function eventOf({ fields, at }: Entry): JepsenEvent | null {
-  const wrong = (field: string, expected: string): never => {
-    throw new Unreadable(`expected :${field} to be ${expected}, found ${shown(fields.get(field))}`, at)
+function parseEvent({ fields, offset }: RawEvent): JepsenEvent | null {
+  const failField = (field: string, expected: string): never => {
+    throw new HistoryParseError(`expected :${field} to be ${expected}, found ${quoteEdn(fields.get(field))}`, offset)
   }
-  const wordOf = (field: string): string | null => keywordOf(fields.get(field))
-  if (wordOf('process') === 'nemesis') return null
-  refuseTransaction(wordOf('f'), ednJson(fields.get('value') ?? null), at)
+  const keywordField = (field: string): string | null => keywordOf(fields.get(field))
+  if (keywordField('process') === 'nemesis') return null
+  assertNotTransaction(keywordField('f'), ednToJson(fields.get('value') ?? null), offset)
   const process = fields.get('process')
-  if (typeof process !== 'number' || process < 0) return wrong('process', 'a whole number from 0, or :nemesis')
-  const type = wordOf('type')
+  if (typeof process !== 'number' || process < 0) return failField('process', 'a whole number from 0, or :nemesis')
+  const type = keywordField('type')
   if (type !== 'invoke' && type !== 'ok' && type !== 'fail' && type !== 'info')
-    return wrong('type', ':invoke, :ok, :fail or :info')
-  const f = wordOf('f')
-  if (f === null) return wrong('f', 'a keyword, the name of what is done')
+    return failField('type', ':invoke, :ok, :fail or :info')
+  const f = keywordField('f')
+  if (f === null) return failField('f', 'a keyword, the name of what is done')
   const time = fields.get('time') ?? null
   const timeNs =
     typeof time === 'number' ? time : typeof time === 'object' && time?.kind === 'number' ? Number(time.text) : null
-  if (time !== null && (timeNs === null || !Number.isFinite(timeNs))) return wrong('time', 'a number of ns')
+  if (time !== null && (timeNs === null || !Number.isFinite(timeNs))) return failField('time', 'a number of ns')
   return {
     type,
     process,
@@ -49,7 +49,7 @@ function eventOf({ fields, at }: Entry): JepsenEvent | null {
     key: fields.get('key') ?? undefined,
     value: fields.get('value'),
     timeMs: timeNs === null ? null : Math.floor(timeNs / 1e6),
-    at,
+    at: offset,
   }
 }
 
@@ -57,42 +57,42 @@ function eventOf({ fields, at }: Entry): JepsenEvent | null {
  * Pairs each invocation with its completion, in invocation order. Throws `HistoryParseError` if a process overlaps its
  * own operations, is reused after `:info`, or completes an operation that it did not invoke.
  */
-function pairsOf(events: readonly JepsenEvent[]): Pair[] {
-  const pairs: Pair[] = []
-  const open = new Map<number, Pair>()
-  const dead = new Set<number>()
+function pairEvents(events: readonly JepsenEvent[]): EventPair[] {
+  const pairs: EventPair[] = []
+  const pending = new Map<number, EventPair>()
+  const crashed = new Set<number>()
   events.forEach((event, position) => {
     const { type, process, f, at } = event
-    const running = open.get(process)
+    const running = pending.get(process)
     if (type === 'invoke') {
-      if (dead.has(process))
-        throw new Unreadable(
-          `process ${process} invokes :${quoted(f)} after its :info: expected another process, since this one may still be busy`,
+      if (crashed.has(process))
+        throw new HistoryParseError(
+          `process ${process} invokes :${quoteInput(f)} after its :info: expected another process, since this one may still be busy`,
           at,
         )
       if (running !== undefined)
-        throw new Unreadable(
-          `process ${process} invokes :${quoted(f)} before its :${quoted(running.invoke.f)} is completed: expected one operation at a time`,
+        throw new HistoryParseError(
+          `process ${process} invokes :${quoteInput(f)} before its :${quoteInput(running.invoke.f)} is completed: expected one operation at a time`,
           at,
         )
-      const pair: Pair = { invoke: event, end: null, call: position, ret: null }
-      open.set(process, pair)
+      const pair: EventPair = { invoke: event, end: null, call: position, ret: null }
+      pending.set(process, pair)
       pairs.push(pair)
       return
     }
     if (running === undefined)
-      throw new Unreadable(
-        `process ${process} completes :${quoted(f)} with :${type}: expected an :invoke of it before`,
+      throw new HistoryParseError(
+        `process ${process} completes :${quoteInput(f)} with :${type}: expected an :invoke of it before`,
         at,
       )
     if (running.invoke.f !== f)
-      throw new Unreadable(
-        `process ${process} completes :${quoted(f)}: expected its :${quoted(running.invoke.f)}, which it invoked`,
+      throw new HistoryParseError(
+        `process ${process} completes :${quoteInput(f)}: expected its :${quoteInput(running.invoke.f)}, which it invoked`,
         at,
       )
-    open.delete(process)
+    pending.delete(process)
     running.end = event
-    if (type === 'info') dead.add(process)
+    if (type === 'info') crashed.add(process)
     else running.ret = position
   })
   return pairs
@@ -103,9 +103,9 @@ function pairsOf(events: readonly JepsenEvent[]): Pair[] {
  * update was acknowledged or a value was read. Many clients log a missing key as nil, so a lost write could otherwise
  * pass unnoticed.
  */
-function firstBlankRead(placed: readonly Placed[]): Placed | undefined {
+function findSuspiciousNilRead(located: readonly LocatedOperation[]): LocatedOperation | undefined {
   const filledAt = new Map<string | null, number>()
-  return placed.find(({ operation }) => {
+  return located.find(({ operation }) => {
     const { f, key, arg, status, call, ret, result } = operation
     const since = filledAt.get(key) ?? Infinity
     if (status !== 'ok') return false
@@ -116,40 +116,45 @@ function firstBlankRead(placed: readonly Placed[]): Placed | undefined {
   })
 }
 
-function historyIn(dialect: Dialect, pairs: readonly Pair[], notation: Notation, options: ReadOptions): Parsed {
-  const { model, assumes } = dialect
-  const keyed = withKeys(pairs, dialect, options.keyed)
-  const versioned = withVersions(keyed.pairs, dialect)
-  const drained = withoutDrains(versioned.pairs, dialect)
-  const { calls, notes: ofAnswers } = callsOf(drained.pairs, dialect, options.nil)
-  const placed = drained.pairs.map((pair, id): Placed => {
+function parseWithDialect(
+  dialect: Dialect,
+  pairs: readonly EventPair[],
+  notation: Notation,
+  options: ReadOptions,
+): ParsedHistory {
+  const { model, assumption } = dialect
+  const keyed = extractKeys(pairs, dialect, options.keyed)
+  const versioned = normalizeVersions(keyed.pairs, dialect)
+  const drained = expandDrains(versioned.pairs, dialect)
+  const { calls, notes: responseNotes } = translatePairs(drained.pairs, dialect, options.nil)
+  const located = drained.pairs.map((pair, id): LocatedOperation => {
     const { invoke, end, call, ret } = pair
     const times =
       invoke.timeMs === null ? {} : { atMs: [invoke.timeMs, ret === null ? null : (end?.timeMs ?? null)] as const }
     const operation: Operation = { id, client: invoke.process, ...calls[id]!, call, ret, ...times }
-    return { operation, at: invoke.at }
+    return { operation, offset: invoke.at }
   })
-  const history = fit(
+  const history = validateHistory(
     model,
-    options.init === undefined ? undefined : initOf(options.init, model, notation),
-    placed,
+    options.init === undefined ? undefined : parseInit(options.init, model, notation),
+    located,
     null,
   )
-  if (pairs.length === 0) return { history, placed, notes: [] }
+  if (pairs.length === 0) return { history, located, notes: [] }
 
-  const notes: Note[] = []
-  const blank = firstBlankRead(placed)
+  const notes: ParseNote[] = []
+  const nilRead = findSuspiciousNilRead(located)
   if (options.model === null) notes.push({ text: `Model ${model}, by the names of its operations.` })
-  if (options.model === null && assumes !== undefined) notes.push({ text: assumes })
+  if (options.model === null && assumption !== undefined) notes.push({ text: assumption })
   notes.push(...keyed.notes, ...versioned.notes, ...drained.notes)
-  if (options.init === undefined) notes.push(startNote(history))
-  notes.push(...ofAnswers)
-  if (blank !== undefined)
+  if (options.init === undefined) notes.push(defaultInitNote(history))
+  notes.push(...responseNotes)
+  if (nilRead !== undefined)
     notes.push({
       text: 'A read answered nil after a write was acknowledged or seen. As in Knossos, nil was taken as an unknown answer. If it means "not there", a write may be lost: --nil absent judges so.',
-      at: blank.at,
+      offset: nilRead.offset,
     })
-  return { history, placed, notes }
+  return { history, located, notes }
 }
 
 /**
@@ -157,14 +162,14 @@ function historyIn(dialect: Dialect, pairs: readonly Pair[], notation: Notation,
  * belongs to a counter if reads return numbers, and to a set if they return collections. If no model matches, throws
  * the `HistoryParseError` error that occurred furthest into the file.
  */
-export function historyOfJepsen({ entries, notation, notes }: Entries, options: ReadOptions): Parsed {
-  const pairs = pairsOf(entries.flatMap(entry => eventOf(entry) ?? []))
+export function parseJepsenHistory({ entries, notation, notes }: RawEvents, options: ReadOptions): ParsedHistory {
+  const pairs = pairEvents(entries.flatMap(entry => parseEvent(entry) ?? []))
   const invocations = pairs.map(({ invoke }) => invoke)
-  const refusals: Unreadable[] = []
-  for (const dialect of dialectsOf(invocations, options.model)) {
-    const parsed = attempt(() => historyIn(dialect, pairs, notation, options))
-    if (!(parsed instanceof Unreadable)) return { ...parsed, notes: [...notes, ...parsed.notes] }
-    refusals.push(parsed)
+  const errors: HistoryParseError[] = []
+  for (const dialect of matchingDialects(invocations, options.model)) {
+    const parsed = tryParse(() => parseWithDialect(dialect, pairs, notation, options))
+    if (!(parsed instanceof HistoryParseError)) return { ...parsed, notes: [...notes, ...parsed.notes] }
+    errors.push(parsed)
   }
-  throw refusals.reduce((furthest, one) => ((one.at ?? -1) > (furthest.at ?? -1) ? one : furthest))
+  throw errors.reduce((furthest, error) => ((error.offset ?? -1) > (furthest.offset ?? -1) ? error : furthest))
 }

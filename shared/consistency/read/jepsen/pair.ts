@@ -1,6 +1,6 @@
-import { untagged } from '../edn-json.ts'
+import { stripTags } from '../edn-json.ts'
 import type { Edn } from '../edn-json.ts'
-import type { Note } from '../fit.ts'
+import type { ParseNote } from '../fit.ts'
 
 /** One event of a Jepsen history. `key` and `value` are undefined if absent. `offset` is its character offset. */
 export interface JepsenEvent {
@@ -17,7 +17,7 @@ export interface JepsenEvent {
  * An invocation and its completion, if any. `call` and `ret` are positions in the event order; `ret` is null if the
  * outcome is indeterminate.
  */
-export interface Pair {
+export interface EventPair {
   invoke: JepsenEvent
   end: JepsenEvent | null
   call: number
@@ -25,21 +25,21 @@ export interface Pair {
 }
 
 /** Returns the elements of a vector `[a b]`, or null for any other value. */
-export function two(value: Edn | undefined): readonly [Edn, Edn] | null {
-  const vector = untagged(value ?? null)
+export function asTuple(value: Edn | undefined): readonly [Edn, Edn] | null {
+  const vector = stripTags(value ?? null)
   if (typeof vector !== 'object' || vector === null || vector.kind !== 'vector') return null
   const [first, second, ...more] = vector.items
   return first === undefined || second === undefined || more.length > 0 ? null : [first, second]
 }
 
 /** Returns the value of the invocation, or null if it has none. */
-export const invokedValue = ({ invoke }: Pair): Edn => invoke.value ?? null
+export const invokedValue = ({ invoke }: EventPair): Edn => invoke.value ?? null
 
 /** Returns the value of an `:ok` completion, or null for any other outcome. */
-export const answerOf = ({ end }: Pair): Edn => (end?.type === 'ok' ? (end.value ?? null) : null)
+export const responseValue = ({ end }: EventPair): Edn => (end?.type === 'ok' ? (end.value ?? null) : null)
 
 /** The output of a normalisation pass: the rewritten operations and notes on its assumptions. */
-export interface Rewritten {
-  pairs: readonly Pair[]
-  notes: readonly Note[]
+export interface RewriteResult {
+  pairs: readonly EventPair[]
+  notes: readonly ParseNote[]
 }

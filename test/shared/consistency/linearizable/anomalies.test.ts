@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Operation } from '#shared/consistency/history.ts'
-import { inTime } from '#shared/consistency/linearizable/order.ts'
-import { explain, holds, shapes } from '#shared/consistency/linearizable/explain/anomalies.ts'
+import { realTimeOrder } from '#shared/consistency/linearizable/order.ts'
+import { explainViolation, showsAnomaly, anomalyDetectors } from '#shared/consistency/linearizable/explain/anomalies.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import type { Json } from '#shared/sim/model/json.ts'
 import { hasOrder } from '../orders/orders.ts'
@@ -18,10 +18,10 @@ const COUNT = draws({ test: 1_500, soak: 100_000 })
 describe('anomaly detectors match only histories for which brute force finds no order', () => {
   describe.each(orders)('with %s', (_, before) => {
     test.each(types)('in random histories: %s', type => {
-      const compared = compareShapes(shapes, type, before, COUNT)
+      const compared = compareShapes(anomalyDetectors, type, before, COUNT)
       expect(compared.fault).toBeNull()
       // Program order constrains little, so some anomalies may never occur under it.
-      const rare = before === inTime ? COUNT / 3_000 : 0
+      const rare = before === realTimeOrder ? COUNT / 3_000 : 0
       expect([...compared.found].filter(([, many]) => many < rare)).toEqual([])
     })
   })
@@ -31,7 +31,7 @@ describe('anomaly detectors match only histories for which brute force finds no 
       await withPlanted(
         'linearizable/explain/anomalies.ts',
         changes,
-        (copy: Shapes) => compareShapes(copy.shapes, type, inTime, COUNT).fault,
+        (copy: Shapes) => compareShapes(copy.shapes, type, realTimeOrder, COUNT).fault,
       ),
     ).not.toBeNull()
   })
@@ -441,19 +441,19 @@ const cases: [
 
 describe('violation explanations', () => {
   test.each(cases)('%s: %s', (type, shape, from, operations, sentence, ...nearly) => {
-    const scene = { operations, from, before: inTime }
-    expect(hasOrder(models[type]!.make(from[0]!), operations, from, inTime)).toBe(false)
-    expect(explain(type, scene)).toMatchObject({ shape, sentence })
-    expect(holds(shape, type, scene)).toBe(true)
+    const scene = { operations, from, before: realTimeOrder }
+    expect(hasOrder(models[type]!.create(from[0]!), operations, from, realTimeOrder)).toBe(false)
+    expect(explainViolation(type, scene)).toMatchObject({ anomaly: shape, sentence })
+    expect(showsAnomaly(shape, type, scene)).toBe(true)
     for (const near of nearly) {
-      expect(hasOrder(models[type]!.make(from[0]!), near, from, inTime)).toBe(true)
-      expect(holds(shape, type, { operations: near, from, before: inTime })).toBe(false)
+      expect(hasOrder(models[type]!.create(from[0]!), near, from, realTimeOrder)).toBe(true)
+      expect(showsAnomaly(shape, type, { operations: near, from, before: realTimeOrder })).toBe(false)
     }
   })
 
   test('every anomaly has an example', () => {
     const shown = new Set(cases.map(([type, shape]) => `${type} ${shape}`))
-    const all = types.flatMap(type => Object.keys(shapes[type]!).map(shape => `${type} ${shape}`))
+    const all = types.flatMap(type => Object.keys(anomalyDetectors[type]!).map(shape => `${type} ${shape}`))
     // Compare-and-set registers, and key-value stores without appends, share the register's explanations.
     const plainer = (name: string): string =>
       name.replace(/^(cas-register|kv)/, 'register').replace(/^(owned|unordered)-/, '')
@@ -472,8 +472,11 @@ describe('violation explanations', () => {
       at(read(3, 1, [4, 5]), 134_999, 136_000),
     ]
     expect(
-      explain('register', { operations, from: [null], before: inTime }, { client: client => `customer c${client}` })
-        .sentence,
+      explainViolation(
+        'register',
+        { operations, from: [null], before: realTimeOrder },
+        { client: client => `customer c${client}` },
+      ).sentence,
     ).toBe(
       "Customer c3 read 1 from x (at 02:14), but customer c2's write of 2 was over by then (at 01:03), and 1 had last been written before it, by customer c1.",
     )
@@ -488,13 +491,16 @@ describe('violation explanations', () => {
       op(4, 'dequeue', null, [10, 11], 1),
     ]
     const three = [op(1, 'enqueue', 1, [0, null]), op(2, 'dequeue', null, [1, 2])]
-    expect(explain('stack', { operations, from: [[]], before: inTime })).toEqual({
-      shape: 'no-order',
-      cast: operations,
+    expect(explainViolation('stack', { operations, from: [[]], before: realTimeOrder })).toEqual({
+      anomaly: 'no-order',
+      mentioned: operations,
       sentence:
         'No order of these 5 operations explains their answers (at the start: []): client 1 enqueued 1; client 2 enqueued 2; client 3 dequeued 2; client 3 found the queue empty; client 4 dequeued 1.',
     })
-    expect(explain('stack', { operations: three, from: [[], [1], [2], [3], [4], [5]], before: inTime }).sentence).toBe(
+    expect(
+      explainViolation('stack', { operations: three, from: [[], [1], [2], [3], [4], [5]], before: realTimeOrder })
+        .sentence,
+    ).toBe(
       'No order of these 2 operations explains their answers, whatever came before: client 1 asked to enqueue 1; client 2 dequeued.',
     )
   })
@@ -502,8 +508,8 @@ describe('violation explanations', () => {
   test('consider each key separately', () => {
     const x = { ...write(1, 1, [0, 1]), key: 'x' }
     const y = { ...read(2, 1, [2, 3]), key: 'y' }
-    expect(explain('register', { operations: [x, y], from: [null], before: inTime })).toMatchObject({
-      shape: 'thin-air',
+    expect(explainViolation('register', { operations: [x, y], from: [null], before: realTimeOrder })).toMatchObject({
+      anomaly: 'thin-air',
       sentence: 'Client 2 read 1 from y, but nobody had written 1.',
     })
     const stale = [
@@ -511,6 +517,8 @@ describe('violation explanations', () => {
       { ...write(1, 2, [2, 3]), key: 'y' },
       { ...read(2, 1, [4, 5]), key: 'x' },
     ]
-    expect(holds('stale-read', 'register', { operations: stale, from: [null], before: inTime })).toBe(false)
+    expect(showsAnomaly('stale-read', 'register', { operations: stale, from: [null], before: realTimeOrder })).toBe(
+      false,
+    )
   })
 })

@@ -4,7 +4,7 @@ import type { Json } from '#shared/sim/model/json.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import type { checkHistory } from '#shared/consistency/index.ts'
 import type { isLinearizable } from '#shared/consistency/linearizable/search.ts'
-import { Meter } from '#shared/consistency/verdict.ts'
+import { StepMeter } from '#shared/consistency/verdict.ts'
 import { bruteLinearizable } from './brute.ts'
 import type { Sizes } from '../random.ts'
 import { randomHistory, sizesSmall, toys } from '../random.ts'
@@ -39,7 +39,7 @@ function compare(
       model: { init },
       operations,
     } = randomHistory(type, seed, sizes)
-    const model = models[type]?.make(init)
+    const model = models[type]?.create(init)
     if (model === undefined) throw new Error(`no model ${type}`)
     const from = several && seed % 4 === 0 ? (toys[type]?.inits ?? []) : [init]
     const expected = bruteLinearizable(model, operations, from) ? 'fine' : 'violated'
@@ -64,7 +64,7 @@ export function compareSearch(
         search(
           model,
           operations.filter(operation => model.partition(operation) === name),
-          new Meter({ steps: STEPS }),
+          new StepMeter({ steps: STEPS }),
           from,
         ),
       )

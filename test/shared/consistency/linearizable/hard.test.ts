@@ -4,7 +4,7 @@ import { checkHistory } from '#shared/consistency/index.ts'
 import { relax } from '#shared/consistency/linearizable/relax.ts'
 import { isLinearizable } from '#shared/consistency/linearizable/search.ts'
 import { models } from '#shared/consistency/models/index.ts'
-import { Meter } from '#shared/consistency/verdict.ts'
+import { StepMeter } from '#shared/consistency/verdict.ts'
 import type { Json } from '#shared/sim/model/json.ts'
 import type { Change } from './planted.ts'
 import { withPlanted } from './planted.ts'
@@ -32,8 +32,8 @@ const operationsOf = (
 function search(type: string, operations: readonly Operation[], steps: number): { outcome: string; used: number } {
   const kind = models[type]
   if (kind === undefined) throw new Error(`no model ${type}`)
-  const meter = new Meter({ steps })
-  return { outcome: isLinearizable(kind.make(kind.defaultInit), operations, meter), used: meter.used }
+  const meter = new StepMeter({ steps })
+  return { outcome: isLinearizable(kind.create(kind.defaultInit), operations, meter), used: meter.used }
 }
 
 const upTo = (count: number): number[] => [...Array(count).keys()]
@@ -153,17 +153,17 @@ describe("a model's optional pruning hints change no verdict", () => {
         model: { init },
         operations,
       } = randomHistory(type, seed, { clientsMax: 6, operationsMin: 14, operationsMax: 28, keysMax: 1 })
-      const model = models[type]?.make(init)
+      const model = models[type]?.create(init)
       if (model === undefined) throw new Error(`no model ${type}`)
-      const { step, equal, hash, describe: describeOp, partition, pure } = model
+      const { step, equal, hash, describe: describeOp, partition, isReadOnly: pure } = model
       const ofOne = operations.filter(
         operation => model.partition(operation) === model.partition(operations[0] as Operation),
       )
-      const verdict = isLinearizable(model, ofOne, new Meter({ steps: 1_000_000 }))
+      const verdict = isLinearizable(model, ofOne, new StepMeter({ steps: 1_000_000 }))
       const plain = isLinearizable(
-        { init, step, equal, hash, describe: describeOp, partition, pure },
+        { init, step, equal, hash, describe: describeOp, partition, isReadOnly: pure },
         ofOne,
-        new Meter({ steps: 1_000_000 }),
+        new StepMeter({ steps: 1_000_000 }),
       )
       count[verdict]++
       if (plain !== verdict) other.push(seed)
@@ -200,8 +200,10 @@ describe('an exhausted budget gives unknown, never a wrong verdict', () => {
       1,
     )
     expect(
-      checkHistory({ model: { type: 'kv', init }, operations }, 'linearizable', { steps: Infinity, spent: () => true })
-        .verdict,
+      checkHistory({ model: { type: 'kv', init }, operations }, 'linearizable', {
+        steps: Infinity,
+        shouldStop: () => true,
+      }).verdict,
     ).toBe('unknown')
   })
 
@@ -217,8 +219,8 @@ describe('an exhausted budget gives unknown, never a wrong verdict', () => {
       'linearizable/search.ts',
       little,
       (copy: { isLinearizable: typeof isLinearizable }) => {
-        const meter = new Meter({ steps: 1_000_000 })
-        return [copy.isLinearizable(models['queue']!.make([]), operations, meter), meter.used] as const
+        const meter = new StepMeter({ steps: 1_000_000 })
+        return [copy.isLinearizable(models['queue']!.create([]), operations, meter), meter.used] as const
       },
     )
     expect(outcome).toBe('unknown')
@@ -250,7 +252,7 @@ describe('an exhausted budget gives unknown, never a wrong verdict', () => {
     const history = stale()
     let looks = 0
     // The caller's stop takes effect during minimisation, after the violation has been found.
-    const verdict = checkHistory(history, 'linearizable', { steps: 20_000, spent: () => ++looks > 12 })
+    const verdict = checkHistory(history, 'linearizable', { steps: 20_000, shouldStop: () => ++looks > 12 })
     expect(verdict.verdict).toBe('violated')
     expect(verdict.verdict === 'violated' && verdict.witness.operations.length).toBeGreaterThan(1000)
     expect(looks).toBeLessThan(100)
@@ -265,7 +267,7 @@ describe('an exhausted budget gives unknown, never a wrong verdict', () => {
         calls++
         return 'stopped'
       },
-      { idle: () => false, helpful: all => all },
+      { isReadOnly: () => false, dropUseless: all => all },
     )
     expect(left).toEqual(operations)
     expect(calls).toBeLessThanOrEqual(3)

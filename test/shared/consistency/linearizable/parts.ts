@@ -1,16 +1,16 @@
 import type { Operation } from '#shared/consistency/history.ts'
-import { inTime, ofOneClient } from '#shared/consistency/linearizable/order.ts'
-import type { Before } from '#shared/consistency/linearizable/order.ts'
-import { unanswered } from '#shared/consistency/linearizable/relax.ts'
+import { realTimeOrder, programOrder } from '#shared/consistency/linearizable/order.ts'
+import type { Precedes } from '#shared/consistency/linearizable/order.ts'
+import { toIndeterminate } from '#shared/consistency/linearizable/relax.ts'
 import type { Model } from '#shared/consistency/model.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import { randomHistory, sizesMiddle } from '../random.ts'
 import type { Random } from '../random.ts'
 
 /** The orders that checks enforce, each with its name for test titles. */
-export const orders: readonly (readonly [string, Before])[] = [
-  ['in real time', inTime],
-  ['of each client', ofOneClient],
+export const orders: readonly (readonly [string, Precedes])[] = [
+  ['in real time', realTimeOrder],
+  ['of each client', programOrder],
 ]
 
 /** Seeds of histories that exposed rare witness bugs. */
@@ -22,7 +22,7 @@ export function part(type: string, seed: number): { model: Model; operations: Op
     model: { init },
     operations,
   } = randomHistory(type, seed, seed % 4 === 0 ? sizesMiddle : undefined)
-  const model = models[type]!.make(init)
+  const model = models[type]!.create(init)
   return {
     model,
     operations: operations.filter(one => model.partition(one) === model.partition(operations[0]!)).slice(0, 8),
@@ -38,4 +38,4 @@ export const relaxed = (
 ): Operation[] =>
   operations
     .filter(({ status }) => status !== 'fail')
-    .flatMap(one => (random(10) >= in10 ? [one] : idle(one) ? [] : [unanswered(one)]))
+    .flatMap(one => (random(10) >= in10 ? [one] : idle(one) ? [] : [toIndeterminate(one)]))

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import type { Operation } from '#shared/consistency/history.ts'
 import { checkHistory } from '#shared/consistency/index.ts'
-import { cutOff } from '#shared/consistency/linearizable/cut.ts'
-import { inTime } from '#shared/consistency/linearizable/order.ts'
-import type { Before } from '#shared/consistency/linearizable/order.ts'
-import { firstBreak, unanswered } from '#shared/consistency/linearizable/relax.ts'
-import { holds } from '#shared/consistency/linearizable/explain/anomalies.ts'
-import { rulesFor } from '#shared/consistency/linearizable/useless.ts'
+import { findViolatingSuffix } from '#shared/consistency/linearizable/cut.ts'
+import { realTimeOrder } from '#shared/consistency/linearizable/order.ts'
+import type { Precedes } from '#shared/consistency/linearizable/order.ts'
+import { firstViolatingPrefix, toIndeterminate } from '#shared/consistency/linearizable/relax.ts'
+import { showsAnomaly } from '#shared/consistency/linearizable/explain/anomalies.ts'
+import { relaxationRulesFor } from '#shared/consistency/linearizable/useless.ts'
 import { buildExplainedWitness } from '#shared/consistency/linearizable/explain/witness.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import { largeHistory } from '../large.ts'
@@ -28,7 +28,7 @@ const LONG = draws({ test: 60, soak: 1_000 })
 describe('operations dropped from a witness explain no response', () => {
   describe.each(orders)('with %s', (_, before) => {
     test.each(types)('dropping useless operations does not change the brute-force verdict: %s', type => {
-      const compared = compareUseless(rulesFor, type, before, COUNT)
+      const compared = compareUseless(relaxationRulesFor, type, before, COUNT)
       expect(compared).toMatchObject({ seed: null })
       expect(Math.min(compared.spared, compared.violated)).toBeGreaterThan(COUNT / 30)
     })
@@ -107,7 +107,11 @@ describe('operations dropped from a witness explain no response', () => {
   ]
   test.each(faults)('the comparison detects a mutation: %s: %s', async (type, _, changes) => {
     expect(
-      await withPlanted(file, changes, (copy: Useless) => compareUseless(copy.rulesFor, type, inTime, COUNT).seed),
+      await withPlanted(
+        file,
+        changes,
+        (copy: Useless) => compareUseless(copy.rulesFor, type, realTimeOrder, COUNT).seed,
+      ),
     ).not.toBeNull()
   })
 })
@@ -115,7 +119,7 @@ describe('operations dropped from a witness explain no response', () => {
 describe('a suffix is a violation only if the whole history is', () => {
   const cutting = types.filter(type => !['queue', 'unordered-queue', 'set'].includes(type))
   test.each(cutting)('according to brute force: %s', type => {
-    const compared = compareCuts(cutOff, type, COUNT)
+    const compared = compareCuts(findViolatingSuffix, type, COUNT)
     expect(compared).toMatchObject({ seed: null })
     expect(Math.min(compared.cuts, compared.fine)).toBeGreaterThan(COUNT / 30)
   })
@@ -178,7 +182,7 @@ describe('a witness is a minimal part of the history and a violation on its own'
         const witness = makeOf(type, model, operations, before)
         const fault = faultOf(witness, type, model, operations, before)
         if (fault !== null) throw new Error(`${type} ${name} ${seed}: ${fault}: ${JSON.stringify(witness)}`)
-        shapes.set(witness.shape, (shapes.get(witness.shape) ?? 0) + 1)
+        shapes.set(witness.anomaly, (shapes.get(witness.anomaly) ?? 0) + 1)
       }
       expect(shapes.size).toBeGreaterThan(1)
     })
@@ -216,24 +220,24 @@ describe('a witness is a minimal part of the history and a violation on its own'
       const { model, operations: all } = part(type, seed)
       // A put that is no prefix of any result is omitted from the witness, but a detector would have to consider it.
       const operations = all.filter(({ f }) => f !== 'put')
-      if (hasOrder(model, operations, [model.init], inTime)) continue
-      const { shape } = makeOf(type, model, operations, inTime)
+      if (hasOrder(model, operations, [model.init], realTimeOrder)) continue
+      const { anomaly: shape } = makeOf(type, model, operations, realTimeOrder)
       // Useless appends are omitted from the witness, and the string is then explained as a register.
       if (!ofAll.includes(shape) || (type === 'kv' && !Object.hasOwn(ofText, shape))) continue
       explained++
       const scene = {
         operations: operations.filter(({ status }) => status !== 'fail'),
         from: [model.init],
-        before: inTime,
+        before: realTimeOrder,
       }
-      if (!holds(shape, type, scene)) throw new Error(`${shape} of ${type} ${seed} does not hold in the history`)
+      if (!showsAnomaly(shape, type, scene)) throw new Error(`${shape} of ${type} ${seed} does not hold in the history`)
     }
     expect(explained > 0).toBe(type !== 'counter')
   })
 
   test.each([9480, 13_241, 82_633])('a compare-and-set cannot observe a value written after its response: %i', seed => {
     const { model, operations } = part('cas-register', seed)
-    const witness = makeOf('cas-register', model, operations, inTime)
+    const witness = makeOf('cas-register', model, operations, realTimeOrder)
     expect(isTrue(witness, model.init, operations)).toBe(true)
     const late = operations.map(one => (one.f === 'cas' && one.status === 'ok' ? { ...one, ret: 100 } : one))
     expect(isTrue(witness, model.init, late)).toBe(false)
@@ -250,7 +254,7 @@ describe('a witness is a minimal part of the history and a violation on its own'
     for (let seed = 1; seed <= count; seed++) {
       const { init, operations } = brokenHistory(type, seed)
       const verdict = checkHistory({ model: { type, init }, operations }, 'linearizable', { steps: 1_000_000 })
-      if (verdict.verdict !== 'violated' || verdict.witness.shape === 'no-order') continue
+      if (verdict.verdict !== 'violated' || verdict.witness.anomaly === 'no-order') continue
       const { witness } = verdict
       const sentence = change(witness.sentence)
       explained++
@@ -277,14 +281,14 @@ describe('a witness is a minimal part of the history and a violation on its own'
   test('the first violating prefix is the shortest one', () => {
     for (let seed = 1; seed <= WITNESSES; seed++) {
       const { model, operations } = part('register', seed)
-      const breaks = (some: readonly Operation[]): boolean => !hasOrder(model, some, [model.init], inTime)
+      const breaks = (some: readonly Operation[]): boolean => !hasOrder(model, some, [model.init], realTimeOrder)
       if (!breaks(operations)) continue
-      const ends = firstBreak(operations, breaks, rulesFor('register', model, inTime))
+      const ends = firstViolatingPrefix(operations, breaks, relaxationRulesFor('register', model, realTimeOrder))
         .filter(({ status }) => status === 'ok')
         .map(({ ret }) => ret!)
       const shorter = operations
         .filter(({ call }) => call < Math.max(...ends))
-        .map(one => (one.ret !== null && one.ret < Math.max(...ends) ? one : unanswered(one)))
+        .map(one => (one.ret !== null && one.ret < Math.max(...ends) ? one : toIndeterminate(one)))
       expect(breaks(shorter), `seed ${seed}`).toBe(false)
     }
   })
@@ -304,8 +308,8 @@ describe('a witness is a minimal part of the history and a violation on its own'
     })
     const read: Operation = { ...write(3, 0, 6), f: 'read', arg: null, result: 1 }
     const history = [write(1, 1, 0), write(2, 2, 2), read]
-    const right = makeOf('register', model, history, inTime)
-    expect(faultOf(right, 'register', model, history, inTime)).toBeNull()
+    const right = makeOf('register', model, history, realTimeOrder)
+    expect(faultOf(right, 'register', model, history, realTimeOrder)).toBeNull()
     expect(right.operations).toEqual(history)
     expect(
       faultOf(
@@ -313,13 +317,15 @@ describe('a witness is a minimal part of the history and a violation on its own'
         'register',
         model,
         [...history, write(4, 5, 8)],
-        inTime,
+        realTimeOrder,
       ),
     ).toBe('4 could be relaxed')
-    expect(faultOf({ ...right, operations: history.slice(0, 2) }, 'register', model, history, inTime)).toBe(
+    expect(faultOf({ ...right, operations: history.slice(0, 2) }, 'register', model, history, realTimeOrder)).toBe(
       'an order explains it',
     )
-    expect(faultOf({ ...right, shape: 'thin-air' }, 'register', model, history, inTime)).toBe('thin-air does not hold')
+    expect(faultOf({ ...right, anomaly: 'thin-air' }, 'register', model, history, realTimeOrder)).toBe(
+      'thin-air does not hold',
+    )
   })
 })
 
@@ -346,7 +352,7 @@ test('uses a shorter suffix if the search gives up on a long one', () => {
 })
 
 test('explains a violation of hundreds of operations with a bounded number of comparisons', () => {
-  const model = models['counter']!.make(0)
+  const model = models['counter']!.create(0)
   // Sequential increments, each followed by a read. The last read returns far too little.
   const operations = Array.from({ length: 1_201 }, (_, id): Operation => {
     const isRead = id % 2 === 1 || id === 1_200
@@ -363,8 +369,8 @@ test('explains a violation of hundreds of operations with a bounded number of co
     }
   }).slice(1_201 - 901)
   let compared = 0
-  const before: Before = (a, b) => (compared++, inTime(a, b))
-  const { shape, operations: shown } = buildExplainedWitness(
+  const before: Precedes = (a, b) => (compared++, realTimeOrder(a, b))
+  const { anomaly: shape, operations: shown } = buildExplainedWitness(
     { type: 'counter', model, partition: null },
     { operations, from: [300 / 2], before },
   )

@@ -1,13 +1,13 @@
 import type { Operation } from '#shared/consistency/history.ts'
-import type { cutOff } from '#shared/consistency/linearizable/cut.ts'
-import { inTime } from '#shared/consistency/linearizable/order.ts'
-import type { Before } from '#shared/consistency/linearizable/order.ts'
-import { unanswered } from '#shared/consistency/linearizable/relax.ts'
-import { find, holds } from '#shared/consistency/linearizable/explain/anomalies.ts'
-import type { shapes } from '#shared/consistency/linearizable/explain/anomalies.ts'
-import { rulesFor } from '#shared/consistency/linearizable/useless.ts'
+import type { findViolatingSuffix } from '#shared/consistency/linearizable/cut.ts'
+import { realTimeOrder } from '#shared/consistency/linearizable/order.ts'
+import type { Precedes } from '#shared/consistency/linearizable/order.ts'
+import { toIndeterminate } from '#shared/consistency/linearizable/relax.ts'
+import { findAnomaly, showsAnomaly } from '#shared/consistency/linearizable/explain/anomalies.ts'
+import type { anomalyDetectors } from '#shared/consistency/linearizable/explain/anomalies.ts'
+import { relaxationRulesFor } from '#shared/consistency/linearizable/useless.ts'
 import { defaultNaming } from '#shared/consistency/linearizable/explain/words.ts'
-import { witnessOf } from '#shared/consistency/linearizable/explain/witness.ts'
+import { findWitness } from '#shared/consistency/linearizable/explain/witness.ts'
 import type { Model } from '#shared/consistency/model.ts'
 import type { Witness } from '#shared/consistency/verdict.ts'
 import type { Json } from '#shared/sim/model/json.ts'
@@ -19,13 +19,13 @@ import { randomOf } from '../random.ts'
 
 /** The module under test, either the original or a mutant. */
 export interface Useless {
-  rulesFor: typeof rulesFor
+  rulesFor: typeof relaxationRulesFor
 }
 export interface Cutting {
-  cutOff: typeof cutOff
+  cutOff: typeof findViolatingSuffix
 }
 export interface Shapes {
-  shapes: typeof shapes
+  shapes: typeof anomalyDetectors
 }
 
 /**
@@ -35,7 +35,7 @@ export interface Shapes {
 export function compareUseless(
   rules: Useless['rulesFor'],
   type: string,
-  before: Before,
+  before: Precedes,
   count: number,
 ): { seed: number | null; spared: number; violated: number } {
   let spared = 0
@@ -43,7 +43,7 @@ export function compareUseless(
   for (const seed of seedsTo(count, HARD)) {
     const { model, operations } = part(type, seed)
     const random = randomOf(seed)
-    const { idle, helpful } = rules(type, model, before)
+    const { isReadOnly: idle, dropUseless: helpful } = rules(type, model, before)
     const some = relaxed(operations, random, idle, 1 + random(6))
     const less = helpful(some)
     const fine = hasOrder(model, some, [model.init], before)
@@ -75,10 +75,10 @@ export function compareCuts(
       type,
       operations,
       [model.init],
-      (some, from) => !hasOrder(model, some, from, inTime),
-      rulesFor(type, model, inTime),
+      (some, from) => !hasOrder(model, some, from, realTimeOrder),
+      relaxationRulesFor(type, model, realTimeOrder),
     )
-    if (hasOrder(model, operations, [model.init], inTime)) {
+    if (hasOrder(model, operations, [model.init], realTimeOrder)) {
       fine++
       if (end !== null) return { seed, cuts, fine }
     } else if (end !== null) cuts++
@@ -103,7 +103,7 @@ const further: { readonly [type: string]: readonly Json[] } = {
 export function compareShapes(
   all: Shapes['shapes'],
   type: string,
-  before: Before,
+  before: Precedes,
   count: number,
 ): { fault: string | null; found: Map<string, number> } {
   const found = new Map<string, number>(Object.keys(all[type]!).map(name => [name, 0]))
@@ -175,15 +175,15 @@ export function brokenHistory(type: string, seed: number): { init: Json; operati
 }
 
 /** Finds a witness using brute force as the violation test. */
-export const makeOf = (type: string, model: Model, operations: readonly Operation[], before: Before): Witness =>
-  witnessOf({
+export const makeOf = (type: string, model: Model, operations: readonly Operation[], before: Precedes): Witness =>
+  findWitness({
     type,
     model,
     partition: null,
     operations,
     from: [model.init],
     before,
-    breaks: (some, from) => !hasOrder(model, some, from, before),
+    violates: (some, from) => !hasOrder(model, some, from, before),
   })
 
 /** Returns what is wrong with the witness of a violating history, or null. */
@@ -192,9 +192,9 @@ export function faultOf(
   type: string,
   model: Model,
   operations: readonly Operation[],
-  before: Before,
+  before: Precedes,
 ): string | null {
-  const { operations: shown, from, shape, sentence } = witness
+  const { operations: shown, from, anomaly: shape, sentence } = witness
   if (hasOrder(model, shown, from, before)) return 'an order explains it'
   if (!from.some(state => model.equal(state, model.init))) return 'it does not begin as the history does'
   const byId = new Map(operations.map(one => [one.id, one]))
@@ -202,20 +202,20 @@ export function faultOf(
     const original = byId.get(one.id)
     if (
       original === undefined ||
-      ![JSON.stringify(original), JSON.stringify(unanswered(original))].includes(JSON.stringify(one))
+      ![JSON.stringify(original), JSON.stringify(toIndeterminate(original))].includes(JSON.stringify(one))
     )
       return `${one.id} is not of the history`
     if (original.status === 'fail') return `${one.id} failed`
-    const { idle } = rulesFor(type, model, before)
-    const less = shown.flatMap(other => (other !== one ? [other] : idle(one) ? [] : [unanswered(one)]))
+    const { isReadOnly: idle } = relaxationRulesFor(type, model, before)
+    const less = shown.flatMap(other => (other !== one ? [other] : idle(one) ? [] : [toIndeterminate(one)]))
     if (
       one.status === 'ok' &&
       !hasOrder(model, less, from, before) &&
       (shape === 'no-order' ||
-        find(shape, type, { operations: less, from, before })?.sentence(defaultNaming) === sentence)
+        findAnomaly(shape, type, { operations: less, from, before })?.sentence(defaultNaming) === sentence)
     )
       return `${one.id} could be relaxed`
   }
   if (shown.some((one, at) => at > 0 && shown[at - 1]!.call > one.call)) return 'it is not in the order of calls'
-  return holds(shape, type, { operations: shown, from, before }) ? null : `${shape} does not hold`
+  return showsAnomaly(shape, type, { operations: shown, from, before }) ? null : `${shape} does not hold`
 }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Operation } from '#shared/consistency/history.ts'
-import { inTime } from '#shared/consistency/linearizable/order.ts'
+import { realTimeOrder } from '#shared/consistency/linearizable/order.ts'
 import { decideByZones } from '#shared/consistency/linearizable/zones.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import type { Json } from '#shared/sim/model/json.ts'
@@ -66,13 +66,13 @@ function compareZones(
   const sizes = Array.from({ length: 7 }, () => 0)
   for (let seed = 1; seed <= count; seed++) {
     const { init, operations } = uniqueHistory(randomOf(seed))
-    const model = register.make(init)
+    const model = register.create(init)
     const zones = decide(operations, init)
-    const fine = hasOrder(model, operations, [init], inTime)
+    const fine = hasOrder(model, operations, [init], realTimeOrder)
     if (zones?.verdict !== (fine ? 'fine' : 'violated')) return { seed, ...seen, sizes }
     seen[zones.verdict]++
     if (zones.verdict === 'fine') continue
-    if (hasOrder(model, zones.operations, [init], inTime)) return { seed, ...seen, sizes }
+    if (hasOrder(model, zones.operations, [init], realTimeOrder)) return { seed, ...seen, sizes }
     sizes[zones.operations.length]!++
   }
   return { seed: null, ...seen, sizes }

@@ -10,7 +10,7 @@ import { randomHistory, sizesSmall } from '../random.ts'
 import type { Sizes } from '../random.ts'
 
 /** The online checker, either the original or a mutant. */
-export type Online = Pick<typeof online, 'startOnline' | 'called' | 'answered' | 'verdictOf'>
+export type Online = Pick<typeof online, 'createOnlineChecker' | 'recordCall' | 'recordResponse' | 'onlineVerdict'>
 
 /**
  * Compares the online checker with brute force on random histories: the final verdict of each, and the outcome of every
@@ -30,7 +30,7 @@ export function compareOnline(
       model: { init },
       operations,
     } = randomHistory(type, seed, sizes)
-    const model = models[type]!.make(init)
+    const model = models[type]!.create(init)
     const expected = bruteLinearizable(model, operations) ? 'fine' : 'violated'
     compared[expected]++
     try {
@@ -50,19 +50,19 @@ function verdict(
   events: readonly Event[],
   everyEvent: boolean,
 ): 'fine' | 'violated' | 'unknown' | null {
-  const state = check.startOnline()
+  const state = check.createOnlineChecker()
   /** The operations as known so far. */
   const known = new Map<number, Operation>()
   const unseen: Operation[] = []
   for (const event of events) {
     const { operation } = event
     if (event.kind === 'call') {
-      check.called(state, model, operation)
+      check.recordCall(state, model, operation)
       known.set(operation.id, { ...operation, status: 'info', ret: null, result: undefined })
       continue
     }
     const { status, result, ret } = event
-    const outcome = check.answered(state, model, operation.id, status, result, ret)
+    const outcome = check.recordResponse(state, model, operation.id, status, result, ret)
     if (!everyEvent) continue
     const before = known.get(operation.id) as Operation
     known.set(operation.id, { ...before, status, result, ret: status === 'info' ? null : ret })
@@ -70,7 +70,7 @@ function verdict(
     if (outcome.verdict !== (broken ? 'violated' : 'fine')) return null
     if (outcome.verdict !== 'violated') continue
     known.set(operation.id, before)
-    if (outcome.amended !== null) unseen.push(outcome.amended)
+    if (outcome.synthetic !== null) unseen.push(outcome.synthetic)
   }
-  return check.verdictOf(state)
+  return check.onlineVerdict(state)
 }

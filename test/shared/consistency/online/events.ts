@@ -1,7 +1,7 @@
 import type { Operation, Status } from '#shared/consistency/history.ts'
 import type { Model } from '#shared/consistency/model.ts'
-import { answered, called, startOnline } from '#shared/consistency/online/index.ts'
-import type { Outcome } from '#shared/consistency/online/index.ts'
+import { recordResponse, recordCall, createOnlineChecker } from '#shared/consistency/online/index.ts'
+import type { EventOutcome } from '#shared/consistency/online/index.ts'
 import type { OnlineState } from '#shared/consistency/online/state.ts'
 import type { Json } from '#shared/sim/model/json.ts'
 import { randomOf } from '../random.ts'
@@ -44,18 +44,18 @@ export function operationsOf(events: readonly Event[]): Operation[] {
   return [...operations.values()]
 }
 
-export function play(state: OnlineState, model: Model, event: Event): Outcome {
+export function play(state: OnlineState, model: Model, event: Event): EventOutcome {
   return event.kind === 'call'
-    ? called(state, model, event.operation)
-    : answered(state, model, event.operation.id, event.status, event.result, event.ret)
+    ? recordCall(state, model, event.operation)
+    : recordResponse(state, model, event.operation.id, event.status, event.result, event.ret)
 }
 
 /** Feeds all events to the checker, and calls `onOutcome` after each. */
 export function playAll(
   model: Model,
   events: readonly Event[],
-  state: OnlineState = startOnline(),
-  after?: (outcome: Outcome, n: number) => void,
+  state: OnlineState = createOnlineChecker(),
+  after?: (outcome: EventOutcome, n: number) => void,
 ): OnlineState {
   events.forEach((event, n) => {
     const outcome = play(state, model, event)

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { isLinearizable } from '#shared/consistency/linearizable/search.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import * as online from '#shared/consistency/online/index.ts'
-import { Meter } from '#shared/consistency/verdict.ts'
+import { StepMeter } from '#shared/consistency/verdict.ts'
 import { seedsTo } from '../../../draws.ts'
 import { compareOnline } from './compare.ts'
 import { eventsOf, playAll } from './events.ts'
@@ -25,18 +25,18 @@ test.each(types)('the online and offline checkers agree on histories too long fo
       model: { init },
       operations,
     } = randomHistory(type, seed, { clientsMax: 6, operationsMin: 8, operationsMax: 24, keysMax: 2 })
-    const model = models[type]!.make(init)
+    const model = models[type]!.create(init)
     const keys = new Set(operations.map(({ key }) => key))
     const outcomes = new Set(
       [...keys].map(key =>
         isLinearizable(
           model,
           operations.filter(one => one.key === key),
-          new Meter({ steps: 100_000 }),
+          new StepMeter({ steps: 100_000 }),
         ),
       ),
     )
-    const verdict = online.verdictOf(playAll(model, eventsOf(operations, seed)))
+    const verdict = online.onlineVerdict(playAll(model, eventsOf(operations, seed)))
     if (verdict === 'unknown' || outcomes.has('unknown')) continue
     known++
     if (verdict !== (outcomes.has('violated') ? 'violated' : 'fine')) disagree.push(seed)

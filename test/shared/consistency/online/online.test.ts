@@ -83,7 +83,7 @@ describe('the comparison detects mutations of the online checker', () => {
       expect(
         compareOnline(
           type,
-          { ...copy, startOnline: () => copy.startOnline({ ...ONLINE_LIMITS, retained: 1 }) },
+          { ...copy, createOnlineChecker: () => copy.createOnlineChecker({ ...ONLINE_LIMITS, retained: 1 }) },
           SEEDS,
           1,
         ).seed,

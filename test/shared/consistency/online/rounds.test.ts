@@ -2,10 +2,10 @@ import { describe, expect, test } from 'vitest'
 import { isLinearizable } from '#shared/consistency/linearizable/search.ts'
 import type { Model } from '#shared/consistency/model.ts'
 import { models } from '#shared/consistency/models/index.ts'
-import { called, startOnline, verdictOf } from '#shared/consistency/online/index.ts'
+import { recordCall, createOnlineChecker, onlineVerdict } from '#shared/consistency/online/index.ts'
 import { ONLINE_LIMITS } from '#shared/consistency/online/state.ts'
 import type { OnlineLimits } from '#shared/consistency/online/state.ts'
-import { Meter } from '#shared/consistency/verdict.ts'
+import { StepMeter } from '#shared/consistency/verdict.ts'
 import { cloneJson } from '#shared/sim/model/json.ts'
 import type { Json } from '#shared/sim/model/json.ts'
 import { bruteLinearizable } from '../linearizable/brute.ts'
@@ -17,7 +17,7 @@ import { randomHistory, randomOf, sizesSmall } from '../random.ts'
 import { draws } from '../../../draws.ts'
 
 const types = Object.keys(models)
-const register = models['register']!.make(null)
+const register = models['register']!.create(null)
 const ROUNDS = draws({ test: 3, soak: 12 })
 const HISTORIES = draws({ test: 500, soak: 4_000 })
 
@@ -41,12 +41,12 @@ describe('long histories', () => {
           isLinearizable(
             register,
             all.filter(one => one.key === key),
-            new Meter({ steps: 1_000_000 }),
+            new StepMeter({ steps: 1_000_000 }),
           ),
         ),
       )
       const whole = outcomes.has('violated') ? 'violated' : outcomes.has('unknown') ? 'unknown' : 'fine'
-      expect(verdictOf(playAll(register, events)), `seed ${seed}`).toBe(whole)
+      expect(onlineVerdict(playAll(register, events)), `seed ${seed}`).toBe(whole)
     }
   })
 })
@@ -55,21 +55,21 @@ describe('rounds of a class in which a third of the requests expire', () => {
   test.each(['register', 'cas-register', 'kv', 'counter', 'mutex'])(
     'are accepted even if operations take effect minutes later: %s',
     type => {
-      const model = models[type]!.make(models[type]!.defaultInit)
+      const model = models[type]!.create(models[type]!.defaultInit)
       const verdicts = Array.from({ length: ROUNDS }, (_, seed) =>
-        verdictOf(playAll(model, roundOf(type, seed + 1, classRound))),
+        onlineVerdict(playAll(model, roundOf(type, seed + 1, classRound))),
       )
       expect(verdicts.filter(one => one !== 'fine')).toEqual([])
     },
   )
 
   test.each(['register', 'kv'])('are accepted with 60 percent lost, and with a single key: %s', type => {
-    const model = models[type]!.make(models[type]!.defaultInit)
+    const model = models[type]!.create(models[type]!.defaultInit)
     const lost = { ...classRound, lostPercent: 60 }
     const hot: Round = { ...classRound, keys: 1, answerMs: [2_000, 12_000], deadlineMs: 20_000 }
     const verdicts = [lost, hot].flatMap(round =>
       Array.from({ length: draws({ test: 1, soak: 4 }) }, (_, seed) =>
-        verdictOf(playAll(model, roundOf(type, seed + 1, round))),
+        onlineVerdict(playAll(model, roundOf(type, seed + 1, round))),
       ),
     )
     expect(verdicts.filter(one => one !== 'fine')).toEqual([])
@@ -83,13 +83,13 @@ describe('checker state', () => {
         model: { init },
         operations,
       } = randomHistory(type, seed)
-      const model = models[type]!.make(init)
+      const model = models[type]!.create(init)
       const events = eventsOf(operations, seed)
       const random = randomOf(seed)
-      const original = startOnline()
+      const original = createOnlineChecker()
       const outcomes: unknown[] = []
       playAll(model, events, original, outcome => outcomes.push(outcome))
-      let cloned = startOnline()
+      let cloned = createOnlineChecker()
       const others = events.map(event => {
         if (random(2) === 0) cloned = cloneJson(cloned)
         return play(cloned, model, event)
@@ -101,7 +101,7 @@ describe('checker state', () => {
 
   test('does not grow with the length of a history', () => {
     const sizes: Traffic = { clients: 12, keys: 3, operations: 6_000, values: null, lostPerMille: 0, wrongPerMille: 0 }
-    const state = startOnline()
+    const state = createOnlineChecker()
     const sizeMax = [0, 0]
     traffic(1, sizes).forEach((event, n, { length }) => {
       play(state, register, event)
@@ -122,8 +122,8 @@ describe('evidence', () => {
         model: { init },
         operations,
       } = randomHistory(type, seed, { ...sizesSmall, operationsMin: 6, operationsMax: 9 })
-      const model = models[type]!.make(init)
-      playAll(model, eventsOf(operations, seed), startOnline({ ...ONLINE_LIMITS, retained: 2 }), outcome => {
+      const model = models[type]!.create(init)
+      playAll(model, eventsOf(operations, seed), createOnlineChecker({ ...ONLINE_LIMITS, retained: 2 }), outcome => {
         if (outcome.verdict !== 'violated') return
         const { evidence } = outcome
         breaks++
@@ -143,19 +143,19 @@ describe('evidence', () => {
         model: { init },
         operations,
       } = randomHistory(type, seed, { ...sizesSmall, operationsMin: 6, operationsMax: 9 })
-      const model = models[type]!.make(init)
+      const model = models[type]!.create(init)
       const broken = new Set<string>()
-      playAll(model, eventsOf(operations, seed), startOnline({ ...ONLINE_LIMITS, retained: 2 }), outcome => {
+      playAll(model, eventsOf(operations, seed), createOnlineChecker({ ...ONLINE_LIMITS, retained: 2 }), outcome => {
         if (outcome.verdict !== 'violated') return
         const {
-          evidence: { partition, operations: all, from, answer },
+          evidence: { partition, operations: all, from, response: answer },
         } = outcome
         // Later violations may depend on responses that only a synthetic operation explains.
         if (broken.has(partition)) return
         broken.add(partition)
         const before = [
           ...all.filter(one => one.id !== answer.id),
-          ...(model.pure(answer) ? [] : [{ ...answer, status: 'info' as const, ret: null, result: undefined }]),
+          ...(model.isReadOnly(answer) ? [] : [{ ...answer, status: 'info' as const, ret: null, result: undefined }]),
         ]
         if (!bruteLinearizable(model, before, from)) wrong.push(seed)
       })
@@ -165,7 +165,7 @@ describe('evidence', () => {
 })
 
 describe('accepts a response that is correct only if an earlier write was hidden', () => {
-  const cas = models['cas-register']!.make(null)
+  const cas = models['cas-register']!.create(null)
   const of = (id: number, f: string, arg: Json, call: number): Event => ({
     kind: 'call',
     operation: { id, client: id, f, key: null, arg, status: 'info', call, ret: null, result: undefined },
@@ -200,7 +200,7 @@ describe('accepts a response that is correct only if an earlier write was hidden
       end(read, 'ok', 9, 5),
     ]
     expect(bruteLinearizable(cas, operationsOf(events))).toBe(true)
-    expect(verdictOf(playAll(cas, events))).toBe('fine')
+    expect(onlineVerdict(playAll(cas, events))).toBe('fine')
   })
 })
 
@@ -211,7 +211,7 @@ test.each(types)('an unconditional setter succeeds in every state and sets the d
       model: { init },
       operations,
     } = randomHistory(type, seed)
-    const model = models[type]!.make(init)
+    const model = models[type]!.create(init)
     const states = operations.reduce<Json[]>(
       (all, one) => [
         ...all,
@@ -238,8 +238,8 @@ test.each(types)('an unconditional setter succeeds in every state and sets the d
 })
 
 describe('limits', () => {
-  const write = (id: number, call: number, model: Model, state = startOnline()) =>
-    called(state, model, {
+  const write = (id: number, call: number, model: Model, state = createOnlineChecker()) =>
+    recordCall(state, model, {
       id,
       client: id,
       f: 'write',
@@ -252,7 +252,7 @@ describe('limits', () => {
     })
 
   test('the verdict becomes permanently unknown if too many operations wait', () => {
-    const state = startOnline({ ...ONLINE_LIMITS, waiting: 3 })
+    const state = createOnlineChecker({ ...ONLINE_LIMITS, waiting: 3 })
     expect([0, 1, 2, 3, 4].map(id => write(id, id, register, state).verdict)).toEqual([
       'fine',
       'fine',
@@ -260,13 +260,13 @@ describe('limits', () => {
       'unknown',
       'unknown',
     ])
-    expect(verdictOf(state)).toBe('unknown')
+    expect(onlineVerdict(state)).toBe('unknown')
   })
 
   test.each<[string, Partial<OnlineLimits>]>([
     ['waiting', { waiting: 4 }],
     ['configurations', { configurations: 1, waiting: 4 }],
-    ['unanswered', { unanswered: 1 }],
+    ['unanswered', { indeterminate: 1 }],
     ['steps', { steps: 3 }],
   ])('%s: exceeding the limit gives unknown, never a wrong verdict', (_what, limit) => {
     const count = { fine: 0, violated: 0, unknown: 0 }
@@ -276,9 +276,9 @@ describe('limits', () => {
           model: { init },
           operations,
         } = randomHistory(type, seed, { ...sizesSmall, operationsMin: 6, operationsMax: 9 })
-        const model = models[type]!.make(init)
-        const verdict = verdictOf(
-          playAll(model, eventsOf(operations, seed), startOnline({ ...ONLINE_LIMITS, ...limit })),
+        const model = models[type]!.create(init)
+        const verdict = onlineVerdict(
+          playAll(model, eventsOf(operations, seed), createOnlineChecker({ ...ONLINE_LIMITS, ...limit })),
         )
         count[verdict]++
         expect(['unknown', bruteLinearizable(model, operations) ? 'fine' : 'violated'], `${type} ${seed}`).toContain(
@@ -290,9 +290,9 @@ describe('limits', () => {
   })
 
   test('accepts partition names such as __proto__ and constructor', () => {
-    const state = startOnline()
+    const state = createOnlineChecker()
     for (const [id, key] of ['__proto__', 'constructor', ''].entries()) {
-      called(state, register, {
+      recordCall(state, register, {
         id,
         client: id,
         f: 'write',

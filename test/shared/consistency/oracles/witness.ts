@@ -82,7 +82,7 @@ export function compareWith(
         disagrees: `seed ${seed}: the check says ${verdict.verdict}, the definition ${expected}\n${show(history)}`,
         seen,
       }
-    const what = verdict.verdict === 'violated' ? verdict.witness.shape : verdict.verdict
+    const what = verdict.verdict === 'violated' ? verdict.witness.anomaly : verdict.verdict
     seen[what] = (seen[what] ?? 0) + 1
     if (verdict.verdict !== 'violated' || !witnesses) continue
     const { witness } = verdict
@@ -90,7 +90,7 @@ export function compareWith(
     const alone = check.run({ model: history.model, operations: witness.operations }, { steps: 1_000_000 })
     if (
       alone.verdict !== 'violated' ||
-      alone.witness.shape !== witness.shape ||
+      alone.witness.anomaly !== witness.anomaly ||
       alone.witness.sentence !== witness.sentence
     )
       expect.fail(`seed ${seed}: of the witness alone the check says something else: ${JSON.stringify(alone)}`)

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import type { History } from '#shared/consistency/history.ts'
-import { orders } from '#shared/consistency/orders.ts'
+import { weakerChecks } from '#shared/consistency/orders.ts'
 import { DEFAULT_STEPS } from '#shared/consistency/verdict.ts'
 import type { Check } from '#shared/consistency/verdict.ts'
 import { replicaHistory } from '../oracles/replicas.ts'
 import { written } from '../oracles/write.ts'
 
-const checks: readonly [string, Check][] = Object.entries(orders)
+const checks: readonly [string, Check][] = Object.entries(weakerChecks)
 const defaultBudget = { steps: DEFAULT_STEPS }
 
 describe.each(checks)('%s: step budget', (id, check) => {
@@ -18,7 +18,9 @@ describe.each(checks)('%s: step budget', (id, check) => {
   test('stops early when the caller asks it to', () => {
     let polls = 0
     const history = replicaHistory(1, { clients: 30, operations: 5_000, keys: 1, values: null, lostIn100: 3 }, true)
-    expect(check.run(history, { steps: Number.MAX_SAFE_INTEGER, spent: () => ++polls > 0 }).verdict).toBe('unknown')
+    expect(check.run(history, { steps: Number.MAX_SAFE_INTEGER, shouldStop: () => ++polls > 0 }).verdict).toBe(
+      'unknown',
+    )
   })
 
   test('returns a valid witness if the budget runs out during minimisation', () => {
@@ -47,7 +49,7 @@ describe.each(checks)('%s: step budget', (id, check) => {
     for (let steps = 0; steps < 300; steps += 3) {
       const verdict = check.run(history, { steps })
       if (verdict.verdict !== 'violated') continue
-      const { operations, shape } = verdict.witness
+      const { operations, anomaly: shape } = verdict.witness
       expect(shape).not.toBe('no-assignment')
       expect(check.run({ model: history.model, operations }, defaultBudget).verdict, `${id} with ${steps} steps`).toBe(
         'violated',
@@ -67,7 +69,7 @@ function inOnePlace(count: number): History {
 test.each(['read-your-writes', 'writes-follow-reads', 'sessions'] as const)(
   '%s takes at most 20 steps per operation for 20,000 operations of two clients',
   id => {
-    expect(orders[id].run(inOnePlace(20_000), { steps: 400_000 })).toEqual({ verdict: 'fine' })
+    expect(weakerChecks[id].run(inOnePlace(20_000), { steps: 400_000 })).toEqual({ verdict: 'fine' })
   },
 )
 
@@ -75,7 +77,7 @@ test.each(['weak-causal', 'causal', 'causal-convergence'] as const)(
   '%s: gives unknown if the vector clocks would exceed the memory limit',
   id => {
     const history = written(...Array.from({ length: 10_000 }, (_, at) => `c${at} w x ${at}`))
-    expect(orders[id].run(history, defaultBudget)).toEqual({
+    expect(weakerChecks[id].run(history, defaultBudget)).toEqual({
       verdict: 'unknown',
       why: expect.stringContaining('too many clients') as string,
     })

@@ -180,7 +180,11 @@ describe('verdicts of each causal level', () => {
   test('WriteHBInitRead: the witness contains the whole path from the write to the read', () => {
     const verdict = causalChecks.causal.run(written(...initialReadLate, 'c3 r y 1'), budget)
     expect(verdict).toMatchObject({
-      witness: { shape: 'write-hb-init-read', partition: null, operations: [0, 1, 2, 3, 4, 5, 6].map(id => ({ id })) },
+      witness: {
+        anomaly: 'write-hb-init-read',
+        partition: null,
+        operations: [0, 1, 2, 3, 4, 5, 6].map(id => ({ id })),
+      },
     })
   })
 
@@ -189,7 +193,7 @@ describe('verdicts of each causal level', () => {
       causalChecks.causal.run(written('c1 w x 1', 'c3 r x 1', 'c2 r x 1', 'c2 w y 2', 'c3 r y 2', 'c3 r x 0'), budget),
     ).toMatchObject({
       witness: {
-        shape: 'write-co-init-read',
+        anomaly: 'write-co-init-read',
         sentence:
           'Client 3 read 0 from x, the value at the start, but it knew of a write: client 1 asked to write 1 to x; client 3 read 1 from x and then read 0 from x.',
       },

@@ -4,8 +4,8 @@ import type { History } from '#shared/consistency/history.ts'
 import { checks } from '#shared/consistency/index.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import { sequential } from '#shared/consistency/sequential.ts'
-import { isSequential } from '#shared/consistency/sequential/search.ts'
-import { Meter } from '#shared/consistency/verdict.ts'
+import { isSequentiallyConsistent } from '#shared/consistency/sequential/search.ts'
+import { StepMeter } from '#shared/consistency/verdict.ts'
 import type { Check, Verdict } from '#shared/consistency/verdict.ts'
 import { sequentialByEnumeration } from '../oracles/sequential.ts'
 import { ofModel } from '../oracles/made.ts'
@@ -19,7 +19,7 @@ import { draws, seedsTo } from '../../../draws.ts'
 
 const budget = { steps: 1_000_000 }
 const fine = ({ model: { type, init }, operations }: History): boolean =>
-  sequentialByEnumeration(models[type]!.make(init), operations)
+  sequentialByEnumeration(models[type]!.create(init), operations)
 const COUNT = draws({ test: 750, soak: 100_000 })
 const COUNT_OF_MODEL = draws({ test: 300, soak: 100_000 })
 const OPERATIONS = draws({ test: 6, soak: 7 })
@@ -50,15 +50,15 @@ test.each(Object.keys(models))(
 )
 
 /** Wraps the search as a check, without the cheaper checks that normally precede it. */
-const searchOf = (search: typeof isSequential): Check => ({
+const searchOf = (search: typeof isSequentiallyConsistent): Check => ({
   ...sequential,
   run({ model: { type, init }, operations }): Verdict {
-    const verdict = search(models[type]!.make(init), operations, new Meter(budget))
+    const verdict = search(models[type]!.create(init), operations, new StepMeter(budget))
     return verdict === 'fine'
       ? { verdict }
       : verdict === 'unknown'
         ? { verdict, why: '' }
-        : { verdict, witness: { operations, partition: null, from: [init], edges: [], shape: '', sentence: '' } }
+        : { verdict, witness: { operations, partition: null, from: [init], edges: [], anomaly: '', sentence: '' } }
   },
 })
 
@@ -69,7 +69,7 @@ const bothNeeded = written('c1 w? x 1', 'c2 w? x 1', 'c3 r x 1', 'c3 w x 2', 'c3
  * Returns the first disagreement between the search and the definition, or null. Covers registers and compare-and-set
  * registers, whose indeterminate operations can depend on each other.
  */
-function wrongSearch(search: typeof isSequential): string | null {
+function wrongSearch(search: typeof isSequentiallyConsistent): string | null {
   return (
     compareWith(searchOf(search), fine, () => bothNeeded, [1], false).disagrees ??
     compareWith(searchOf(search), fine, make, SEEDS, false).disagrees ??
@@ -77,7 +77,7 @@ function wrongSearch(search: typeof isSequential): string | null {
   )
 }
 
-test('the search alone agrees with the definition', () => expect(wrongSearch(isSequential)).toBeNull())
+test('the search alone agrees with the definition', () => expect(wrongSearch(isSequentiallyConsistent)).toBeNull())
 
 describe('the comparison detects mutations of the search', () => {
   test.each<[string, Change]>([
@@ -139,7 +139,7 @@ describe('the comparison detects mutations of the search', () => {
     ],
   ])('%s', async (_name, change) => {
     expect(
-      await withPlanted('sequential/search.ts', [change], (copy: { isSequential: typeof isSequential }) =>
+      await withPlanted('sequential/search.ts', [change], (copy: { isSequential: typeof isSequentiallyConsistent }) =>
         wrongSearch(copy.isSequential),
       ),
     ).toMatch(/^seed \d+: /)
@@ -206,7 +206,7 @@ describe('sequential consistency verdicts', () => {
     ).toMatchObject({
       witness: {
         partition: null,
-        shape: 'cyclic-view',
+        anomaly: 'cyclic-view',
         edges: [
           { why: 'it did not see that write' },
           { why: 'the same client, in order' },

@@ -129,7 +129,7 @@ describe('verdicts of each session guarantee', () => {
     )
     expect(verdict).toMatchObject({
       witness: {
-        shape: 'circle',
+        anomaly: 'circle',
         partition: 'x',
         edges: [
           { from: 0, to: 1, why: 'monotonic writes' },

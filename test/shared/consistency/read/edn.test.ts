@@ -1,20 +1,20 @@
 import { describe, expect, test } from 'vitest'
 import fc from 'fast-check'
-import { literal } from '#shared/consistency/json.ts'
-import { ednJson, ednText } from '#shared/consistency/read/edn-json.ts'
-import { readEdn } from '#shared/consistency/read/edn.ts'
+import { ednLiteral } from '#shared/consistency/json.ts'
+import { ednToJson, formatEdn } from '#shared/consistency/read/edn-json.ts'
+import { parseEdn } from '#shared/consistency/read/edn.ts'
 import type { Edn } from '#shared/consistency/read/edn-json.ts'
-import { Unreadable } from '#shared/consistency/read/text.ts'
+import { HistoryParseError } from '#shared/consistency/read/text.ts'
 import { runs } from '../../../draws.ts'
 
 /** Parses EDN text and converts each value to JSON. */
-const jsonOf = (text: string): unknown[] => readEdn(text).map(({ value }) => ednJson(value))
+const jsonOf = (text: string): unknown[] => parseEdn(text).map(({ value }) => ednToJson(value))
 /** Returns the parse error's message, or `read` if the text is valid. */
 function refusal(text: string): string {
   try {
-    readEdn(text)
+    parseEdn(text)
   } catch (error) {
-    if (error instanceof Unreadable) return error.message
+    if (error instanceof HistoryParseError) return error.message
     throw error
   }
   return 'read'
@@ -31,43 +31,43 @@ test.each<[text: string, value: unknown]>([
   ['42N', 42],
   ['0x1F', 31],
   ['9007199254740991', 9007199254740991],
-  ['9007199254740993', literal('9007199254740993')],
-  ['-9007199254740993N', literal('-9007199254740993')],
+  ['9007199254740993', ednLiteral('9007199254740993')],
+  ['-9007199254740993N', ednLiteral('-9007199254740993')],
   ['1.5', 1.5],
   ['-2.5e-3', -0.0025],
-  ['1.0', literal('1.0')],
-  ['+1e3', literal('1000.0')],
-  ['1000.0', literal('1000.0')],
-  ['-0.0', literal('0.0')],
-  ['1.50M', literal('1.50M')],
-  ['3M', literal('3M')],
-  ['2/3', literal('2/3')],
-  ['##NaN', literal('##NaN')],
+  ['1.0', ednLiteral('1.0')],
+  ['+1e3', ednLiteral('1000.0')],
+  ['1000.0', ednLiteral('1000.0')],
+  ['-0.0', ednLiteral('0.0')],
+  ['1.50M', ednLiteral('1.50M')],
+  ['3M', ednLiteral('3M')],
+  ['2/3', ednLiteral('2/3')],
+  ['##NaN', ednLiteral('##NaN')],
   ['"a\\n\\"\\\\\\u00e9\\101"', 'a\n"\\éA'],
   ['"two\nlines"', 'two\nlines'],
   ['""', ''],
-  [':key', literal(':key')],
-  [':a.b/c-d*', literal(':a.b/c-d*')],
-  ['sym', literal('sym')],
-  ['-', literal('-')],
-  ['nil?', literal('nil?')],
-  ['\\a', literal('\\a')],
-  ['\\newline', literal('\\\n')],
-  ['\\u00e9', literal('\\é')],
-  ['\\(', literal('\\(')],
-  ['\\"', literal('\\"')],
-  ['\\😀', literal('\\😀')],
+  [':key', ednLiteral(':key')],
+  [':a.b/c-d*', ednLiteral(':a.b/c-d*')],
+  ['sym', ednLiteral('sym')],
+  ['-', ednLiteral('-')],
+  ['nil?', ednLiteral('nil?')],
+  ['\\a', ednLiteral('\\a')],
+  ['\\newline', ednLiteral('\\\n')],
+  ['\\u00e9', ednLiteral('\\é')],
+  ['\\(', ednLiteral('\\(')],
+  ['\\"', ednLiteral('\\"')],
+  ['\\😀', ednLiteral('\\😀')],
   ['[1 2,3]', [1, 2, 3]],
   ['(1 (2))', [1, [2]]],
   ['[]', []],
   ['{}', {}],
-  ['{:a 1 "b" (2) 3 4}', literal('{"b" [2], 3 4, :a 1}')],
-  ['{"b" :c}', { b: literal(':c') }],
-  ['{"#edn" ":c"}', literal('{"#edn" ":c"}')],
-  ['#{2 1}', literal('#{1 2}')],
-  ['#inst "2026-01-01"', literal('#inst "2026-01-01"')],
-  ['#a #b 1', literal('#a #b 1')],
-  ['#user.Point{:x 1}', literal('#user.Point {:x 1}')],
+  ['{:a 1 "b" (2) 3 4}', ednLiteral('{"b" [2], 3 4, :a 1}')],
+  ['{"b" :c}', { b: ednLiteral(':c') }],
+  ['{"#edn" ":c"}', ednLiteral('{"#edn" ":c"}')],
+  ['#{2 1}', ednLiteral('#{1 2}')],
+  ['#inst "2026-01-01"', ednLiteral('#inst "2026-01-01"')],
+  ['#a #b 1', ednLiteral('#a #b 1')],
+  ['#user.Point{:x 1}', ednLiteral('#user.Point {:x 1}')],
   ['#_ 1 2', 2],
   ['[1 #_ 2 3]', [1, 3]],
   ['#_ #_ 1 2 3', 3],
@@ -82,8 +82,8 @@ test.each<[text: string, value: unknown]>([
 ])('parses %s', (text, value) => expect(jsonOf(text)).toEqual([value]))
 
 test('returns each top-level value with its character offset', () => {
-  expect(readEdn('1 ; one\n [2]\n\n:c').map(({ at }) => at)).toEqual([0, 9, 14])
-  expect(readEdn(' ; nothing\n#_ 1')).toEqual([])
+  expect(parseEdn('1 ; one\n [2]\n\n:c').map(({ offset: at }) => at)).toEqual([0, 9, 14])
+  expect(parseEdn(' ; nothing\n#_ 1')).toEqual([])
 })
 
 test("conversion to JSON preserves Clojure's equality", () => {
@@ -166,8 +166,8 @@ describe('hostile input', () => {
   )
   test('parses ten million characters of strings, comments, whitespace and keywords', () => {
     const many = 10_000_000
-    expect(readEdn(`"${'x'.repeat(many / 2)}" ${' '.repeat(many / 4)}:${'k'.repeat(many / 4)}`)).toHaveLength(2)
-    expect(readEdn(`${';;\n'.repeat(100_000)} 1`)).toHaveLength(1)
+    expect(parseEdn(`"${'x'.repeat(many / 2)}" ${' '.repeat(many / 4)}:${'k'.repeat(many / 4)}`)).toHaveLength(2)
+    expect(parseEdn(`${';;\n'.repeat(100_000)} 1`)).toHaveLength(1)
   })
   test('rejects a character named like an Object method', () =>
     expect(refusal('\\constructor')).toMatch(/found constructor/))
@@ -203,7 +203,7 @@ const values: fc.Arbitrary<Edn> = fc.letrec<{ value: Edn }>(tie => ({
     fc.array(fc.tuple(tie('value'), tie('value')), { maxLength: 4 }).map(entries => ({
       kind: 'map' as const,
       at: 0,
-      entries: entries.filter(([key], n) => entries.findIndex(([other]) => ednText(other) === ednText(key)) === n),
+      entries: entries.filter(([key], n) => entries.findIndex(([other]) => formatEdn(other) === formatEdn(key)) === n),
     })),
     tie('value').map(value => ({ kind: 'tagged' as const, tag: 'my/tag', value, at: 0 })),
   ),
@@ -214,7 +214,7 @@ function printed(value: Edn, n: number): string {
   const between = [' ', ',', '\n', ' ; a comment ]}\n', ' #_ {:gone [1 2]} ', ' #_#_ 1 "2" '][n % 6] ?? ' '
   const all = (items: readonly Edn[]): string => items.map((item, at) => printed(item, n + at + 1)).join(between)
   if (typeof value !== 'object' || value === null)
-    return typeof value === 'string' ? JSON.stringify(value) : ednText(value)
+    return typeof value === 'string' ? JSON.stringify(value) : formatEdn(value)
   switch (value.kind) {
     case 'list':
       return `(${all(value.items)})`
@@ -227,16 +227,16 @@ function printed(value: Edn, n: number): string {
     case 'tagged':
       return `#${value.tag}${between}${printed(value.value, n + 1)}`
     default:
-      return ednText(value)
+      return formatEdn(value)
   }
 }
 
 test('round-trips any value, whatever separates its parts', () => {
   fc.assert(
     fc.property(fc.array(values, { maxLength: 4 }), fc.nat(5), (all, n) => {
-      const found = readEdn(all.map(one => printed(one, n)).join('\n'))
-      expect(found.map(({ value }) => ednText(value))).toEqual(all.map(ednText))
-      expect(found.map(({ value }) => ednJson(value))).toEqual(all.map(ednJson))
+      const found = parseEdn(all.map(one => printed(one, n)).join('\n'))
+      expect(found.map(({ value }) => formatEdn(value))).toEqual(all.map(formatEdn))
+      expect(found.map(({ value }) => ednToJson(value))).toEqual(all.map(ednToJson))
     }),
     runs({ test: 150, soak: 3_000 }),
   )

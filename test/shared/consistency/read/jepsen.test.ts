@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import type { History, Operation } from '#shared/consistency/history.ts'
 import { checkHistory } from '#shared/consistency/index.ts'
-import { literal } from '#shared/consistency/json.ts'
+import { ednLiteral } from '#shared/consistency/json.ts'
 import { readHistory } from '#shared/consistency/read/index.ts'
-import type { ReadHistory, ReadOptions } from '#shared/consistency/read/index.ts'
+import type { ReadHistoryResult, ReadOptions } from '#shared/consistency/read/index.ts'
 import { DEFAULT_STEPS } from '#shared/consistency/verdict.ts'
 import { historyOf } from '#shared/export/history.ts'
 import { jepsen } from '#shared/export/jepsen.ts'
@@ -12,7 +12,7 @@ import { line, printed } from './print-jepsen.ts'
 import { randomHistory, toys } from '../random.ts'
 
 const asItSays: ReadOptions = { model: null, init: undefined, keyed: false, nil: 'unknown' }
-const read = (text: string, options: Partial<ReadOptions> = {}): ReadHistory =>
+const read = (text: string, options: Partial<ReadOptions> = {}): ReadHistoryResult =>
   readHistory(text, { ...asItSays, ...options })
 
 function operationsOf(text: string, options: Partial<ReadOptions> = {}): readonly Operation[] {
@@ -96,7 +96,7 @@ describe('values', () => {
   })
   test.each<[f: string, invoked: string, answered: string, model: string, call: object]>([
     ['acquire', ':me', ':token', 'mutex', { f: 'acquire', arg: null, result: undefined }],
-    ['enqueue', '{:a 1}', '{:a 1}', 'queue', { f: 'enqueue', arg: literal('{:a 1}') }],
+    ['enqueue', '{:a 1}', '{:a 1}', 'queue', { f: 'enqueue', arg: ednLiteral('{:a 1}') }],
     ['dequeue', 'nil', '"x"', 'queue', { f: 'dequeue', arg: null, result: 'x' }],
     ['dequeue', 'nil', 'nil', 'queue', { f: 'dequeue', arg: null, result: null }],
     ['add', '3', '3', 'counter', { f: 'increment', arg: 3 }],
@@ -342,7 +342,7 @@ test('an exported round is parsed back with the same operations and verdict', ()
         key,
         arg,
         status,
-        f === 'read' && status === 'ok' && result === null ? literal(':null') : result,
+        f === 'read' && status === 'ok' && result === null ? ednLiteral(':null') : result,
       ])
     const setUp = new Set(original.operations.map(({ key }) => key)).size
     expect(back.history.operations.slice(setUp).map(parts)).toEqual(asJepsenSays(original, false).operations.map(parts))

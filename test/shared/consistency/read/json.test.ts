@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import fc from 'fast-check'
 import { readHistory } from '#shared/consistency/read/index.ts'
-import type { ReadHistory, ReadOptions } from '#shared/consistency/read/index.ts'
-import { readJson } from '#shared/consistency/read/json-text.ts'
-import { Unreadable } from '#shared/consistency/read/text.ts'
+import type { ReadHistoryResult, ReadOptions } from '#shared/consistency/read/index.ts'
+import { parseJsonStrict } from '#shared/consistency/read/json-text.ts'
+import { HistoryParseError } from '#shared/consistency/read/text.ts'
 import { runs } from '../../../draws.ts'
 
 const asItSays: ReadOptions = { model: null, init: undefined, keyed: false, nil: 'unknown' }
-const read = (text: string, options: Partial<ReadOptions> = {}): ReadHistory =>
+const read = (text: string, options: Partial<ReadOptions> = {}): ReadHistoryResult =>
   readHistory(text, { ...asItSays, ...options })
 /** Returns the line and message of the parse error, or `read` if the text is valid. */
 const refusal = (text: string, options: Partial<ReadOptions> = {}): [line: number | null, error: string] | 'read' => {
@@ -213,7 +213,7 @@ describe('reports errors with the line, the expected input and the actual input'
 })
 
 describe('strict JSON parser', () => {
-  const valueOf = (text: string): unknown => readJson(text, new Set()).value
+  const valueOf = (text: string): unknown => parseJsonStrict(text, new Set()).value
 
   /** Like `JSON.parse`, but converts -0 to 0. */
   const parse = (text: string): unknown => JSON.parse(text, (_, value: unknown) => (value === 0 ? 0 : value))
@@ -248,7 +248,7 @@ describe('strict JSON parser', () => {
         try {
           mine = valueOf(damaged)
         } catch (error) {
-          if (!(error instanceof Unreadable)) throw error
+          if (!(error instanceof HistoryParseError)) throw error
         }
         try {
           theirs = parse(damaged)

@@ -42,7 +42,7 @@ describe('every linearizability witness is minimal and reproduces its violation'
     const invariant = genericInvariant('register', null, {
       waiting: 512,
       configurations: 1_024,
-      unanswered: 256,
+      indeterminate: 256,
       steps: 50_000,
       retained: 2,
     })

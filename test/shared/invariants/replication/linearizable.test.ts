@@ -5,8 +5,8 @@ import { cloneJson } from '#shared/sim/model/json.ts'
 import type { HistorySpec, Mission } from '#shared/sim/model/scenario.ts'
 import type { Json, MissionTypes } from '#shared/sim/model/types.ts'
 import type { Operation } from '#shared/consistency/history.ts'
-import { inTime } from '#shared/consistency/linearizable/order.ts'
-import { holds } from '#shared/consistency/linearizable/explain/anomalies.ts'
+import { realTimeOrder } from '#shared/consistency/linearizable/order.ts'
+import { showsAnomaly } from '#shared/consistency/linearizable/explain/anomalies.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import { linearizable } from '#shared/invariants/replication/linearizable.ts'
 import type { LinearizableState } from '#shared/invariants/replication/linearizable.ts'
@@ -219,7 +219,11 @@ describe('linearizable', () => {
     const small = {
       ...probe,
       invariants: {
-        linearizable: linearizable(spec, {}, { waiting: 2, configurations: 9, unanswered: 9, steps: 99, retained: 9 }),
+        linearizable: linearizable(
+          spec,
+          {},
+          { waiting: 2, configurations: 9, indeterminate: 9, steps: 99, retained: 9 },
+        ),
       },
     } as unknown as Mission
     const one = courtOf(small, 'linearizable', 3)
@@ -250,7 +254,7 @@ describe('random client histories with minimal retention', () => {
         model: { init },
         operations,
       } = randomHistory(type, seed, { ...sizesSmall, operationsMin: 6, operationsMax: 9 })
-      const model = models[type]!.make(init)
+      const model = models[type]!.create(init)
       const history: HistorySpec<Any> = {
         model: type,
         init,
@@ -311,7 +315,7 @@ describe('random client histories with minimal retention', () => {
         if (
           shape !== 'too-far' &&
           (bruteLinearizable(model, witness, from) ||
-            !holds(shape, type, { operations: witness, from, before: inTime }))
+            !showsAnomaly(shape, type, { operations: witness, from, before: realTimeOrder }))
         )
           wrong.push(`seed ${seed}: the witness is not one`)
       }
@@ -410,11 +414,11 @@ describe('a round of a register with three replicas', () => {
   })
 
   test('each witness reproduces its violation with the same key and anomaly', () => {
-    const model = models['register']!.make(0)
+    const model = models['register']!.create(0)
     for (const { because, key, values } of stale.violations) {
       const { operations, from, shape } = values as unknown as { operations: Operation[]; from: Json[]; shape: string }
       expect(bruteLinearizable(model, operations, from), `breach ${key}`).toBe(false)
-      expect(holds(shape, 'register', { operations, from, before: inTime }), `breach ${key}`).toBe(true)
+      expect(showsAnomaly(shape, 'register', { operations, from, before: realTimeOrder }), `breach ${key}`).toBe(true)
       const keys: string[] = []
       const judge = {
         nowMs: 0,
