@@ -1,4 +1,4 @@
-import { isTargetWord } from '#shared/chaos/targets.ts'
+import { isNodeSelector } from '#shared/chaos/targets.ts'
 import type { FaultField } from '#shared/sim/model/fault.ts'
 import { Slider } from './controls.tsx'
 import { formatNumber, numberText, targetSelectorsFor } from '../model/faults/form.ts'
@@ -91,7 +91,7 @@ interface NodesFieldProps {
 function NodesField({ label, proper, chosen, nodes, resolved, unled, onChange }: NodesFieldProps) {
   const [first = ''] = chosen
   // In a leaderless mission 'leader' also means any node, and is the option that the list offers.
-  const word = chosen.length !== 1 || !isTargetWord(first) ? these : unled && first === 'any' ? 'leader' : first
+  const word = chosen.length !== 1 || !isNodeSelector(first) ? these : unled && first === 'any' ? 'leader' : first
   return (
     <div class="nodes-field">
       <label class="palette-field">

@@ -4,8 +4,8 @@ import type { IconName } from './icon.tsx'
 import { Wordmark } from './stage/brand.tsx'
 import { texts } from '../texts/common.ts'
 import { crackPath } from '../stage/packet-paths.ts'
-import type { Standing } from '#shared/analysis/trials.ts'
-import { clockText, lengthText } from '#shared/i18n/format.ts'
+import type { InvariantOutcome } from '#shared/analysis/trials.ts'
+import { formatClock, formatDuration } from '#shared/i18n/format.ts'
 
 export interface TopBarProps {
   left?: ComponentChildren
@@ -71,7 +71,7 @@ export function Meter({ label, value, title }: MeterProps) {
 }
 
 export interface LampProps {
-  state: Standing['state']
+  state: InvariantOutcome['state']
   invariant: string
   /** The status as text, for readers who do not know the icon. */
   note: string
@@ -123,7 +123,7 @@ export function FaultChip({ icon, title, detail, secondsLeft, secondsTotal, onSt
       <Icon name={icon} />
       <div>
         <b>{title}</b>
-        <time class="mono">{secondsLeft === null ? texts.untilHealed : lengthText(secondsLeft * 1_000)}</time>
+        <time class="mono">{secondsLeft === null ? texts.untilHealed : formatDuration(secondsLeft * 1_000)}</time>
         <small>{detail}</small>
         <span class="burn">
           <i style={{ width: `${share * 100}%` }} />
@@ -167,7 +167,7 @@ export function ClockDigits({ valueMs, note, tenths = true, sizePx = 28 }: Clock
     <span class="clock-digits">
       <Icon name="clock" sizePx={22} />
       <time class="mono" style={{ fontSize: `${sizePx}px` }}>
-        {tenths ? clockText(valueMs) : lengthText(valueMs)}
+        {tenths ? formatClock(valueMs) : formatDuration(valueMs)}
       </time>
       {note && <small>{note}</small>}
     </span>

@@ -1,4 +1,4 @@
-import { meets } from '#shared/analysis/figures.ts'
+import { meetsObjective } from '#shared/analysis/figures.ts'
 import type { Metric } from '#shared/sim/model/figure.ts'
 import { texts } from '../texts/common.ts'
 import { Icon } from './icon.tsx'
@@ -14,7 +14,7 @@ export interface VerdictProps {
 
 /** Shows whether a metric meets its objective. Renders nothing if there is no objective or no value yet. */
 export function Verdict({ objective, value, showText = false, missedOnly = false }: VerdictProps) {
-  const met = meets({ objective }, value)
+  const met = meetsObjective({ objective }, value)
   const label = met === true ? texts.met : texts.missed
   if (met === null || (met && missedOnly)) return null
   return (

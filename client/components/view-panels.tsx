@@ -1,4 +1,4 @@
-import { clockText, inSeconds, secondsText } from '#shared/i18n/format.ts'
+import { formatClock, formatSeconds, formatSecondsWithUnit } from '#shared/i18n/format.ts'
 import type { Panel } from '#shared/sim/model/shown/screen.ts'
 
 /**
@@ -123,7 +123,7 @@ function IntervalsPanel({ panel: { title, fromMs, toMs, of } }: { panel: Extract
               />
             </span>
             <span class="mono">
-              {clockText(one.fromMs)} - {clockText(one.toMs)}
+              {formatClock(one.fromMs)} - {formatClock(one.toMs)}
             </span>
           </li>
         ))}
@@ -144,7 +144,7 @@ function WaitsPanel({ panel: { title, legend, maxMs, rows } }: { panel: Extract<
             <span
               class="waits-line"
               role="img"
-              aria-label={`${legend.earlier}: ${earlierMs.map(ms => inSeconds(ms, 'whole')).join(', ')}; ${legend.limit}: ${secondsText(limitMs, 'whole')}`}
+              aria-label={`${legend.earlier}: ${earlierMs.map(ms => formatSeconds(ms, 'whole')).join(', ')}; ${legend.limit}: ${formatSecondsWithUnit(limitMs, 'whole')}`}
             >
               {earlierMs.map(ms => (
                 <i class="waits-earlier" style={{ left: percent(ms) }} />
@@ -152,7 +152,7 @@ function WaitsPanel({ panel: { title, legend, maxMs, rows } }: { panel: Extract<
               <i class="waits-now" style={{ width: percent(nowMs) }} />
               <i class="waits-limit" style={{ left: percent(limitMs) }} />
             </span>
-            <span class="mono">{secondsText(nowMs, 'whole')}</span>
+            <span class="mono">{formatSecondsWithUnit(nowMs, 'whole')}</span>
           </li>
         ))}
       </ul>

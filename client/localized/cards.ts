@@ -1,7 +1,7 @@
 import type { CardText } from '#shared/lesson/cards/card.ts'
 import type { Deck } from '#shared/lesson/cards/deck/pictures.ts'
 import type { CardId } from '#shared/lesson/cards/ids.ts'
-import { cardPlaces } from '#shared/lesson/cards/registry.ts'
+import { cardRegistry } from '#shared/lesson/cards/registry.ts'
 import { language } from '../texts/language.ts'
 
 /** The text of all concept cards in the page's language. Student pages load this module with `import()`. */
@@ -20,6 +20,6 @@ export interface Card extends CardText {
 export const cardOf = (id: CardId): Card => ({
   ...deck[id],
   id,
-  title: cardPlaces[id][language].title,
-  minutes: cardPlaces[id].minutes,
+  title: cardRegistry[id][language].title,
+  minutes: cardRegistry[id].minutes,
 })

@@ -4,4 +4,4 @@ import { language } from '../texts/language.ts'
 
 /** The fault registry in the page's language. */
 export const faults: FaultRegistry =
-  language === 'en' ? inEnglish : (await import('#shared/faults/spanish.ts')).inSpanish
+  language === 'en' ? inEnglish : (await import('#shared/faults/spanish.ts')).spanishFaults

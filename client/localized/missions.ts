@@ -1,5 +1,5 @@
 import { signal } from '@preact/signals'
-import { missions } from '#shared/missions/registry.ts'
+import { missionRegistry } from '#shared/missions/registry.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { language } from '../texts/language.ts'
 
@@ -9,7 +9,7 @@ const loaded = signal<{ readonly [id: string]: Mission }>({})
 const loading = new Map<string, Promise<Mission | null>>()
 
 async function load(id: string): Promise<Mission | null> {
-  const loaders = Object.hasOwn(missions, id) ? missions[id] : undefined
+  const loaders = Object.hasOwn(missionRegistry, id) ? missionRegistry[id] : undefined
   if (loaders === undefined) return null
   const mission = await loaders[language]()
   loaded.value = { ...loaded.value, [id]: mission }
@@ -50,6 +50,6 @@ export const missionToCome = (id: string): Promise<unknown> | null => (missionNo
 
 /** Loads all missions, keyed by id in registry order. */
 export async function loadAll(): Promise<{ readonly [id: string]: Mission }> {
-  const all = await Promise.all(Object.keys(missions).map(async id => [id, await loadMission(id)] as const))
+  const all = await Promise.all(Object.keys(missionRegistry).map(async id => [id, await loadMission(id)] as const))
   return Object.fromEntries(all.flatMap(([id, mission]) => (mission === null ? [] : [[id, mission]])))
 }

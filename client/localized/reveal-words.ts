@@ -2,16 +2,16 @@ import { texts } from '../texts/reveal.ts'
 import { describeViolation } from './fact-words.ts'
 import type { Moment } from '#shared/reveal/moments.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
-import type { PeerSight, Sight } from '#shared/reveal/sight.ts'
+import type { PeerBelief, BeliefSnapshot } from '#shared/reveal/sight.ts'
 import type { Debrief } from '#shared/reveal/reveal.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { clockText, secondsText } from '#shared/i18n/format.ts'
-import { isClosed } from '#shared/reveal/truth.ts'
+import { formatClock, formatSecondsWithUnit } from '#shared/i18n/format.ts'
+import { isLinkBlocked } from '#shared/reveal/truth.ts'
 
 /** Builds the sentences of a debrief in the page's language. */
 
 /** Returns the headline's lines, which contrast what the node believed with what was true. */
-export function headlineOf({ error, peers }: Sight): readonly string[] {
+export function headlineOf({ error, peers }: BeliefSnapshot): readonly string[] {
   const t = texts.headline
   if (error === null) return [peers.length === 0 ? t.stopped : peers.some(({ differs }) => differs) ? t.nearly : t.none]
   switch (error.kind) {
@@ -28,33 +28,33 @@ export function headlineOf({ error, peers }: Sight): readonly string[] {
 }
 
 /** Returns the snapshot's time and one fact about the round. */
-export function captionOf({ atMs, cut, error }: Sight, { endMs, post }: Debrief): string {
+export function captionOf({ atMs, partition: cut, error }: BeliefSnapshot, { endMs, inbound: post }: Debrief): string {
   const t = texts.sight
   if (error?.kind === 'mission' && error.scene !== undefined)
-    return t.scene(clockText(atMs, 'm:ss'), error.scene.caption)
-  return `${atMs === endMs ? t.atEnd : t.at(clockText(atMs, 'm:ss'))} ${cut === null ? t.post(post.sent, post.lost) : t.cut(clockText(cut.sinceMs, 'm:ss'), cut.lost)}`
+    return t.scene(formatClock(atMs, 'm:ss'), error.scene.caption)
+  return `${atMs === endMs ? t.atEnd : t.at(formatClock(atMs, 'm:ss'))} ${cut === null ? t.post(post.sent, post.lost) : t.cut(formatClock(cut.sinceMs, 'm:ss'), cut.lost)}`
 }
 
 /** Describes what `ownNode` believed about a peer, and the peer's true state. */
 export function describePeerBelief(
-  sight: Sight,
+  sight: BeliefSnapshot,
   own: NodeId,
-  { id, believed, silentMs, held }: PeerSight,
+  { id, believed, silentMs, stateText: held }: PeerBelief,
 ): [believed: string, was: string] {
   const t = texts.sight
   const state = sight.nodes.find(node => node.id === id)?.state ?? 'ok'
   const how =
     state !== 'ok' || sight.error?.kind === 'alone'
       ? state
-      : isClosed(sight, id, own)
+      : isLinkBlocked(sight, id, own)
         ? 'cutOff'
-        : isClosed(sight, own, id)
+        : isLinkBlocked(sight, own, id)
           ? 'deaf'
           : 'ok'
   return [
     silentMs === null
       ? t.never(id)
-      : t[believed.belief === 'suspected' ? 'suspected' : 'heard'](id, secondsText(silentMs, 'whole')),
+      : t[believed.belief === 'suspected' ? 'suspected' : 'heard'](id, formatSecondsWithUnit(silentMs, 'whole')),
     `${t[how](id)} ${held ?? ''}`.trim(),
   ]
 }
@@ -70,17 +70,20 @@ export function describeMoment(moment: Moment, mission: Mission): [what: string,
     case 'decision':
       return [
         moment.review.knowledge,
-        `${moment.review.actual} ${moment.broke === null ? verdictOf(moment) : broke}`.trim(),
+        `${moment.review.actual} ${moment.violatedInvariant === null ? verdictOf(moment) : broke}`.trim(),
       ]
     case 'passed':
-      return [t.passed(moment.what), t.key(moment.key)]
+      return [t.passed(moment.subject), t.key(moment.buttonLabel)]
     case 'left':
       return [
         moment.price > 0 ? `${t.left(moment.command)} ${t.cost(moment.price)}` : t.left(moment.command),
-        `${moment.hold === null ? t.paused : t[moment.isByRule ? 'noted' : 'knew'](moment.hold)} ${moment.key === null ? '' : t.key(moment.key)}`.trim(),
+        `${moment.hold === null ? t.paused : t[moment.isByRule ? 'noted' : 'knew'](moment.hold)} ${moment.buttonLabel === null ? '' : t.key(moment.buttonLabel)}`.trim(),
       ]
     case 'slump':
-      return [t.slump(clockText(moment.untilMs, 'm:ss'), moment.points), t.unserved(moment.unserved, moment.here)]
+      return [
+        t.slump(formatClock(moment.untilMs, 'm:ss'), moment.points),
+        t.unserved(moment.unserved, moment.unservedHere),
+      ]
     case 'breach':
       return [describeViolation(moment.violation, mission), broke]
   }

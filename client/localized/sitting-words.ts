@@ -6,6 +6,6 @@ import { texts } from '../texts/survey.ts'
 export function describeSurveyStatus(sitting: SurveySummary | null): string {
   const { instructor } = texts
   if (sitting === null) return instructor.notBegun
-  const state = (sitting.open ? instructor.open : instructor.closed)(sitting.answered)
-  return sitting.sums === null ? `${state} ${instructor.tooFew(SURVEY_STUDENTS_MIN)}` : state
+  const state = (sitting.open ? instructor.open : instructor.closed)(sitting.responseCount)
+  return sitting.counts === null ? `${state} ${instructor.tooFew(SURVEY_STUDENTS_MIN)}` : state
 }

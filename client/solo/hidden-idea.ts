@@ -1,4 +1,4 @@
-import { registry as faults } from '#shared/faults/index.ts'
+import { faultRegistry as faults } from '#shared/faults/index.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { LAP_MS } from '#shared/chaos/repeat-plan.ts'
@@ -11,7 +11,7 @@ import type { Simulation } from '#shared/sim/simulation.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 import { hashText } from '#shared/sim/engine/hash.ts'
 import { nodeIds } from '#shared/sim/create.ts'
-import { runPlanned } from '#shared/chaos/run-plan.ts'
+import { runPlanUntil } from '#shared/chaos/run-plan.ts'
 import { watchBotLogs } from '#shared/reveal/diaries.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
 
@@ -57,16 +57,16 @@ function cluesIn({ mission, seed, settings, steps }: Undealt, { node, belief }: 
   const untilMs = Math.min(settings.durationMs, LAP_MS)
   const sink = (fact: Fact): void => {
     leaders.onFact(fact)
-    botLogs.take(fact, sim)
+    botLogs.onFact(fact, sim)
   }
   const sim: Simulation = startSimulation({ mission, faults, sink, skipDigest: true }, seed, {
     ...settings,
     beliefs: { [NODE_IDS.indexOf(node)]: belief },
     playedBy: settings.playedBy.with(0, player),
   })
-  runPlanned(sim, leaders, plan, untilMs, input => {
+  runPlanUntil(sim, leaders, plan, untilMs, input => {
     sim.submit(input)
-    plan.took(input)
+    plan.markApplied(input)
   })
   sim.runUntil(untilMs)
   return botLogs.entries.filter(({ isClue }) => isClue).length

@@ -4,7 +4,7 @@ import { setTabItem, getTabItem } from '../link/storage/tab.ts'
 import { choiceIn, searchOf } from './choice-address.ts'
 import { startSolo } from './solo-game.ts'
 import type { Solo, SoloChoice } from './solo-game.ts'
-import { playableIn } from '#shared/recording/replay.ts'
+import { parseReplayable } from '#shared/recording/replay.ts'
 
 /**
  * Lets a practice round survive a reload. Session storage holds a line with the query string, then the serialised
@@ -24,7 +24,7 @@ export const textOfRound = ({ choice, soFar, link: { sim } }: Solo): string =>
 export function roundInText(text: string, choice: Omit<SoloChoice, 'seed' | 'level' | 'nodes'>): Solo | null {
   const [time = '', ...lines] = text.split('\n')
   const [untilMs = NaN, before] = time.split(' ').map(Number)
-  const recording = untilMs >= 0 ? playableIn(lines.join('\n')) : null
+  const recording = untilMs >= 0 ? parseReplayable(lines.join('\n')) : null
   if (recording === null) return null
   const { seed, settings } = recording.header
   return startSolo(

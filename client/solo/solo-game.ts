@@ -1,14 +1,14 @@
 import { signal } from '@preact/signals'
 import type { ReadonlySignal } from '@preact/signals'
-import { headerOf } from '#shared/recording/header.ts'
+import { createHeader } from '#shared/recording/header.ts'
 import { recordInputs } from '#shared/recording/play-headless.ts'
 import { qualitySummaryAt, watchQuality } from '#shared/analysis/decisions/decision-quality.ts'
 import type { Recording } from '#shared/recording/format.ts'
-import { roundAlone } from '#shared/recording/round-alone.ts'
-import type { AloneChoice } from '#shared/recording/round-alone.ts'
+import { setUpSoloRound } from '#shared/recording/round-alone.ts'
+import type { SoloRoundOptions } from '#shared/recording/round-alone.ts'
 import { watchEarned } from '#shared/analysis/earned.ts'
 import { foldScore, newScore, publicScoreOf } from '#shared/analysis/score.ts'
-import { watchTrials } from '#shared/analysis/trials.ts'
+import { watchCoverage } from '#shared/analysis/trials.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
@@ -27,7 +27,7 @@ import { findPosition } from '#shared/sim/model/shown/position.ts'
 
 /** Solo practice: any mission against bots, one of which may hold a misconception. */
 
-export interface SoloChoice extends AloneChoice {
+export interface SoloChoice extends SoloRoundOptions {
   mission: Mission
   chaos: boolean
   hidden: boolean
@@ -61,7 +61,7 @@ function seatOf({ mission, hidden, again, position, nodes }: SoloChoice): number
 /** Builds the round for a choice, with bots at all other seats. */
 export function undealtOf(choice: SoloChoice): Undealt {
   const { mission, seed, chaos, again } = choice
-  const { settings, steps } = roundAlone(mission, choice, seatOf(choice))
+  const { settings, steps } = setUpSoloRound(mission, choice, seatOf(choice))
   return {
     mission: mission,
     seed,
@@ -99,7 +99,7 @@ export function startSolo(choice: SoloChoice, played?: PlayedSoFar): Solo {
   const watch = watchQuality(mission, () => own.link.sim)
   const score = newScore(ids)
   const earned = watchEarned(mission, { seed, settings })
-  const trials = watchTrials(mission, { seed, settings })
+  const trials = watchCoverage(mission, { seed, settings })
   const violations: FactOf<'breached'>[] = []
   const over = signal(false)
   const own = localGame(
@@ -113,10 +113,10 @@ export function startSolo(choice: SoloChoice, played?: PlayedSoFar): Solo {
     },
     fact => {
       watch.onFact(fact)
-      if (hidden !== null) botLogs.take(fact, own.link.sim)
+      if (hidden !== null) botLogs.onFact(fact, own.link.sim)
       foldScore(score, fact, mission)
       earned.onFact(fact)
-      trials.take(fact)
+      trials.onFact(fact)
       if (fact.kind === 'breached') violations.push(fact)
       if (fact.kind === 'ended') over.value = true
     },
@@ -129,10 +129,10 @@ export function startSolo(choice: SoloChoice, played?: PlayedSoFar): Solo {
     seat,
     over,
     violations,
-    score: () => publicScoreOf(score, earned.result(own.link.sim.world.nowMs), trials.isSafetyTried()),
+    score: () => publicScoreOf(score, earned.result(own.link.sim.world.nowMs), trials.isSafetyExercised()),
     quality: () => qualitySummaryAt(watch, seat),
     soFar: () => ({
-      header: headerOf(mission, seed, settings, 'Practice', 1),
+      header: createHeader(mission, seed, settings, 'Practice', 1),
       entries: own.link.inputs.map(input => ({ t: 'input', input })),
     }),
     recording: () => recordInputs(mission, seed, settings, own.link.inputs, texts.cluster),

@@ -1,4 +1,4 @@
-import { and } from '#shared/i18n/format.ts'
+import { formatList } from '#shared/i18n/format.ts'
 import { language } from './language.ts'
 import type { Translation } from './language.ts'
 
@@ -9,10 +9,10 @@ export const english = {
     nearly: 'Not all was as you thought.',
     alone: ['They were not gone.', 'You were.'],
     unheard: ['They could reach you.', 'You reached nobody.'],
-    hidden: (nodes: readonly string[]): string => `${and(nodes)} ${nodes.length > 1 ? 'were' : 'was'} alive.`,
+    hidden: (nodes: readonly string[]): string => `${formatList(nodes)} ${nodes.length > 1 ? 'were' : 'was'} alive.`,
     behindCut: 'The network was cut.',
-    trusted: (nodes: readonly string[]): string => `${and(nodes)} seemed alive.`,
-    dead: (nodes: readonly string[]): string => `${and(nodes)} had crashed.`,
+    trusted: (nodes: readonly string[]): string => `${formatList(nodes)} seemed alive.`,
+    dead: (nodes: readonly string[]): string => `${formatList(nodes)} had crashed.`,
     none: 'It was as you thought.',
     stopped: 'Your node did not run.',
   },
@@ -75,7 +75,7 @@ export const english = {
     forfeited: (points: number): string => `${points} not counted: a bot stood in.`,
     parIs: 'Par is what good bots get here.',
     missedBy: (title: string, value: string, objective: string): string => `${title}, ${value} (${objective})`,
-    missed: (titles: readonly string[]): string => `Target missed: ${and(titles)}.`,
+    missed: (titles: readonly string[]): string => `Target missed: ${formatList(titles)}.`,
   },
   keys: {
     again: 'The same network once more',

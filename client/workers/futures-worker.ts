@@ -1,9 +1,9 @@
 import '../boot/polyfills.ts'
-import { futuresOf } from '#shared/fork/futures.ts'
-import { originOf } from '#shared/fork/run.ts'
+import { createFutureRunner } from '#shared/fork/futures.ts'
+import { forkOriginOf } from '#shared/fork/run.ts'
 import type { PlayedRound } from '#shared/fork/run.ts'
 import type { ForkPlan } from '#shared/fork/change.ts'
-import { missions } from '#shared/missions/registry.ts'
+import { missionRegistry } from '#shared/missions/registry.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 
 /** A worker that simulates the futures of forks. It receives a round once, then requests for batches of futures. */
@@ -24,7 +24,7 @@ let round: { round: PlayedRound; mission: Promise<Mission> } | null = null
 const ready = new Map<string, (n: number) => string[]>()
 
 async function missionNamed(id: string): Promise<Mission> {
-  const mission = missions[id]
+  const mission = missionRegistry[id]
   if (mission === undefined) throw new Error(`there is no mission ${id}`)
   return mission.en()
 }
@@ -34,7 +34,7 @@ async function readyFor(plan: ForkPlan): Promise<(n: number) => string[]> {
   const known = ready.get(key)
   if (known !== undefined) return known
   if (round === null) throw new Error('a round comes first')
-  const made = futuresOf(originOf(await round.mission, round.round, plan.atMs), plan)
+  const made = createFutureRunner(forkOriginOf(await round.mission, round.round, plan.atMs), plan)
   if (ready.size >= READY_MAX) ready.clear()
   ready.set(key, made)
   return made

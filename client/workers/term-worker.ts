@@ -1,7 +1,7 @@
 import '../boot/polyfills.ts'
 import { config } from 'zod'
 import type { RoundMetrics } from '#shared/lesson/term/figures.ts'
-import type { Range } from '#shared/report/par.ts'
+import type { ScoreRange } from '#shared/report/par.ts'
 
 /** A worker that analyses recordings, given as text, for the term's results table. */
 
@@ -17,7 +17,7 @@ export interface TermRequest {
 /** A field is null if it was not requested or cannot be computed. */
 export interface TermResponse {
   metrics: RoundMetrics | null
-  par: Range | null
+  par: ScoreRange | null
 }
 
 async function answer({ want, text, storedFacts }: TermRequest): Promise<TermResponse> {

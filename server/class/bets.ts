@@ -2,7 +2,7 @@ import type { Cluster } from '../round/cluster/cluster.ts'
 import { seatOf } from '#shared/classroom/seats.ts'
 import type { ClassContext } from './context.ts'
 import type { PlacedBet } from '#shared/sim/model/inputs.ts'
-import { betOf, QUIET_MS } from '#shared/seat/bet.ts'
+import { findBet, QUIET_MS } from '#shared/seat/bet.ts'
 import { authorOf } from './reply.ts'
 
 /** Number of bets that each seat has placed since this server loaded the cluster. */
@@ -26,7 +26,7 @@ export async function placeBet(
   if (at === null || round === null || cluster === undefined || cluster.ended) return 'No round is being played.'
   const counts = placedAt.get(cluster) ?? []
   const count = counts[at.seat] ?? 0
-  if (betOf(cluster.mission, placed) === null || count * QUIET_MS > cluster.nowMs) return 'This question is closed.'
+  if (findBet(cluster.mission, placed) === null || count * QUIET_MS > cluster.nowMs) return 'This question is closed.'
   counts[at.seat] = count + 1
   placedAt.set(cluster, counts)
   await round.enter([cluster], atMs => ({ kind: 'bet', atMs, seat: at.seat, ...placed }), { author, seq })

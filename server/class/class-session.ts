@@ -1,11 +1,11 @@
 import { setTimeout as rest } from 'node:timers/promises'
 import { seatOf, takeSeat } from '#shared/classroom/seats.ts'
-import { yes } from '#shared/classroom/class-record.ts'
-import type { ClassRecord, Playing } from '#shared/classroom/class-record.ts'
+import { acceptChange } from '#shared/classroom/class-record.ts'
+import type { ClassRecord, RoundRecord } from '#shared/classroom/class-record.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
-import { REFUSED } from '#shared/wire/messages.ts'
+import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import type { JoinOptions } from '#shared/wire/messages.ts'
-import type { FromPage } from '#shared/wire/parse.ts'
+import type { BrowserMessage } from '#shared/wire/parse.ts'
 import { logger } from '../infra/journal.ts'
 import { hashOf, keysOf, newSeed } from '../infra/secrets.ts'
 import { ClassLog } from '../round/class-log.ts'
@@ -204,7 +204,7 @@ export class ClassSession implements Commandable {
       await this.recallLog()
     } catch (error) {
       if (!(error instanceof StoreError)) throw error
-      throw new JoinRefused(REFUSED.unavailable, 'The server cannot do this at the moment. Try again.')
+      throw new JoinRefused(JOIN_ERROR_CODES.unavailable, 'The server cannot do this at the moment. Try again.')
     }
     this.residency.want(role)
     const { reading } = this.residency
@@ -234,11 +234,14 @@ export class ClassSession implements Commandable {
     const links = who.rank === 'host' && options.role === 'host' ? keysOf(options.secret) : null
     if (links !== null && this.record.keys === undefined)
       await this.recordStore.change(record =>
-        yes({ ...record, keys: { coHash: hashOf(links.co), wallHash: hashOf(links.projector) } }),
+        acceptChange({ ...record, keys: { coHash: hashOf(links.coInstructor), wallHash: hashOf(links.projector) } }),
       )
     this.#admitted(options)
     if (!this.allowances.takeOpening(who.rank, performance.now()))
-      throw new JoinRefused(REFUSED.full, 'This class was opened too often. Wait a few seconds, then try again.')
+      throw new JoinRefused(
+        JOIN_ERROR_CODES.full,
+        'This class was opened too often. Wait a few seconds, then try again.',
+      )
     const before = this.connections.instructors.get(who.device)
     if (before !== undefined) this.round?.unsubscribeInstructor(before)
     this.connections.enter(who, page)
@@ -267,7 +270,7 @@ export class ClassSession implements Commandable {
     if (!listed.ok) {
       // Another student may have taken the last seat in the meantime. Otherwise the write failed.
       const now = this.admits({ role: 'student', name })
-      throw new JoinRefused(now.ok ? REFUSED.unavailable : now.code, listed.reason)
+      throw new JoinRefused(now.ok ? JOIN_ERROR_CODES.unavailable : now.code, listed.reason)
     }
     const { id, token, gaveWay } = listed
     if (gaveWay !== null) this.dismiss(gaveWay, 'gaveWay')
@@ -315,12 +318,12 @@ export class ClassSession implements Commandable {
   }
 
   /** Handles a message from a page and replies to it. */
-  receive(who: Who, page: Page, message: FromPage): Promise<void> {
+  receive(who: Who, page: Page, message: BrowserMessage): Promise<void> {
     return receive(this, who, page, message)
   }
 
   /** Creates a new round, paused, and makes it the current one. */
-  begin(playing: Playing): Round {
+  begin(playing: RoundRecord): Round {
     const round = this.#rounds.make(
       playing,
       headersOf(playing).map(header => ({ header, entries: [] })),

@@ -33,12 +33,12 @@ export class ClusterMetrics {
   foldTo(end = Infinity): void {
     const { facts } = this.#cluster
     for (let fact = facts[this.#next]; fact !== undefined && this.#next < end; fact = facts[++this.#next])
-      this.#watch.take(fact)
+      this.#watch.onFact(fact)
   }
 
   now(): MetricsUpdate {
     this.foldTo()
-    return this.#watch.at(this.#cluster.nowMs)
+    return this.#watch.valuesAt(this.#cluster.nowMs)
   }
 }
 

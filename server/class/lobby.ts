@@ -6,7 +6,7 @@ import { LobbyCluster, LobbySeat } from '#shared/wire/lobby.ts'
 import type { Lobby } from '#shared/wire/lobby.ts'
 import { NODE_IDS } from '#shared/sim/model/types.ts'
 import type { Roles } from '#shared/sim/model/types.ts'
-import { nextTurn } from '#shared/classroom/seatings.ts'
+import { nextSoloRoleSeat } from '#shared/classroom/seatings.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { ClassContext } from './context.ts'
@@ -101,7 +101,7 @@ export function writeLobby(lobby: Lobby, context: Needs, isRead = false): void {
 function rolesToCome(record: ClassRecord, seats: SeatedCluster['seats']): Roles {
   const { scenario: mission } = record.setUp
   if (record.phase !== 'briefing') return {}
-  return scenarios[mission]?.cast?.(nodeIds(seats.length), nextTurn(record, mission, seats)) ?? {}
+  return scenarios[mission]?.cast?.(nodeIds(seats.length), nextSoloRoleSeat(record, mission, seats)) ?? {}
 }
 
 /** Returns the clusters or, before the first briefing, a preview of how the connected students would be seated. */

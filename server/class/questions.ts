@@ -1,16 +1,16 @@
-import { foreseen } from '#shared/seat/prediction.ts'
+import { toCrashPredictionInput } from '#shared/seat/prediction.ts'
 import {
-  answerAfter,
+  answerOutsideRound,
   openQuestion,
   closeQuestion,
   dismissQuestion,
-  markAnswer,
+  setCorrectAnswer,
   voteAgain,
 } from '#shared/classroom/asking/questions.ts'
 import { seatOf } from '#shared/classroom/seats.ts'
-import type { Commanded } from '#shared/classroom/class-record.ts'
+import type { CommandOrigin } from '#shared/classroom/class-record.ts'
 import { disclosureOf } from '#shared/classroom/asking/question.ts'
-import type { Answer, Answers, Disclosure, Question, RightAnswer } from '#shared/classroom/asking/question.ts'
+import type { Answer, Answers, Disclosure, Question, CorrectAnswer } from '#shared/classroom/asking/question.ts'
 import type { QuestionView, Votes } from '#shared/wire/question.ts'
 import { change, changeUnseen } from './commands/apply-change.ts'
 import type { ClassContext } from './context.ts'
@@ -51,7 +51,7 @@ export class Questions {
 
   /** Pauses the round, if it is running, and opens a question. */
   async ask(
-    by: Commanded,
+    by: CommandOrigin,
     { text, options, right }: Pick<Question, 'text' | 'options' | 'right'>,
   ): Promise<string | null> {
     const context = this.#context
@@ -75,12 +75,12 @@ export class Questions {
   }
 
   /** Closes the vote. `shows` sets how much of the result the class sees. */
-  async close(by: Commanded, shows?: Disclosure): Promise<string | null> {
+  async close(by: CommandOrigin, shows?: Disclosure): Promise<string | null> {
     return this.#changed(await changeUnseen(this.#context, by, record => closeQuestion(record, shows)))
   }
 
   /** Reopens the question for a second vote. */
-  async voteAgain(by: Commanded): Promise<string | null> {
+  async voteAgain(by: CommandOrigin): Promise<string | null> {
     const refusal = await changeUnseen(
       this.#context,
       by,
@@ -93,15 +93,15 @@ export class Questions {
   }
 
   /** Sets the right answer. Students receive an update only if the answer is already disclosed to them. */
-  async mark(by: Commanded, right: RightAnswer | null): Promise<string | null> {
+  async mark(by: CommandOrigin, right: CorrectAnswer | null): Promise<string | null> {
     const wasShown = this.#context.record.question?.shows === 'answer'
-    const refusal = await changeUnseen(this.#context, by, record => markAnswer(record, right))
+    const refusal = await changeUnseen(this.#context, by, record => setCorrectAnswer(record, right))
     if (wasShown) return this.#changed(refusal)
     this.#sendToInstructors()
     return refusal
   }
 
-  async dismiss(by: Commanded): Promise<string | null> {
+  async dismiss(by: CommandOrigin): Promise<string | null> {
     return this.#changed(await changeUnseen(this.#context, by, dismissQuestion))
   }
 
@@ -178,7 +178,7 @@ export class Questions {
       result: this.#context.recordStore.change(record => {
         this.#waiting.delete(id)
         const { question, option, confidence } = turn.given
-        return answerAfter(record, id, question, { option, confidence })
+        return answerOutsideRound(record, id, question, { option, confidence })
       }),
     }
     this.#waiting.set(id, turn)
@@ -199,7 +199,7 @@ export class Questions {
     if (at === null || round === null || cluster === undefined || cluster.ended)
       return 'You have no seat in this round.'
     const nodeState = round.seatPages.lastSentState(at.cluster, at.seat)
-    const input = nodeState === null ? null : foreseen(cluster, at.seat, nodeState, given)
+    const input = nodeState === null ? null : toCrashPredictionInput(cluster, at.seat, nodeState, given)
     if (input === null) return 'This question is closed.'
     await round.enter([cluster], atMs => ({ ...input, atMs }), requestId)
     return null
@@ -231,16 +231,16 @@ export class Questions {
     const shows = disclosureOf(question)
     const sees = viewer.role === 'host' ? 'answer' : shows
     const at = viewer.role === 'student' ? seatOf(record, viewer.id) : null
-    const vote = (answers: Answers): Pick<QuestionView, 'tally' | 'own'> => ({
+    const vote = (answers: Answers): Pick<QuestionView, 'tally' | 'ownAnswer'> => ({
       tally: sees === 'nothing' ? null : votesOf(answers, options),
-      own:
+      ownAnswer:
         (viewer.role === 'student' ? answers[viewer.id] : undefined) ??
         (at === null ? undefined : answers[`${at.cluster}.${at.seat}`]) ??
         null,
     })
     const given = question.answers ?? Object.fromEntries(this.#answers)
     const answered = Object.keys(given).length
-    const { tally, own } = vote(given)
+    const { tally, ownAnswer: own } = vote(given)
     const present =
       question.answers !== undefined
         ? here.size
@@ -250,14 +250,14 @@ export class Questions {
       text,
       options,
       open,
-      shows,
+      disclosure: shows,
       tally,
-      own,
-      first: first === undefined ? null : vote(first),
-      right: sees === 'answer' ? right : null,
+      ownAnswer: own,
+      firstVote: first === undefined ? null : vote(first),
+      correctAnswer: sees === 'answer' ? right : null,
       // Includes students who answered and then disconnected.
       participantCount: Math.max(present, answered),
-      answered: viewer.role === 'student' && open ? (own === null ? 0 : 1) : answered,
+      answerCount: viewer.role === 'student' && open ? (own === null ? 0 : 1) : answered,
     }
   }
 

@@ -1,6 +1,6 @@
 import { seatOf } from '#shared/classroom/seats.ts'
 import { assert } from '#shared/sim/model/assert.ts'
-import type { FromPage } from '#shared/wire/parse.ts'
+import type { BrowserMessage } from '#shared/wire/parse.ts'
 import type { Page } from '../round/page.ts'
 import type { Who } from './attendance/admission.ts'
 import type { CommandNumbers } from './commands/command-numbers.ts'
@@ -8,7 +8,7 @@ import type { IdleStudents } from './attendance/idle-students.ts'
 import { runCommand } from './commands/run-command.ts'
 import type { Commandable } from './commands/run-command.ts'
 import { answer, authorOf, instructorAuthor } from './reply.ts'
-import type { Refused } from '#shared/wire/refused.ts'
+import type { Rejection } from '#shared/wire/refused.ts'
 import { placeBet } from './bets.ts'
 
 interface Receiving extends Commandable {
@@ -19,7 +19,7 @@ interface Receiving extends Commandable {
 const UNCHECKED = 'a forbidden message was let through'
 
 /** Handles a message from a page and replies to it. The caller must already have called `checkPermission`. */
-export async function receive(session: Receiving, who: Who, page: Page, message: FromPage): Promise<void> {
+export async function receive(session: Receiving, who: Who, page: Page, message: BrowserMessage): Promise<void> {
   switch (message.type) {
     case 'ping':
       page.send('pong', { n: message.body.n })
@@ -83,8 +83,8 @@ async function act(
   session: Receiving,
   id: string,
   seq: number,
-  action: Extract<FromPage, { type: 'act' }>['body']['action'],
-): Promise<string | Refused | null> {
+  action: Extract<BrowserMessage, { type: 'act' }>['body']['action'],
+): Promise<string | Rejection | null> {
   session.idle.acted(id)
   session.seats.takeBack(id)
   // There must be no `await` between this check and the append, or a duplicate of the action could miss the original.

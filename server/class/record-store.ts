@@ -1,5 +1,5 @@
-import type { Change, ClassRecord } from '#shared/classroom/class-record.ts'
-import { followClass } from '#shared/lesson/sessions/moves.ts'
+import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts'
+import { syncSession } from '#shared/lesson/sessions/moves.ts'
 import { SerialQueue } from '../infra/serial-queue.ts'
 import { StoreError } from '../store/types.ts'
 import type { ClassRow, Store } from '../store/types.ts'
@@ -53,7 +53,7 @@ export class RecordStore {
    * rejects the returned promise.
    */
   change(
-    reckon: (record: ClassRecord) => Change,
+    reckon: (record: ClassRecord) => ClassChange,
     also: (record: ClassRecord) => Promise<void> | void = () => {},
   ): Promise<ChangeResult> {
     return this.#changes.run(() => this.#one(reckon, also))
@@ -80,14 +80,14 @@ export class RecordStore {
   }
 
   async #one(
-    reckon: (record: ClassRecord) => Change,
+    reckon: (record: ClassRecord) => ClassChange,
     also: (record: ClassRecord) => Promise<void> | void,
   ): Promise<ChangeResult> {
     const change = reckon(this.#record)
     if (!change.ok || change.record === this.#record) return change
     // A change that starts or ends a round advances the session plan in the same write.
     const nowMs = this.wallMs()
-    const record = followClass(change.record, nowMs)
+    const record = syncSession(change.record, nowMs)
     try {
       await this.#store.updateBody(this.#classId, this.#ownerEpoch, record, nowMs)
     } catch (error) {

@@ -1,5 +1,5 @@
 import { DEFAULT_AUTHOR } from '#shared/classroom/class-record.ts'
-import type { Refused } from '#shared/wire/refused.ts'
+import type { Rejection } from '#shared/wire/refused.ts'
 import { NotStored } from '../round/class-log.ts'
 import { inputs } from '../infra/metrics.ts'
 import type { Page } from '../round/page.ts'
@@ -18,8 +18,8 @@ export function instructorAuthor(device: string): string {
  * Runs `work` and replies with `ack` if it resolves to null, or with `nack` if it resolves to a reason or throws.
  * Rethrows every error except `NotStored`.
  */
-export async function answer(page: Page, seq: number, work: () => Promise<string | Refused | null>): Promise<void> {
-  let reason: string | Refused | null
+export async function answer(page: Page, seq: number, work: () => Promise<string | Rejection | null>): Promise<void> {
+  let reason: string | Rejection | null
   try {
     reason = await work()
   } catch (error) {

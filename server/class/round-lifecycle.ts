@@ -1,5 +1,5 @@
-import { debrief } from '#shared/classroom/class-phases.ts'
-import type { Playing } from '#shared/classroom/class-record.ts'
+import { startDebrief } from '#shared/classroom/class-phases.ts'
+import type { RoundRecord } from '#shared/classroom/class-record.ts'
 import { seatOf } from '#shared/classroom/seats.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { logger } from '../infra/journal.ts'
@@ -47,7 +47,7 @@ export class RoundLifecycle {
   }
 
   /** Creates a round, either new or replayed from `logged`. It is paused and not yet visible to any page. */
-  make(playing: Playing, logged: readonly Logged[], replayer?: Replayer): Round {
+  make(playing: RoundRecord, logged: readonly Logged[], replayer?: Replayer): Round {
     const ports: RoundPorts = {
       log: this.#class.log,
       now: () => this.#now(),
@@ -158,7 +158,7 @@ export class RoundLifecycle {
     logger.info({ class: this.#class.id, round: this.current?.number ?? 0 }, 'A round is over.')
     const hadQuestion = this.#class.record.question !== undefined
     await createRecordings(this.#class, this.#class.record.playing)
-    await this.#class.recordStore.change(debrief)
+    await this.#class.recordStore.change(startDebrief)
     // Update the lobby first: storing the facts of a large class takes seconds.
     this.#class.changed()
     if (this.current !== null) await cacheFacts(this.#class.store, this.#class.record.playing, this.current.clusters)

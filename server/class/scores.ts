@@ -1,15 +1,15 @@
 import { qualitySummaryAt } from '#shared/analysis/decisions/decision-quality.ts'
 import { watchEarned } from '#shared/analysis/earned.ts'
 import type { EarnedWatch } from '#shared/analysis/earned.ts'
-import { foldScore, newScore, publicScoreOf, serves } from '#shared/analysis/score.ts'
+import { foldScore, newScore, publicScoreOf, isServed } from '#shared/analysis/score.ts'
 import type { ScoreState } from '#shared/analysis/score.ts'
-import { worstFirst } from '#shared/analysis/worst-first.ts'
-import { watchTrials } from '#shared/analysis/trials.ts'
-import type { TrialsWatch } from '#shared/analysis/trials.ts'
+import { sortWorstFirst } from '#shared/analysis/worst-first.ts'
+import { watchCoverage } from '#shared/analysis/trials.ts'
+import type { CoverageWatcher } from '#shared/analysis/trials.ts'
 import { CLUSTER_SIZE_MAX } from '#shared/classroom/limits.ts'
 import { seatOf } from '#shared/classroom/seats.ts'
-import type { Commanded } from '#shared/classroom/class-record.ts'
-import { showScores } from '#shared/classroom/asking/questions.ts'
+import type { CommandOrigin } from '#shared/classroom/class-record.ts'
+import { setScoresLive } from '#shared/classroom/asking/questions.ts'
 import type { Fact, Severity } from '#shared/sim/model/facts.ts'
 import type { RequestId } from '#shared/sim/model/types.ts'
 import type { QualitySummary, Score } from '#shared/analysis/public-figures.ts'
@@ -27,8 +27,8 @@ const LAST_MAX = 10
 /** Number of facts folded per step of `foldAhead`. */
 const FACTS_PER_STEP = 200
 
-type Shown = Pick<ProjectorCluster, 'play' | 'score' | 'metrics' | 'broken'>
-type Outcome = NonNullable<ProjectorCluster['play']>['last'][number]
+type Shown = Pick<ProjectorCluster, 'play' | 'score' | 'metrics' | 'violations'>
+type Outcome = NonNullable<ProjectorCluster['play']>['recentOutcomes'][number]
 type RecentRequest = { request: RequestId; replied: number | null; outcome: Outcome }
 
 /**
@@ -39,16 +39,16 @@ class Tally {
   readonly #cluster: Cluster
   readonly #score: ScoreState
   readonly #earned: EarnedWatch
-  readonly #trials: TrialsWatch
+  readonly #trials: CoverageWatcher
   readonly #recentRequests: RecentRequest[] = []
-  readonly #broken: (ProjectorCluster['broken'][number] & { severity: Severity })[] = []
+  readonly #broken: (ProjectorCluster['violations'][number] & { severity: Severity })[] = []
   #next = 0
 
   constructor(cluster: Cluster) {
     this.#cluster = cluster
     this.#score = newScore(cluster.header.nodes)
     this.#earned = watchEarned(cluster.mission, cluster.header)
-    this.#trials = watchTrials(cluster.mission, cluster.header)
+    this.#trials = watchCoverage(cluster.mission, cluster.header)
   }
 
   /** Folds the facts up to index `end`, exclusive. */
@@ -61,12 +61,12 @@ class Tally {
   #fold(fact: Fact): void {
     foldScore(this.#score, fact, this.#cluster.mission)
     this.#earned.onFact(fact)
-    this.#trials.take(fact)
+    this.#trials.onFact(fact)
     if (fact.kind === 'replied')
       this.#note({
         request: fact.request,
         replied: fact.n,
-        outcome: serves(this.#cluster.mission, fact) ? 'answered' : 'ran-out',
+        outcome: isServed(this.#cluster.mission, fact) ? 'answered' : 'ran-out',
       })
     if (fact.kind === 'expired' || fact.kind === 'unreached')
       this.#note({ request: fact.request, replied: null, outcome: 'ran-out' })
@@ -86,7 +86,7 @@ class Tally {
 
   score(): Score {
     this.foldTo()
-    return publicScoreOf(this.#score, this.#earned.result(this.#cluster.nowMs), this.#trials.isSafetyTried())
+    return publicScoreOf(this.#score, this.#earned.result(this.#cluster.nowMs), this.#trials.isSafetyExercised())
   }
 
   /** Returns the decision quality of a seat, or null if no student ever played it. */
@@ -102,11 +102,11 @@ class Tally {
     const score = this.score()
     return {
       play: {
-        inTime: score.inTime,
-        last: this.#recentRequests.map(({ outcome }) => (open || outcome !== 'wrong' ? outcome : 'answered')),
+        onTimePercent: score.onTimePercent,
+        recentOutcomes: this.#recentRequests.map(({ outcome }) => (open || outcome !== 'wrong' ? outcome : 'answered')),
       },
       score: open ? score : null,
-      broken: open ? worstFirst(this.#broken) : [],
+      violations: open ? sortWorstFirst(this.#broken) : [],
     }
   }
 }
@@ -182,8 +182,8 @@ export class Scores {
     this.#metrics.retainResults()
   }
 
-  async setLive(by: Commanded, live: boolean): Promise<string | null> {
-    const refusal = await change(this.#context, by, record => showScores(record, live))
+  async setLive(by: CommandOrigin, live: boolean): Promise<string | null> {
+    const refusal = await change(this.#context, by, record => setScoresLive(record, live))
     if (refusal === null && live) this.sendToAll()
     return refusal
   }
@@ -241,7 +241,7 @@ export class Scores {
     const { phase } = this.#context.record
     const tally = phase === 'round' || phase === 'debrief' ? this.#tallies[cluster] : undefined
     return tally === undefined
-      ? { play: null, score: null, metrics: null, broken: [] }
+      ? { play: null, score: null, metrics: null, violations: [] }
       : { ...tally.projectorView(this.areOpen), metrics: this.areOpen ? this.#metrics.of(cluster) : null }
   }
 }

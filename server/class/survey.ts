@@ -1,6 +1,12 @@
 import type { SurveyTime } from '#shared/classroom/asking/sittings.ts'
-import type { Commanded } from '#shared/classroom/class-record.ts'
-import { answerSurvey, closeSurvey, openSurvey, sittingsOf, surveyFor } from '#shared/lesson/survey/sittings.ts'
+import type { CommandOrigin } from '#shared/classroom/class-record.ts'
+import {
+  answerSurvey,
+  closeSurvey,
+  openSurvey,
+  summarizeSurveys,
+  studentSurveyView,
+} from '#shared/lesson/survey/sittings.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import { hashOf } from '../infra/secrets.ts'
 import type { Page } from '../round/page.ts'
@@ -26,7 +32,7 @@ export class Survey {
   }
 
   /** Opens or closes one of the two surveys. Resolves to null once persisted, or to the reason for refusal. */
-  async setOpen(by: Commanded, time: SurveyTime, open: boolean): Promise<string | null> {
+  async setOpen(by: CommandOrigin, time: SurveyTime, open: boolean): Promise<string | null> {
     const refusal = await changeUnseen(this.#context, by, record => (open ? openSurvey : closeSurvey)(record, time))
     if (refusal !== null) return refusal
     for (const page of this.#context.connections.students.values()) this.#sendToStudent(page)
@@ -57,15 +63,15 @@ export class Survey {
 
   /** Sends the totals to an instructor's page that has just joined. */
   sendToInstructor(page: Page): void {
-    if (this.#context.record.survey !== undefined) page.send('sittings', sittingsOf(this.#context.record))
+    if (this.#context.record.survey !== undefined) page.send('sittings', summarizeSurveys(this.#context.record))
   }
 
   #sendToInstructors(): void {
-    this.#context.connections.sendToInstructors('sittings', sittingsOf(this.#context.record))
+    this.#context.connections.sendToInstructors('sittings', summarizeSurveys(this.#context.record))
   }
 
   #sendToStudent(page: Page): void {
-    page.send('survey', { survey: surveyFor(this.#context.record, time => this.#receiptOf(page, time)) })
+    page.send('survey', { survey: studentSurveyView(this.#context.record, time => this.#receiptOf(page, time)) })
   }
 
   /** Computes a student's receipt. It differs between the two surveys, so that they cannot be linked. */

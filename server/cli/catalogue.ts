@@ -1,7 +1,7 @@
-import { stepSentence, SELECTOR_LABELS } from '#shared/describe/plans.ts'
+import { describeStep, SELECTOR_LABELS } from '#shared/describe/plans.ts'
 import type { Fault, FaultField, FaultRegistry } from '#shared/sim/model/fault.ts'
 import { indented, table } from './print.ts'
-import { inSeconds } from '#shared/i18n/format.ts'
+import { formatSeconds } from '#shared/i18n/format.ts'
 
 /** Describes the values that a fault parameter accepts. */
 function describeField(field: FaultField): string {
@@ -21,7 +21,7 @@ function describeField(field: FaultField): string {
 
 /** Describes a fault, using the parameters of its first preset. */
 function exampleOf(type: string, fault: Fault): string {
-  return stepSentence({ do: 'fault', atMs: 0, type, params: fault.presets[0]?.params ?? {}, durationMs: null })
+  return describeStep({ do: 'fault', atMs: 0, type, params: fault.presets[0]?.params ?? {}, durationMs: null })
 }
 
 /** Returns the output of `plan --faults`: every fault type with its effect, parameters and limits. */
@@ -34,7 +34,7 @@ export function catalogueLines(faults: FaultRegistry): string[] {
         ...Object.entries(fault.fields).map(([name, field]) => [name, `${field.label}: ${describeField(field)}`]),
         [
           'durationMs',
-          `at most ${inSeconds(fault.durationMsMax)} s${fault.canLastUntilHealed ? ', or null: until healed' : ''}`,
+          `at most ${formatSeconds(fault.durationMsMax)} s${fault.canLastUntilHealed ? ', or null: until healed' : ''}`,
         ],
       ]),
     ),

@@ -1,32 +1,32 @@
 import { describeViolation, describeFact } from '#shared/describe/facts.ts'
-import { isVouched, versionsOf } from '#shared/recording/replay.ts'
-import type { Replayed, Versions } from '#shared/recording/replay.ts'
+import { isVerified, versionsOf } from '#shared/recording/replay.ts'
+import type { ReplayResult, Versions } from '#shared/recording/replay.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Metric } from '#shared/sim/model/figure.ts'
 import { formatMetric, indented, table } from './print.ts'
-import { clockText } from '#shared/i18n/format.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 
 /**
  * Returns a note if another version made the recording, otherwise no lines. The note warns of divergence unless the
  * digests prove that the replay is exact.
  */
-export function versionLines(done: Replayed): string[] {
+export function versionLines(done: ReplayResult): string[] {
   if (done.version === 'same') return []
   const { header } = done.recording
-  const { recorded, here } = versionsOf(header)
-  const formatVersions = ({ simulation, mission }: Versions['here']): string =>
+  const { recorded, current: here } = versionsOf(header)
+  const formatVersions = ({ simulation, mission }: Versions['current']): string =>
     `simulation ${simulation} and ${header.scenario} ${mission}`
   return [
-    `Recorded with ${formatVersions(recorded)}; this program has ${formatVersions(here)}.${isVouched(done) ? '' : ' It need not replay to the same facts.'}`,
+    `Recorded with ${formatVersions(recorded)}; this program has ${formatVersions(here)}.${isVerified(done) ? '' : ' It need not replay to the same facts.'}`,
   ]
 }
 
 /** Returns warnings for output derived from a replay: damage, a version mismatch and divergence. */
-export function notesOf(done: Replayed): string[] {
+export function notesOf(done: ReplayResult): string[] {
   return [
     ...(done.damage === null ? [] : [`Damaged: ${done.damage}`]),
-    ...(isVouched(done) ? [] : versionLines(done)),
+    ...(isVerified(done) ? [] : versionLines(done)),
     ...(done.divergedAtFact === null
       ? []
       : [
@@ -71,10 +71,10 @@ export function describeReportedViolation(
 export function formatViolations(violations: readonly ViolationReport[]): string[] {
   return violations.flatMap((violation, at) => [
     ...(at === 0 ? [] : ['']),
-    `${clockText(violation.atMs)}  ${violation.invariant} (${violation.severity})`,
+    `${formatClock(violation.atMs)}  ${violation.invariant} (${violation.severity})`,
     ...indented([
       violation.sentence,
-      ...table(violation.witness.map(one => [clockText(one.atMs), `fact ${one.fact}`, one.description])),
+      ...table(violation.witness.map(one => [formatClock(one.atMs), `fact ${one.fact}`, one.description])),
       `Prevented by: ${violation.prevention}`,
     ]),
   ])

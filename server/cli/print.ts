@@ -1,4 +1,4 @@
-import { inPercent, secondsText } from '#shared/i18n/format.ts'
+import { formatPercent, formatSecondsWithUnit } from '#shared/i18n/format.ts'
 
 /** Formatting for terminal output. It uses no colour, so piped output is identical. */
 
@@ -32,13 +32,13 @@ export function grouped(value: number): string {
 
 /** Formats a fraction as a percentage with one decimal. Rounds down, so that 100% always means all. */
 export function percent(part: number, of: number): string {
-  return of === 0 ? '-' : `${inPercent(part / of, 1, 'down')}%`
+  return of === 0 ? '-' : `${formatPercent(part / of, 1, 'down')}%`
 }
 
 /** Formats a metric's value with its unit. */
 export function formatMetric(value: number | null, unit: 'ms' | 'count' | 'percent'): string {
   if (value === null) return '-'
-  return unit === 'ms' ? secondsText(value, 'tenths') : unit === 'percent' ? `${value}%` : grouped(value)
+  return unit === 'ms' ? formatSecondsWithUnit(value, 'tenths') : unit === 'percent' ? `${value}%` : grouped(value)
 }
 
 /** Indents lines by two spaces. */

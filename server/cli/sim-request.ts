@@ -1,6 +1,6 @@
 import { availableParallelism } from 'node:os'
-import { recordRound, whereItShows } from '#shared/recording/play-headless.ts'
-import type { RoundPlan } from '#shared/recording/play-headless.ts'
+import { recordRound, withStartPosition } from '#shared/recording/play-headless.ts'
+import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
@@ -58,7 +58,7 @@ With --rules all: 0 good rules broke nothing and every misconception showed, 1 o
 export interface SimRequest {
   mission: Mission
   /** The plan for the first seed and the first rule set. */
-  plan: RoundPlan
+  plan: HeadlessOptions
   /** The names of all rule sets to run. */
   rules: readonly string[]
   level: Level
@@ -180,8 +180,8 @@ function seedsOf(text: string, seedText: string | undefined): { seed: number; se
  * Returns the plan for the first seed of a rule set. With `--rules all`, a misconception gets the start position that
  * it needs.
  */
-export function planOf({ mission, plan, rules: all }: SimRequest, rules: string): RoundPlan {
-  return all.length > 1 ? whereItShows(mission, { ...plan, rules }) : { ...plan, rules }
+export function planOf({ mission, plan, rules: all }: SimRequest, rules: string): HeadlessOptions {
+  return all.length > 1 ? withStartPosition(mission, { ...plan, rules }) : { ...plan, rules }
 }
 
 /** Returns the shell command that reproduces one round. */
@@ -197,6 +197,6 @@ export function titleOf({ mission, plan, rules, minutes, level, seeds, chaos }: 
 }
 
 /** Runs one round and returns its encoded recording. */
-export function recordingText(mission: Mission, plan: RoundPlan): string {
+export function recordingText(mission: Mission, plan: HeadlessOptions): string {
   return encodeRecording(recordRound(mission, plan))
 }

@@ -1,8 +1,8 @@
 import { matchMaker } from '@colyseus/core'
 import express from 'express'
 import type { Express, NextFunction, Request, Response } from 'express'
-import { REFUSED } from '#shared/wire/messages.ts'
-import { parseJoin, parseOpening } from '#shared/wire/parse.ts'
+import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
+import { parseJoin, parseCreateClass } from '#shared/wire/parse.ts'
 import { reachableAddresses } from '../infra/reachable-hosts.ts'
 import type { Classes } from '../ownership/classes.ts'
 import type { Forwarder } from './forward-to-owner.ts'
@@ -25,9 +25,9 @@ import { handedInOf, isProjectorKey, buildProjectorView } from './wall.ts'
 import { workRoutes } from './work/routes.ts'
 import { StoreError } from '../store/types.ts'
 import type { Store } from '../store/types.ts'
-import { readCode } from '#shared/classroom/class-code.ts'
+import { parseClassCode } from '#shared/classroom/class-code.ts'
 import { BUILD_HEADER } from '#shared/wire/headers.ts'
-import { TRIAL_PLACE } from '#shared/wire/preflight.ts'
+import { PREFLIGHT_RESERVATION } from '#shared/wire/preflight.ts'
 import { buildOf, pageRoutes } from './site/pages.ts'
 import { proxyFaults } from './site/proxy-faults.ts'
 
@@ -96,7 +96,7 @@ export function app({ classes, store, dist, basePath, host, wallMs, trust, forwa
     if (openings.isOver(network, performance.now()))
       return refuse(response, 429, 'Too many classes were opened from here. Try again in five minutes.')
     if (request.is('application/json') === false) return refuse(response, 415, 'Send JSON with a title.')
-    const parsed = parseOpening(request.body)
+    const parsed = parseCreateClass(request.body)
     if (!parsed.ok) return refuse(response, 400, parsed.reason)
     const done = await classes.open(parsed.value.title, network)
     if (!done.ok) return refuse(response, done.status, done.reason)
@@ -108,37 +108,37 @@ export function app({ classes, store, dist, basePath, host, wallMs, trust, forwa
 
   web.get('/api/classes/:code', async (request, response) => {
     const network = networkOf(request.ip)
-    const code = readCode(request.params.code)
+    const code = parseClassCode(request.params.code)
     if (failures.isOver(network, performance.now()) && (code === null || !knownNetworks.has(code, network)))
-      return refuse(response, REFUSED.tooMany, TOO_MANY)
+      return refuse(response, JOIN_ERROR_CODES.tooMany, TOO_MANY)
     const glance = code === null ? null : await classes.glance(code)
     response.setHeader('Cache-Control', 'no-store')
     if (glance !== null) return void response.json(glance)
     failures.note(network, performance.now())
-    refuse(response, REFUSED.noClass, NO_CLASS)
+    refuse(response, JOIN_ERROR_CODES.noClass, NO_CLASS)
   })
 
   // The projector view and joins need the class in memory.
   web.use(['/api/wall/:code', '/matchmake/:method/:code'], async (request, response, next) => {
-    const code = readCode(String(request.params['code']))
+    const code = parseClassCode(String(request.params['code']))
     const refusal = code === null ? null : await classes.wake(code, networkOf(request.ip))
     if (refusal === null) next()
-    else refuse(response, REFUSED.unavailable, refusal)
+    else refuse(response, JOIN_ERROR_CODES.unavailable, refusal)
   })
 
   web.get('/api/wall/:code', async (request, response) => {
     const network = networkOf(request.ip)
-    const code = readCode(request.params.code)
+    const code = parseClassCode(request.params.code)
     const session = code === null ? null : classes.find(code)
     const key = onlyKeyShown(request.headers)
     response.setHeader('Cache-Control', 'no-store')
     // A valid key is accepted even if the network has exceeded its limit of failed attempts.
     if (session !== null && isProjectorKey(session, key))
       return void response.json(buildProjectorView(session, await handedInOf(session)))
-    if (failures.isOver(network, performance.now())) return refuse(response, REFUSED.tooMany, TOO_MANY)
+    if (failures.isOver(network, performance.now())) return refuse(response, JOIN_ERROR_CODES.tooMany, TOO_MANY)
     failures.note(network, performance.now())
-    if (session === null) return refuse(response, REFUSED.noClass, NO_CLASS)
-    refuse(response, REFUSED.badSecret, "This is not the key of this class's wall.")
+    if (session === null) return refuse(response, JOIN_ERROR_CODES.noClass, NO_CLASS)
+    refuse(response, JOIN_ERROR_CODES.badSecret, "This is not the key of this class's wall.")
   })
 
   const ports = { classes, store, reader: new RecordingReader(store), failures, json, wallMs }
@@ -151,16 +151,16 @@ export function app({ classes, store, dist, basePath, host, wallMs, trust, forwa
 
   // The `/preflight` page tests joining as a student does. Its reservation is stateless, so any server can accept the
   // WebSocket connection that follows.
-  web.post(`/matchmake/joinById/${TRIAL_PLACE.roomId}`, json, (request, response) => {
+  web.post(`/matchmake/joinById/${PREFLIGHT_RESERVATION.roomId}`, json, (request, response) => {
     const options = parseJoin(request.body)
-    if (options.ok) response.setHeader('Cache-Control', 'no-store').json(TRIAL_PLACE)
-    else refuse(response, REFUSED.malformed, options.reason)
+    if (options.ok) response.setHeader('Cache-Control', 'no-store').json(PREFLIGHT_RESERVATION)
+    else refuse(response, JOIN_ERROR_CODES.malformed, options.reason)
   })
 
   // Admission is checked here, before Colyseus reserves a place, so that joins share the limit on failed attempts.
   web.post('/matchmake/:method/:code', json, async (request, response) => {
     const network = networkOf(request.ip)
-    const code = readCode(request.params.code)
+    const code = parseClassCode(request.params.code)
     const options = parseJoin(request.body)
     const session = code === null ? null : classes.find(code)
     const admission = session === null || !options.ok ? null : session.admits(options.value)
@@ -170,17 +170,22 @@ export function app({ classes, store, dist, basePath, host, wallMs, trust, forwa
     const proven =
       admission?.ok === true &&
       (admission.who.role !== 'newcomer' || (code !== null && knownNetworks.has(code, network)))
-    if (!proven && failures.isOver(network, performance.now())) return refuse(response, REFUSED.tooMany, TOO_MANY)
+    if (!proven && failures.isOver(network, performance.now()))
+      return refuse(response, JOIN_ERROR_CODES.tooMany, TOO_MANY)
     const wrong = (status: number, reason: string): void => {
-      const guessed: readonly number[] = [REFUSED.noClass, REFUSED.badSecret, REFUSED.badToken]
+      const guessed: readonly number[] = [
+        JOIN_ERROR_CODES.noClass,
+        JOIN_ERROR_CODES.badSecret,
+        JOIN_ERROR_CODES.badToken,
+      ]
       if (guessed.includes(status)) failures.note(network, performance.now())
       refuse(response, status, reason)
     }
-    if (request.params.method !== 'joinById') return wrong(REFUSED.malformed, 'A class is joined by its code.')
-    if (!options.ok) return wrong(REFUSED.malformed, options.reason)
+    if (request.params.method !== 'joinById') return wrong(JOIN_ERROR_CODES.malformed, 'A class is joined by its code.')
+    if (!options.ok) return wrong(JOIN_ERROR_CODES.malformed, options.reason)
     if (code === null || session === null || admission === null) {
       const ended = code !== null && (await classes.glance(code)) !== null
-      return ended ? wrong(REFUSED.ended, 'This class has ended.') : wrong(REFUSED.noClass, NO_CLASS)
+      return ended ? wrong(JOIN_ERROR_CODES.ended, 'This class has ended.') : wrong(JOIN_ERROR_CODES.noClass, NO_CLASS)
     }
     if (!admission.ok) return wrong(admission.code, admission.reason)
     knownNetworks.note(code, network)
@@ -210,7 +215,7 @@ export function app({ classes, store, dist, basePath, host, wallMs, trust, forwa
 }
 
 function statusOf(error: unknown): number {
-  if (error instanceof StoreError) return REFUSED.unavailable
+  if (error instanceof StoreError) return JOIN_ERROR_CODES.unavailable
   const status = typeof error === 'object' && error !== null && 'status' in error ? error.status : 500
   return typeof status === 'number' && status >= 400 && status < 600 ? status : 500
 }

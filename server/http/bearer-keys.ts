@@ -1,10 +1,10 @@
 import type { IncomingHttpHeaders } from 'node:http'
 import { KEYS_HEADER } from '#shared/wire/headers.ts'
-import { KEYS_SHOWN_MAX } from '#shared/wire/share.ts'
+import { KEYS_PER_REQUEST_MAX } from '#shared/wire/share.ts'
 import { rankOf, studentOf } from '../class/attendance/admission.ts'
 import { recordOf } from '../class/record-store.ts'
 import type { ClassRow } from '../store/types.ts'
-import { readCode } from '#shared/classroom/class-code.ts'
+import { parseClassCode } from '#shared/classroom/class-code.ts'
 
 /**
  * The identity that a request's keys prove. `rank` distinguishes the primary instructor's key from the co-instructor's.
@@ -40,11 +40,11 @@ export function keysShown(headers: IncomingHttpHeaders): readonly ShownKey[] | n
   const list = bearerOf(headers)
   if (list === undefined) return []
   const keys = list.split(',').map(key => key.trim())
-  if (keys.length > KEYS_SHOWN_MAX || keys.some(key => key === '' || key.length > KEY_LENGTH_MAX)) return null
+  if (keys.length > KEYS_PER_REQUEST_MAX || keys.some(key => key === '' || key.length > KEY_LENGTH_MAX)) return null
   // A seat token also contains a dot, but the id before it is longer than a class code.
   return keys.map(key => {
     const point = key.indexOf('.')
-    const code = point < 0 ? null : readCode(key.slice(0, point))
+    const code = point < 0 ? null : parseClassCode(key.slice(0, point))
     return code === null ? { code, key } : { code, key: key.slice(point + 1) }
   })
 }

@@ -8,7 +8,7 @@ import type { RecordingPorts } from './recording-access.ts'
 import { recordOf } from '../class/record-store.ts'
 import type { Asker } from './bearer-keys.ts'
 import type { NewRecording } from '../store/types.ts'
-import { readCode } from '#shared/classroom/class-code.ts'
+import { parseClassCode } from '#shared/classroom/class-code.ts'
 
 /** Registers the routes that list the finished rounds of an open or closed class, for its instructors and students. */
 export function roundRoutes(web: Express, ports: RecordingPorts): void {
@@ -26,7 +26,7 @@ export function roundRoutes(web: Express, ports: RecordingPorts): void {
   ): void => {
     web.get(`/api/classes/:code/${what}`, async (request, response) => {
       response.setHeader('Cache-Control', 'no-store')
-      const code = readCode(request.params.code)
+      const code = parseClassCode(request.params.code)
       const row = code === null ? null : await store.readClass(code)
       const asker: Asker | null = row === null ? { role: 'anyone' } : askerOf(ports, row, request, response)
       if (asker === null) return

@@ -6,7 +6,7 @@ import type { IncomingMessage } from 'node:http'
 import type { Duplex } from 'node:stream'
 import type { Express } from 'express'
 import { createProxyServer } from 'httpxy'
-import { REFUSED } from '#shared/wire/messages.ts'
+import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import { COMING_BACK } from '../ownership/classes.ts'
 import type { Classes } from '../ownership/classes.ts'
 import { logger } from '../infra/journal.ts'
@@ -14,7 +14,7 @@ import { askerAddress } from '../infra/proxies.ts'
 import type { Trust } from '../infra/proxies.ts'
 import { refuse } from './errors.ts'
 import type { Store } from '../store/types.ts'
-import { readCode } from '#shared/classroom/class-code.ts'
+import { parseClassCode } from '#shared/classroom/class-code.ts'
 
 /** Header that marks a forwarded request. It prevents forwarding loops when a class changes owner in the meantime. */
 const PASSED_ON = 'x-netsplit-passed-on'
@@ -77,12 +77,12 @@ export function forwarder(classes: Classes, store: Store, trust: Trust): Forward
   return {
     routes(web) {
       web.use(ABOUT_A_CLASS, async (request, response, next) => {
-        const code = readCode(String(request.params['code']))
+        const code = parseClassCode(String(request.params['code']))
         const target = code === null ? undefined : await wayTo(code, request)
         if (target === undefined) return next()
         const moving = (): void => {
           if (response.headersSent) response.destroy()
-          else refuse(response, REFUSED.unavailable, COMING_BACK)
+          else refuse(response, JOIN_ERROR_CODES.unavailable, COMING_BACK)
         }
         if (target === null) return moving()
         request.url = request.originalUrl

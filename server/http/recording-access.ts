@@ -1,6 +1,6 @@
 import type { json, Request, Response } from 'express'
-import { KEYS_SHOWN_MAX } from '#shared/wire/share.ts'
-import { REFUSED } from '#shared/wire/messages.ts'
+import { KEYS_PER_REQUEST_MAX } from '#shared/wire/share.ts'
+import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import type { Classes } from '../ownership/classes.ts'
 import { networkOf } from '../infra/networks.ts'
@@ -78,12 +78,12 @@ export function askerOf(
   response: Response,
 ): Asker | null {
   const keys = keysShown(request.headers)
-  if (keys === null) return no(response, 400, `Show at most ${KEYS_SHOWN_MAX} keys, with commas between them.`)
+  if (keys === null) return no(response, 400, `Show at most ${KEYS_PER_REQUEST_MAX} keys, with commas between them.`)
   const { asker, wrong } = whoShows(row, keys)
   const network = networkOf(request.ip)
   const nowMs = performance.now()
   if (asker.role === 'anyone' && wrong > 0 && failures.isOver(network, nowMs))
-    return no(response, REFUSED.tooMany, TOO_MANY)
+    return no(response, JOIN_ERROR_CODES.tooMany, TOO_MANY)
   for (let n = 0; n < wrong; n++) failures.note(network, nowMs)
   return asker
 }
@@ -101,10 +101,10 @@ export function turnAway(
 ): null {
   const network = networkOf(request.ip)
   const nowMs = performance.now()
-  if (failures.isOver(network, nowMs)) return no(response, REFUSED.tooMany, TOO_MANY)
-  if (row !== null) return no(response, REFUSED.badSecret, why)
+  if (failures.isOver(network, nowMs)) return no(response, JOIN_ERROR_CODES.tooMany, TOO_MANY)
+  if (row !== null) return no(response, JOIN_ERROR_CODES.badSecret, why)
   failures.note(network, nowMs)
-  return no(response, REFUSED.noClass, 'This code has no class.')
+  return no(response, JOIN_ERROR_CODES.noClass, 'This code has no class.')
 }
 
 function no(response: Response, status: number, error: string): null {

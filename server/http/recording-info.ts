@@ -1,7 +1,7 @@
 import type { Header } from '#shared/recording/format.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import { seatingOf } from '#shared/classroom/seatings.ts'
-import type { RecordingAbout } from '#shared/wire/about.ts'
+import type { RecordingInfo } from '#shared/wire/about.ts'
 import type { Asker } from './bearer-keys.ts'
 import type { NewRecording, Share } from '../store/types.ts'
 
@@ -24,7 +24,7 @@ const headerOf = ({ header }: NewRecording): Header => header as Header
  * Returns the metadata of a recording that the requester may see. An instructor sees all names, and a student only
  * their own. As in the debrief, only an instructor learns the ids of the other clusters' recordings.
  */
-export function aboutFor({ stored, record, round }: Known, asker: Asker): RecordingAbout {
+export function aboutFor({ stored, record, round }: Known, asker: Asker): RecordingInfo {
   const own = headerOf(stored)
   const shown = asker.role === 'instructor' ? round : round.filter(one => one.recordingId === stored.recordingId)
   return {
@@ -37,7 +37,7 @@ export function aboutFor({ stored, record, round }: Known, asker: Asker): Record
     })),
     seats: seatsOf(stored, record).map(({ node, student, name }) => {
       const isOwn = asker.role === 'student' && asker.id === student
-      return { node, name: asker.role === 'instructor' || isOwn ? name : null, own: isOwn }
+      return { node, name: asker.role === 'instructor' || isOwn ? name : null, isOwn: isOwn }
     }),
   }
 }
@@ -46,11 +46,11 @@ export function aboutFor({ stored, record, round }: Known, asker: Asker): Record
  * Returns the metadata for a share link, which is the same for every requester. It omits the class code and replaces
  * the recording's id with the link's.
  */
-export function aboutThrough(share: Share, stored: Played, record: ClassRecord | null): RecordingAbout {
+export function aboutThrough(share: Share, stored: Played, record: ClassRecord | null): RecordingInfo {
   return {
     viewer: share.names ? 'link with names' : 'anyone',
     clusters: [{ id: share.shareId, name: headerOf(stored).cluster, sameSeed: true }],
-    seats: seatsOf(stored, record).map(({ node, name }) => ({ node, name: share.names ? name : null, own: false })),
+    seats: seatsOf(stored, record).map(({ node, name }) => ({ node, name: share.names ? name : null, isOwn: false })),
   }
 }
 

@@ -1,6 +1,6 @@
 import type { Express, Request, Response } from 'express'
 import { parseRetention } from '#shared/wire/parse.ts'
-import type { ClassRetention, RetentionOption, ServerKeeps } from '#shared/wire/keeping.ts'
+import type { ClassRetention, RetentionOption, RetentionPolicy } from '#shared/wire/keeping.ts'
 import { SHARE_DAYS_MAX } from '#shared/wire/share.ts'
 import { logger } from '../infra/journal.ts'
 import { eraseClass, eraseNames } from '../ownership/erase.ts'
@@ -19,7 +19,7 @@ import { recordOf } from '../class/record-store.ts'
 import { WITHOUT_END_MS } from '../store/limits.ts'
 import { StoreError } from '../store/types.ts'
 import type { ClassRow } from '../store/types.ts'
-import { readCode } from '#shared/classroom/class-code.ts'
+import { parseClassCode } from '#shared/classroom/class-code.ts'
 
 /**
  * Registers the routes that set the retention of an open or closed class, delete it and restore it. Except for
@@ -29,7 +29,7 @@ export function retentionRoutes(web: Express, ports: RecordingPorts): void {
   const { classes, store, json, wallMs } = ports
 
   web.get('/api/privacy', (_request, response) => {
-    const keeps: ServerKeeps = {
+    const keeps: RetentionPolicy = {
       retentionDays: classes.retentionDays,
       workRetentionDays: workRetentionDays(classes.retentionDays),
     }
@@ -107,11 +107,11 @@ export function retentionRoutes(web: Express, ports: RecordingPorts): void {
     const defaultExpiryMs = (retention?.usedAtMs ?? wallMs()) + retentionDays * DAY_MS
     response.json({
       retentionDays,
-      named: recordOf(row) !== null,
+      hasRecord: recordOf(row) !== null,
       open: row.open,
       retention: isDefault ? 'usual' : untilMs === WITHOUT_END_MS ? 'always' : 'year',
-      backUntilMs: typeof retention?.binnedAtMs === 'number' ? retention.binnedAtMs + BIN_MS : null,
-      doubt: classes.clock.doubt,
+      restorableUntilMs: typeof retention?.binnedAtMs === 'number' ? retention.binnedAtMs + BIN_MS : null,
+      clockAnomaly: classes.clock.doubt,
       deletedAtMs: untilMs === WITHOUT_END_MS ? null : Math.max(defaultExpiryMs, untilMs ?? 0),
     } satisfies ClassRetention)
   }
@@ -129,7 +129,7 @@ async function requirePrimaryInstructor(
 ): Promise<ClassRow | null> {
   const { store } = ports
   response.setHeader('Cache-Control', 'no-store')
-  const code = readCode(request.params.code)
+  const code = parseClassCode(request.params.code)
   const found = code === null ? null : await store.readClass(code)
   const row = found === null && code !== null && which === 'binned too' ? await store.readBinned(code) : found
   const asker = row === null ? null : askerOf(ports, row, request, response)

@@ -1,6 +1,6 @@
 import type { Express, Request, Response } from 'express'
 import { parseShare } from '#shared/wire/parse.ts'
-import { REFUSED } from '#shared/wire/messages.ts'
+import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import { SHARES_MAX } from '#shared/wire/share.ts'
 import type { RecordingShare } from '#shared/wire/share.ts'
 import { newSecret } from '../infra/secrets.ts'
@@ -74,6 +74,6 @@ async function instructorsOwn(
   const asker = askerOf(ports, row, request, response)
   if (asker === null) return null
   if (asker.role === 'instructor') return found.stored
-  refuse(response, REFUSED.badSecret, 'Only an instructor of the class can do this.')
+  refuse(response, JOIN_ERROR_CODES.badSecret, 'Only an instructor of the class can do this.')
   return null
 }

@@ -1,6 +1,6 @@
 import { NODE_IDS } from '#shared/sim/model/types.ts'
 import type { ProjectorView } from '#shared/wire/messages.ts'
-import { itemKey, occasionOf } from '#shared/wire/work.ts'
+import { itemKey, formatOccasion } from '#shared/wire/work.ts'
 import { StoreError } from '../store/types.ts'
 import type { ClassSession } from '../class/class-session.ts'
 import { fits } from '../infra/secrets.ts'
@@ -16,7 +16,7 @@ export function isProjectorKey(session: ClassSession, key: string): boolean {
 /** Counts the students who have submitted the displayed worksheet. Null if none is displayed or the store fails. */
 export async function handedInOf({ id, store, record: { shown, round } }: ClassSession): Promise<number | null> {
   if (shown?.slide.kind !== 'sheet') return null
-  const item = itemKey({ kind: 'sheet', name: shown.slide.sheet, occasion: occasionOf({ round }) })
+  const item = itemKey({ kind: 'sheet', name: shown.slide.sheet, occasion: formatOccasion({ round }) })
   try {
     return (await store.listWork(id, null)).filter(head => head.item === item && head.handedIn > 0).length
   } catch (error) {
@@ -48,17 +48,17 @@ export function buildProjectorView(session: ClassSession, handedIn: number | nul
     ...(position === undefined ? {} : { position }),
     level,
     paused,
-    readback: scores.areKnown ? '' : readback,
+    loadState: scores.areKnown ? '' : readback,
     speed,
     elapsedMs,
     durationMs,
-    here: here.size,
+    connectedCount: here.size,
     live: record.scoresLive === true,
     clusters: lobbyClusters(session).map(({ name, seats }, cluster) => ({
       name,
       seats: seats.map((who, seat) => ({
         node: NODE_IDS[seat] ?? '',
-        here: who !== null && here.has(who),
+        connected: who !== null && here.has(who),
         bot:
           phase === 'round' && round !== null
             ? round.playedBy(cluster, seat) === 'bot'
@@ -68,9 +68,13 @@ export function buildProjectorView(session: ClassSession, handedIn: number | nul
       ...scores.projectorView(cluster),
     })),
     question: session.questions.seenBy({ role: 'wall' }),
-    shown:
+    activeSlide:
       record.shown === undefined
         ? null
-        : { ...record.shown, forMs: session.recordStore.wallMs() - record.shown.sinceMs, handedIn },
+        : {
+            ...record.shown,
+            elapsedMs: session.recordStore.wallMs() - record.shown.sinceMs,
+            submissionCount: handedIn,
+          },
   }
 }

@@ -25,10 +25,10 @@ export function newSecret(): string {
  * Derives the keys for the co-instructor and the projector view from the instructor's secret. Neither key reveals the
  * secret or the other key.
  */
-export function keysOf(secret: string): { co: string; projector: string } {
+export function keysOf(secret: string): { coInstructor: string; projector: string } {
   const derived = (use: string): string =>
     createHmac('sha256', secret).update(use).digest('base64url').slice(0, KEY_LENGTH)
-  return { co: derived('netsplit co-instructor'), projector: derived('netsplit wall') }
+  return { coInstructor: derived('netsplit co-instructor'), projector: derived('netsplit wall') }
 }
 
 /**

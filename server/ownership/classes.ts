@@ -2,7 +2,7 @@ import { matchMaker } from '@colyseus/core'
 import { hasHomework, newClass } from '#shared/classroom/class-record.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import { TITLE_LENGTH_MAX } from '#shared/classroom/limits.ts'
-import type { ClassGlance, OpenedClass } from '#shared/wire/messages.ts'
+import type { ClassSummary, CreatedClass } from '#shared/wire/messages.ts'
 import { cleanTitle } from '#shared/classroom/names.ts'
 import { ClassSession } from '../class/class-session.ts'
 import { diskLimits } from '../class/resources/disk-quota.ts'
@@ -44,7 +44,7 @@ interface Open {
   requestedAtMs: number
 }
 
-export type Opened = { ok: true; opened: OpenedClass } | { ok: false; status: number; reason: string }
+export type Opened = { ok: true; opened: CreatedClass } | { ok: false; status: number; reason: string }
 
 /**
  * The registry of the classes that this server owns, by class code. It creates and restores classes, evicts them from
@@ -292,7 +292,7 @@ export class Classes {
     if (!this.#makeRoom(network)) return { ok: false, status: 503, reason: FULL }
     const secret = newSecret()
     const instructorSecretHash = hashOf(secret)
-    const { co, projector } = keysOf(secret)
+    const { coInstructor: co, projector } = keysOf(secret)
     const record = newClass(title.name, { coHash: hashOf(co), wallHash: hashOf(projector) })
     for (let draw = 0; draw < DRAWS_MAX; draw++) {
       const code = newCode()
@@ -329,16 +329,16 @@ export class Classes {
   }
 
   /** Returns the summary of an open or closed class for the join page, or null if the code is unknown. */
-  async glance(code: string): Promise<ClassGlance | null> {
+  async glance(code: string): Promise<ClassSummary | null> {
     const session = this.find(code)
     const isDormant = this.isDormant(code)
     const row = session === null ? await this.#store.readClass(code) : null
     const record = session?.record ?? (isDormant && row?.open === true ? recordOf(row) : null)
     if (record !== null) {
       const seats = record.clusters.reduce((sum, { seats: one }) => sum + one.length, 0)
-      return { code, title: record.title, here: session?.here.size ?? 0, seats, phase: record.phase }
+      return { code, title: record.title, connectedCount: session?.here.size ?? 0, seats, phase: record.phase }
     }
-    return row === null || row.open ? null : { code, title: '', here: 0, seats: 0, phase: 'closed' }
+    return row === null || row.open ? null : { code, title: '', connectedCount: 0, seats: 0, phase: 'closed' }
   }
 
   dispose(): void {

@@ -60,14 +60,14 @@ export function seen(before: SeenDates | null, nowMs: number): SeenDates {
 
 /** A distrusted clock reading, and the time when a server last ran, in Unix ms. */
 export interface Doubt {
-  readonly saysMs: number
-  readonly ranMs: number
+  readonly clockMs: number
+  readonly lastRunMs: number
 }
 
 const dayOf = (ms: number): string => new Date(ms).toISOString().slice(0, 10)
 
 /** Formats the warning for the operator. */
-export const sentenceOf = ({ saysMs, ranMs }: Doubt): string =>
+export const sentenceOf = ({ clockMs: saysMs, lastRunMs: ranMs }: Doubt): string =>
   `The clock of this machine says ${dayOf(saysMs)}, but Netsplit last ran on ${dayOf(ranMs)}: nothing is deleted by date until the clock is right, or has said so on ${BELIEVED_DAYS} days.`
 
 /** The wall clock for the retention of classes and share links, with a check of whether its date can be trusted. */
@@ -96,7 +96,7 @@ export class WallClock {
   get doubt(): Doubt | null {
     const saysMs = this.#wallMs()
     const now = this.#seen === null ? null : seen(this.#seen, saysMs)
-    return now === null || now.doubtedDays === 0 ? null : { saysMs, ranMs: now.ranMs }
+    return now === null || now.doubtedDays === 0 ? null : { clockMs: saysMs, lastRunMs: now.ranMs }
   }
 
   /**
@@ -106,7 +106,7 @@ export class WallClock {
    */
   nowMs(): number {
     const { doubt } = this
-    return doubt === null ? this.#wallMs() : Math.max(doubt.saysMs, doubt.ranMs)
+    return doubt === null ? this.#wallMs() : Math.max(doubt.clockMs, doubt.lastRunMs)
   }
 
   /** The confirmed date: the last run on an earlier day, which a single wrong reading cannot move forward. */

@@ -4,7 +4,7 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Badge } from '#shared/sim/model/shown/screen.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { visibleTo } from '#shared/seat/visibility.ts'
-import type { InstructorCluster, PlanBegun, ToClient } from '#shared/wire/messages.ts'
+import type { InstructorCluster, ActivePlan, ToClient } from '#shared/wire/messages.ts'
 import type { Cluster } from './cluster/cluster.ts'
 import type { Page } from './page.ts'
 
@@ -29,7 +29,7 @@ interface Subscription {
   again: NodeJS.Timeout | null
   readonly packers: readonly FactPacker[]
   next: number[]
-  plans: (readonly PlanBegun[])[]
+  plans: (readonly ActivePlan[])[]
   marks: (readonly SimMs[])[]
 }
 const packed = (facts: readonly Fact[], packer: FactPacker): PackedFact[] =>
@@ -96,12 +96,12 @@ export class InstructorFeed {
       nodes: [...cluster.header.nodes],
       seed: cluster.header.seed,
       clockOffsetsMs: [...cluster.header.settings.clockOffsetsMs],
-      chosen: cluster.header.settings.chosen ?? {},
+      clusterParams: cluster.header.settings.chosen ?? {},
       nowMs: cluster.shownMs(wallMs),
       facts,
       badges: cluster.header.nodes.map((_, seat) => badgeOf(cluster, seat)),
       plans: cluster.plans,
-      marks: cluster.marks,
+      bookmarks: cluster.marks,
     }
   }
 

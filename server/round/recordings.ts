@@ -2,10 +2,10 @@
 
 import { promisify } from 'node:util'
 import { gzip } from 'node:zlib'
-import type { Playing } from '#shared/classroom/class-record.ts'
-import { packedAll } from '#shared/recording/compact-facts.ts'
+import type { RoundRecord } from '#shared/classroom/class-record.ts'
+import { packFacts } from '#shared/recording/compact-facts.ts'
 import type { Header } from '#shared/recording/format.ts'
-import { headerOf, settingsFor } from '#shared/recording/header.ts'
+import { createHeader, createSettings } from '#shared/recording/header.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import { logger } from '../infra/journal.ts'
@@ -23,16 +23,16 @@ export interface OwnedClass {
 }
 
 /** Returns the header of each cluster's recording. The headers depend only on the class record. */
-export function headersOf(playing: Playing): Header[] {
+export function headersOf(playing: RoundRecord): Header[] {
   const { scenario: id, level, clusterSize, chosen, position } = playing.setUp
   const mission = scenarios[id]
   assert(mission !== undefined, `there is no mission ${id}`)
   return playing.clusters.map(({ seed, name, playedBy, turn }) =>
-    headerOf(
+    createHeader(
       mission,
       seed,
       {
-        ...settingsFor(mission, seed, clusterSize, playing.durationMs, level, playedBy, {}, chosen),
+        ...createSettings(mission, seed, clusterSize, playing.durationMs, level, playedBy, {}, chosen),
         ...(turn === undefined ? {} : { turn }),
         ...(position === undefined ? {} : { position }),
       },
@@ -46,12 +46,15 @@ export function headersOf(playing: Playing): Header[] {
  * Creates those recording rows of a round that do not exist yet. Store errors are only logged: the round writes to the
  * class's log and does not need the rows, and missing ones are created when it ends or the server restarts.
  */
-export async function createRecordings({ id, store, ownerEpoch }: OwnedClass, playing: Playing | null): Promise<void> {
+export async function createRecordings(
+  { id, store, ownerEpoch }: OwnedClass,
+  playing: RoundRecord | null,
+): Promise<void> {
   if (playing === null) return
   try {
     const there = new Set((await store.listRecordings(id)).map(one => one.recordingId))
     for (const [cluster, header] of headersOf(playing).entries()) {
-      const { recordingId } = playing.clusters[cluster] as Playing['clusters'][number]
+      const { recordingId } = playing.clusters[cluster] as RoundRecord['clusters'][number]
       if (there.has(recordingId)) continue
       await store.createRecording({ recordingId, classId: id, round: playing.round, cluster, header }, ownerEpoch)
     }
@@ -66,12 +69,16 @@ export async function createRecordings({ id, store, ownerEpoch }: OwnedClass, pl
  * as it happened. The format is the gzipped JSON array that is sent to browsers. Store errors are only logged, because
  * the facts can be derived from the recording.
  */
-export async function cacheFacts(store: Store, playing: Playing | null, clusters: readonly Cluster[]): Promise<void> {
+export async function cacheFacts(
+  store: Store,
+  playing: RoundRecord | null,
+  clusters: readonly Cluster[],
+): Promise<void> {
   for (const [index, cluster] of clusters.entries()) {
     const recordingId = playing?.clusters[index]?.recordingId
     if (recordingId === undefined) continue
     try {
-      await store.saveFacts(recordingId, await pack(JSON.stringify(packedAll(cluster.facts))))
+      await store.saveFacts(recordingId, await pack(JSON.stringify(packFacts(cluster.facts))))
     } catch (error) {
       if (!(error instanceof StoreError)) throw error
       logger.warn({ err: error }, 'The facts of a round were not kept.')

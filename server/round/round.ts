@@ -1,6 +1,6 @@
 import type { PlayedBy, SeatReason, SimMs } from '#shared/sim/model/types.ts'
 import { assert } from '#shared/sim/model/assert.ts'
-import { actionOf } from '#shared/seat/action.ts'
+import { parseAction } from '#shared/seat/action.ts'
 import type { SentAction } from '#shared/seat/action.ts'
 import { NotStored } from './class-log.ts'
 import type { ClassLog } from './class-log.ts'
@@ -19,7 +19,7 @@ import type { RoundState } from './round-state.ts'
 import { SeatPages } from './seat-pages.ts'
 import { onTick } from './shared-tick.ts'
 import { Watermarks } from './watermarks.ts'
-import type { Refused } from '#shared/wire/refused.ts'
+import type { Rejection } from '#shared/wire/refused.ts'
 
 /** Interval between time updates to the instructor view. */
 const TIME_UPDATE_INTERVAL_MS = 500
@@ -178,12 +178,12 @@ export class Round {
     seat: number,
     action: SentAction,
     requestId: IdempotencyKey,
-  ): Promise<string | Refused | null> {
+  ): Promise<string | Rejection | null> {
     const one = this.clusters[cluster]
     if (one === undefined || one.ended) return 'The round is over.'
     if (one.isFullFor(seat))
       return 'The replay is nearly full, and you have made very many moves. Wait a while: the round goes on.'
-    const read = actionOf(one, seat, action)
+    const read = parseAction(one, seat, action)
     if (!read.ok) return read.refusal
     await this.enter([one], atMs => ({ kind: 'act', atMs, seat, action: read.action }), requestId)
     return null
@@ -252,7 +252,7 @@ export class Round {
   async changeSpeed(speed: number, requestId: IdempotencyKey): Promise<void> {
     await this.enter(this.clusters, atMs => ({ kind: 'speed', atMs, speed }), requestId)
     this.#speed = speed
-    for (const cluster of this.clusters) cluster.pace.change(speed, this.#ports.now())
+    for (const cluster of this.clusters) cluster.pace.setSpeed(speed, this.#ports.now())
     this.#watch()
   }
 

@@ -25,18 +25,18 @@ export class SeatPages {
   }
 
   take(fact: Fact, cluster: Cluster): void {
-    for (const view of this.open(cluster)) view.take(fact)
+    for (const view of this.open(cluster)) view.observe(fact)
   }
 
   /** Sends the pending updates of a cluster's nodes to their students. */
   flush(cluster: number): void {
     for (const [seat, view] of (this.#views[cluster] ?? []).entries())
-      if (view.hasNews) view.flush(this.#pageAt(cluster, seat))
+      if (view.hasUpdates) view.flush(this.#pageAt(cluster, seat))
   }
 
   /** Notifies the students of a cluster that time has jumped. */
   leapt(cluster: number): void {
-    for (const [seat, view] of (this.#views[cluster] ?? []).entries()) view.leapt(this.#pageAt(cluster, seat))
+    for (const [seat, view] of (this.#views[cluster] ?? []).entries()) view.resyncClock(this.#pageAt(cluster, seat))
   }
 
   /** Sends a page the full state of its node. */
@@ -46,7 +46,7 @@ export class SeatPages {
 
   /** Resets a seat's view after its student has disconnected or moved to another seat. */
   leave(cluster: number, seat: number): void {
-    this.#views[cluster]?.[seat]?.forget()
+    this.#views[cluster]?.[seat]?.disconnect()
   }
 
   /** Returns the snapshot that a student who took this seat now would receive, or null if there is no such seat. */

@@ -2,10 +2,10 @@ import { ClientState, Protocol, Room, ServerError } from '@colyseus/core'
 import type { Client } from '@colyseus/core'
 import type { WebSocket as Socket } from 'ws'
 import { seatOf } from '#shared/classroom/seats.ts'
-import { CLOSED, REFUSED } from '#shared/wire/messages.ts'
+import { CLOSE_CODES, JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import type { ToClient } from '#shared/wire/messages.ts'
 import { Lobby } from '#shared/wire/lobby.ts'
-import { parseJoin, parseMessage, seqOf } from '#shared/wire/parse.ts'
+import { parseJoin, parseMessage, extractSeq } from '#shared/wire/parse.ts'
 import type { ClassSession } from '../class/class-session.ts'
 import { noteCut } from './disconnects.ts'
 import type { CutFor } from './disconnects.ts'
@@ -65,7 +65,12 @@ export class ClassRoom extends Room<{ state: Lobby }> {
       if (isOurs && bytes[0] !== Protocol.ROOM_DATA) return read(client, bytes)
       const message = isOurs ? messageIn(bytes) : null
       if (message === null)
-        this.#cut(client, 'malformed', CLOSED.flood, 'Your page sent something that is no message. Reload it to go on.')
+        this.#cut(
+          client,
+          'malformed',
+          CLOSE_CODES.flood,
+          'Your page sent something that is no message. Reload it to go on.',
+        )
       else this.#guard('A message', () => this.#receive(client, message.type, message.body))
     }
   }
@@ -92,13 +97,13 @@ export class ClassRoom extends Room<{ state: Lobby }> {
   override async onJoin(client: Client, options: unknown): Promise<void> {
     const session = this.#session
     const join = parseJoin(options)
-    if (!join.ok) throw new ServerError(REFUSED.malformed, join.reason)
-    if (session === null) throw new ServerError(REFUSED.noClass, 'This code has no class.')
+    if (!join.ok) throw new ServerError(JOIN_ERROR_CODES.malformed, join.reason)
+    if (session === null) throw new ServerError(JOIN_ERROR_CODES.noClass, 'This code has no class.')
     const page = pageOf(
       client,
       UNREAD_BYTES_MAX[join.value.role],
       () => this.#cut(client, 'unread', CODE_COME_BACK, TOO_SLOW),
-      join.value.role === 'student' ? join.value.load : undefined,
+      join.value.role === 'student' ? join.value.pageLoadId : undefined,
     )
     try {
       writeLobby(this.state, session, true)
@@ -122,7 +127,7 @@ export class ClassRoom extends Room<{ state: Lobby }> {
     this.#session?.leave(joined.who, joined.page)
     // The replaced page echoed the close code, so it was still alive and the new page gets a warning. A laptop that
     // wakes from sleep replaces only its own dead connection, and gets none.
-    if (code === CLOSED.replaced) this.#session?.connections.notifyOfReplacement(joined.who)
+    if (code === CLOSE_CODES.replaced) this.#session?.connections.notifyOfReplacement(joined.who)
   }
 
   override async onDispose(): Promise<void> {
@@ -143,15 +148,15 @@ export class ClassRoom extends Room<{ state: Lobby }> {
       joined.excess++
       inputs.inc({ outcome: 'refused' })
       if (joined.excess > EXCESS_MAX)
-        this.#cut(client, 'flood', CLOSED.flood, 'Your page sent too many messages. Reload it to go on.')
-      else page.send('nack', { seq: seqOf(body), reason: 'Too many messages at once. Slow down.' })
+        this.#cut(client, 'flood', CLOSE_CODES.flood, 'Your page sent too many messages. Reload it to go on.')
+      else page.send('nack', { seq: extractSeq(body), reason: 'Too many messages at once. Slow down.' })
       return
     }
     const reason = forbidden(who, type)
     const message = reason === null ? parseMessage(type, body) : ({ ok: false, reason } as const)
     if (!message.ok) {
       inputs.inc({ outcome: 'refused' })
-      return page.send('nack', { seq: seqOf(body), reason: message.reason })
+      return page.send('nack', { seq: extractSeq(body), reason: message.reason })
     }
     session.receive(who, page, message.value).catch((error: unknown) => session.failures.mistake('A message', error))
   }

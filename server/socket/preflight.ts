@@ -2,7 +2,13 @@ import type { IncomingMessage } from 'node:http'
 import type { Duplex } from 'node:stream'
 import { WebSocketServer } from 'ws'
 import type { WebSocket } from 'ws'
-import { ANSWER_BYTES, CLOSED_BUSY, PREFLIGHT_MS_MAX, PREFLIGHT_PATH, QUESTION_BYTES } from '#shared/wire/preflight.ts'
+import {
+  PROBE_REPLY_BYTES,
+  CLOSE_CODE_BUSY,
+  PREFLIGHT_MS_MAX,
+  PREFLIGHT_PATH,
+  PROBE_REQUEST_BYTES,
+} from '#shared/wire/preflight.ts'
 import { networkOf } from '../infra/networks.ts'
 import { TokenBucket } from '../infra/rate-limits.ts'
 import { askerAddress } from '../infra/proxies.ts'
@@ -28,7 +34,7 @@ const QUESTIONS_PER_SECOND = 8
 export class PreflightLines {
   readonly #server = new WebSocketServer({
     noServer: true,
-    maxPayload: QUESTION_BYTES,
+    maxPayload: PROBE_REQUEST_BYTES,
     perMessageDeflate: false,
     clientTracking: true,
   })
@@ -52,7 +58,7 @@ export class PreflightLines {
     this.#server.handleUpgrade(request, socket, head, line => {
       line.on('error', () => line.terminate())
       if (isBusy) {
-        line.close(CLOSED_BUSY)
+        line.close(CLOSE_CODE_BUSY)
         setTimeout(() => line.terminate(), GOODBYE_MS).unref()
         return
       }
@@ -80,12 +86,12 @@ function answer(line: WebSocket): void {
   line.on('message', (question: Buffer) => {
     // Terminate on a malformed probe, on too many probes, or if the peer does not read the replies.
     if (
-      question.length !== QUESTION_BYTES ||
+      question.length !== PROBE_REQUEST_BYTES ||
       !questions.take(performance.now()) ||
-      line.bufferedAmount > QUESTIONS_AT_ONCE * ANSWER_BYTES
+      line.bufferedAmount > QUESTIONS_AT_ONCE * PROBE_REPLY_BYTES
     )
       return line.terminate()
-    const bytes = new Uint8Array(ANSWER_BYTES)
+    const bytes = new Uint8Array(PROBE_REPLY_BYTES)
     bytes.set(question)
     line.send(bytes)
   })

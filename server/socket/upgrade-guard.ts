@@ -5,7 +5,7 @@ import type { Server } from 'node:http'
 import { Protocol } from '@colyseus/core'
 import { unpack } from 'msgpackr/unpack-no-eval'
 import type { Forwarder } from '../http/forward-to-owner.ts'
-import { PREFLIGHT_PATH, TRIAL_PLACE } from '#shared/wire/preflight.ts'
+import { PREFLIGHT_PATH, PREFLIGHT_RESERVATION } from '#shared/wire/preflight.ts'
 import { isPlain } from './msgpack-guard.ts'
 import { PreflightLines } from './preflight.ts'
 import type { Trust } from '../infra/proxies.ts'
@@ -39,7 +39,8 @@ export function guardUpgrades(http: Server, elsewhere: Forwarder['line'] | null,
       socket.end(`HTTP/1.1 ${refusal}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`)
       return
     }
-    if (request.url === PREFLIGHT_PATH || code === TRIAL_PLACE.roomId) return preflight.take(request, socket, head)
+    if (request.url === PREFLIGHT_PATH || code === PREFLIGHT_RESERVATION.roomId)
+      return preflight.take(request, socket, head)
     if (code !== undefined && elsewhere?.(code, request, socket, head) === true) return
     for (const listener of listeners) listener.call(http, request, socket, head)
   })

@@ -1,14 +1,14 @@
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
-import { readWork } from '#shared/lesson/sheets/sheet-work.ts'
+import { parseSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import type { Json } from '#shared/sim/model/types.ts'
-import { readOccasion } from '#shared/wire/work.ts'
-import type { Item, ItemKind } from '#shared/wire/work.ts'
+import { parseOccasion } from '#shared/wire/work.ts'
+import type { WorkItem, ItemKind } from '#shared/wire/work.ts'
 import { checkRound } from './homework.ts'
 
 /** A submission to validate. Its size and depth have been checked, but not its content. */
 interface Offer {
   readonly record: ClassRecord
-  readonly item: Item
+  readonly item: WorkItem
   readonly content: Json
   /** Runs a long computation in time slices, so that it does not block the event loop. */
   readonly replay: <R>(steps: Iterator<unknown, R>) => Promise<R>
@@ -27,8 +27,8 @@ export type Check = (offer: Offer) => Checked | Promise<Checked>
  * Returns whether a worksheet's occasion, a round or homework, exists in the class. Every submitted item becomes a
  * column of the gradebook, so arbitrary occasions are refused.
  */
-function wasSet({ round, exercises = [] }: ClassRecord, { name, occasion }: Item): boolean {
-  const when = readOccasion(occasion)
+function wasSet({ round, exercises = [] }: ClassRecord, { name, occasion }: WorkItem): boolean {
+  const when = parseOccasion(occasion)
   if (when === null) return false
   return 'round' in when
     ? when.round <= round
@@ -40,7 +40,7 @@ function wasSet({ round, exercises = [] }: ClassRecord, { name, occasion }: Item
  * because readers recompute them.
  */
 function checkSheet({ record, item, content }: Offer): Checked {
-  const read = readWork(content)
+  const read = parseSheetWork(content)
   if (!read.ok) return { ok: false, reason: read.error }
   return read.work.sheet === item.name && wasSet(record, item)
     ? { ok: true, found: null }

@@ -1,7 +1,15 @@
 import type { Json } from '#shared/sim/model/types.ts'
-import { REFUSED } from '#shared/wire/messages.ts'
+import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import { CONTENT_BYTES_MAX, itemKey } from '#shared/wire/work.ts'
-import type { HandedPiece, Item, Marked, PutIn, WantedMark, Write, Written } from '#shared/wire/work.ts'
+import type {
+  SubmittedPiece,
+  WorkItem,
+  GradeResult,
+  WorkImport,
+  GradeRequest,
+  PieceWrite,
+  PieceWriteResult,
+} from '#shared/wire/work.ts'
 import { KeyedQueues } from '../infra/keyed-queues.ts'
 import type { Classes } from '../ownership/classes.ts'
 import type { Store } from '../store/types.ts'
@@ -28,7 +36,7 @@ import type { Visit } from './roll.ts'
 const WAITING_MAX = 8
 
 /** Serialises content for storage. Throws `WorkRefused` (413) if it exceeds the limit for its kind of item. */
-function textOf({ kind }: Item, content: Json): string {
+function textOf({ kind }: WorkItem, content: Json): string {
   const text = JSON.stringify(content)
   if (Buffer.byteLength(text) > CONTENT_BYTES_MAX[kind])
     throw new WorkRefused(413, `This is too long to be kept: at most ${CONTENT_BYTES_MAX[kind] / 1_000} KB are.`)
@@ -39,7 +47,7 @@ function textOf({ kind }: Item, content: Json): string {
  * Returns the instructor's view of a piece of work. Throws `WorkRefused` if nothing was submitted, without revealing
  * whether there is a draft.
  */
-export function handedPiece(piece: Piece): HandedPiece {
+export function handedPiece(piece: Piece): SubmittedPiece {
   const submission = forInstructor(piece.student, piece)
   if (submission === null) throw new WorkRefused(UNFIT, 'Nothing was handed in for this.')
   return submission
@@ -68,12 +76,12 @@ export class Desk {
     this.#quota = quota
   }
 
-  async read(code: string, student: string, item: Item): Promise<Piece> {
+  async read(code: string, student: string, item: WorkItem): Promise<Piece> {
     return pieceOf(student, item, await this.#store.readWork(code, student, itemKey(item)))
   }
 
   /** Stores a student's draft or submission. On a conflict, returns the newer stored version instead. */
-  async write(visit: Visit, student: string, item: Item, write: Write): Promise<Written> {
+  async write(visit: Visit, student: string, item: WorkItem, write: PieceWrite): Promise<PieceWriteResult> {
     const { code } = visit
     const { content } = write
     const text = textOf(item, content)
@@ -84,7 +92,7 @@ export class Desk {
       if (standing === 'behind') return { outcome: 'newer', piece: ownPiece(before) }
       if (standing === 'repeated') return { outcome: 'kept', piece: ownHead(before) }
       let piece = drafted(before, write, text)
-      if (write.handIn && text !== before.content) {
+      if (write.submit && text !== before.content) {
         const nowMs = this.#nowMs
         const found = await this.#check(visit, item, content)
         piece = handedIn(piece, text, { atMs: nowMs, by: 'student', found })
@@ -97,7 +105,7 @@ export class Desk {
   /**
    * Submits work on a student's behalf, for an instructor. A new name is enrolled only if the work passes its check.
    */
-  async putIn(visit: Visit, item: Item, { who, content }: PutIn): Promise<HandedPiece> {
+  async putIn(visit: Visit, item: WorkItem, { who, content }: WorkImport): Promise<SubmittedPiece> {
     const { code, record } = visit
     const text = textOf(item, content)
     const known = 'name' in who ? namesake(record, who.name) : record.students.find(({ id }) => id === who.student)
@@ -117,11 +125,11 @@ export class Desk {
     })
   }
 
-  mark(visit: Visit, student: string, item: Item, { of, level, line }: WantedMark): Promise<Marked> {
+  mark(visit: Visit, student: string, item: WorkItem, { of, level, line }: GradeRequest): Promise<GradeResult> {
     return this.#inTurn(visit.code, student, async () => {
       const before = await this.read(visit.code, student, item)
       const submission = handedPiece(before)
-      if (submission.handed.n !== of) return { outcome: 'changed', piece: submission }
+      if (submission.submission.n !== of) return { outcome: 'changed', piece: submission }
       const piece = marked(before, level === null ? null : { level, line, of, atMs: this.#nowMs })
       // Grades are exempt from the quota, so that a student who has used it up can still be graded.
       await this.#persist(visit, piece, 'free')
@@ -136,7 +144,7 @@ export class Desk {
   async #persist(visit: Visit, piece: Piece, room: 'counted' | 'free'): Promise<void> {
     const row = nextRow(piece)
     const refusal = room === 'free' ? null : await this.#quota.admit(visit.code, row, visit.network)
-    if (refusal !== null) throw new WorkRefused(REFUSED.full, refusal)
+    if (refusal !== null) throw new WorkRefused(JOIN_ERROR_CODES.full, refusal)
     await this.roll.whileListed(visit, piece.student, ownerEpoch =>
       this.#store.putWork(visit.code, ownerEpoch, row, this.#nowMs),
     )
@@ -147,7 +155,7 @@ export class Desk {
   }
 
   /** Runs the check for the item's kind and returns its summary. Throws `WorkRefused` if the check fails. */
-  async #check({ code, record, network }: Visit, item: Item, content: Json): Promise<Json> {
+  async #check({ code, record, network }: Visit, item: WorkItem, content: Json): Promise<Json> {
     const checked = await checks[item.kind]({
       record,
       item,

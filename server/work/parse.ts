@@ -2,16 +2,16 @@
 
 import { z } from 'zod'
 import { EXERCISE_MINUTES, EXERCISE_SHEETS_MAX } from '#shared/classroom/exercises.ts'
-import type { WantedExercise } from '#shared/classroom/exercises.ts'
+import type { ExerciseSpec } from '#shared/classroom/exercises.ts'
 import { STUDENTS_MAX } from '#shared/classroom/limits.ts'
 import { NAME_LENGTH_MAX } from '#shared/classroom/names.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import type { ExerciseChange } from '#shared/wire/homework.ts'
-import { line } from '#shared/wire/line.ts'
-import type { Parsed } from '#shared/wire/parse.ts'
-import { CONTENT_DEPTH_MAX, ITEM_WORD, LINE_LENGTH_MAX, MARK_LEVELS } from '#shared/wire/work.ts'
-import type { PutIn, WantedMark, Write } from '#shared/wire/work.ts'
+import { singleLineText } from '#shared/wire/line.ts'
+import type { ParseResult } from '#shared/wire/parse.ts'
+import { CONTENT_DEPTH_MAX, ITEM_NAME_PATTERN, FEEDBACK_LENGTH_MAX, GRADE_LEVELS } from '#shared/wire/work.ts'
+import type { WorkImport, GradeRequest, PieceWrite } from '#shared/wire/work.ts'
 
 function isContent(value: unknown, depth = 0): boolean {
   if (typeof value !== 'object' || value === null) return value !== undefined
@@ -21,34 +21,38 @@ function isContent(value: unknown, depth = 0): boolean {
 
 const content = z.custom<Json>(value => value !== null && isContent(value))
 const count = z.int().min(0).max(1_000_000_000)
-const word = z.string().regex(ITEM_WORD)
+const word = z.string().regex(ITEM_NAME_PATTERN)
 /** A loose bound, since one character may take several UTF-16 code units. `cleanName` checks the real length. */
 const name = z.string().max(NAME_LENGTH_MAX * 16)
 
-function parser<T>(shape: z.ZodType<T>, reason: string): (body: unknown) => Parsed<T> {
+function parser<T>(shape: z.ZodType<T>, reason: string): (body: unknown) => ParseResult<T> {
   return body => {
     const found = shape.safeParse(body)
     return found.success ? { ok: true, value: found.data } : { ok: false, reason }
   }
 }
 
-export const parseWrite = parser<Write>(
+export const parseWrite = parser<PieceWrite>(
   z.strictObject({
-    base: count,
+    baseRevision: count,
     writer: word,
     count,
     content,
-    handIn: z.boolean(),
+    submit: z.boolean(),
   }),
   `A write needs "base", "writer", "count", "handIn", and a "content" at most ${CONTENT_DEPTH_MAX} levels deep.`,
 )
 
-export const parseMark = parser<WantedMark>(
-  z.strictObject({ of: count, level: z.enum(MARK_LEVELS).nullable(), line: z.literal('').or(line(LINE_LENGTH_MAX)) }),
-  `A mark needs "of", a "level" (${MARK_LEVELS.join(', ')}) and a "line" of at most ${LINE_LENGTH_MAX} characters.`,
+export const parseMark = parser<GradeRequest>(
+  z.strictObject({
+    of: count,
+    level: z.enum(GRADE_LEVELS).nullable(),
+    line: z.literal('').or(singleLineText(FEEDBACK_LENGTH_MAX)),
+  }),
+  `A mark needs "of", a "level" (${GRADE_LEVELS.join(', ')}) and a "line" of at most ${FEEDBACK_LENGTH_MAX} characters.`,
 )
 
-export const parsePutIn = parser<PutIn>(
+export const parsePutIn = parser<WorkImport>(
   z.strictObject({ who: z.union([z.strictObject({ student: word }), z.strictObject({ name })]), content }),
   'Work that is put in needs "content", and "who" with a "student" or a "name".',
 )
@@ -63,7 +67,7 @@ export const parseTakeOff = parser(
 /** The due date in ms since 1970, no later than the start of 2100. */
 const dueAtMs = z.int().min(0).max(Date.UTC(2100, 0))
 
-export const parseExercise = parser<WantedExercise>(
+export const parseExercise = parser<ExerciseSpec>(
   z.strictObject({
     mission: word,
     level: z.enum(LEVELS),

@@ -3,12 +3,20 @@
 
 import type { Json } from '#shared/sim/model/types.ts'
 import { itemKey } from '#shared/wire/work.ts'
-import type { Handed, HandedPiece, Item, Mark, OwnHead, OwnPiece, Write } from '#shared/wire/work.ts'
+import type {
+  Submission,
+  SubmittedPiece,
+  WorkItem,
+  Grade,
+  OwnPieceSummary,
+  OwnPiece,
+  PieceWrite,
+} from '#shared/wire/work.ts'
 import type { WorkHead, WorkRow } from '../store/work/types.ts'
 
 /** The contents of a row's `head` column. `last` identifies the write that produced this revision. */
-interface Head extends OwnHead {
-  last: Pick<Write, 'writer' | 'count'> | null
+interface Head extends OwnPieceSummary {
+  last: Pick<PieceWrite, 'writer' | 'count'> | null
 }
 
 /**
@@ -30,7 +38,7 @@ const headOf = ({ head }: WorkHead): Head => JSON.parse(head) as Head
 export const contentOf = (text: string | null): Json => JSON.parse(text ?? 'null') as Json
 
 /** Converts a row to a piece of work. Returns an empty piece if `row` is null. */
-export function pieceOf(student: string, item: Item, row: WorkRow | null): Piece {
+export function pieceOf(student: string, item: WorkItem, row: WorkRow | null): Piece {
   if (row === null)
     return { student, item, version: 0, revision: 0, last: null, handed: null, mark: null, draft: null, content: null }
   const { revision, last, handed, mark } = headOf(row)
@@ -45,7 +53,7 @@ export function nextRow(piece: Piece): WorkRow {
   return { student, item: itemKey(item), version: version + 1, bytes, handedIn: handed?.n ?? 0, head, draft, content }
 }
 
-export function ownHead({ item, revision, draft, handed, mark }: Piece): OwnHead {
+export function ownHead({ item, revision, draft, handed, mark }: Piece): OwnPieceSummary {
   return { item, revision, hasDraft: draft !== null, handed, mark }
 }
 
@@ -54,7 +62,7 @@ export const ownPiece = (piece: Piece): OwnPiece => ({
   content: contentOf(piece.draft ?? piece.content),
 })
 
-export function listedForOwner(row: WorkHead): OwnHead {
+export function listedForOwner(row: WorkHead): OwnPieceSummary {
   const { last: _last, ...head } = headOf(row)
   return head
 }
@@ -63,23 +71,23 @@ export function listedForOwner(row: WorkHead): OwnHead {
 export function forInstructor(
   student: string,
   { item, handed, mark }: Pick<Head, 'item' | 'handed' | 'mark'>,
-): HandedPiece | null {
-  return handed === null ? null : { student, item, handed, mark }
+): SubmittedPiece | null {
+  return handed === null ? null : { student, item, submission: handed, grade: mark }
 }
 
-export const listedForInstructor = (row: WorkHead): HandedPiece | null => forInstructor(row.student, headOf(row))
+export const listedForInstructor = (row: WorkHead): SubmittedPiece | null => forInstructor(row.student, headOf(row))
 
 /**
  * Classifies a write whose serialised content is `text`. `repeated`: this write or a later one from the same page has
  * already been applied. `behind`: it would overwrite a revision that its page has not seen. `next`: it can be applied.
  */
-export function standingOfWrite(piece: Piece, write: Write, text: string): 'next' | 'repeated' | 'behind' {
+export function standingOfWrite(piece: Piece, write: PieceWrite, text: string): 'next' | 'repeated' | 'behind' {
   if (piece.last?.writer === write.writer) return write.count > piece.last.count ? 'next' : 'repeated'
-  return write.base === piece.revision || text === (piece.draft ?? piece.content) ? 'next' : 'behind'
+  return write.baseRevision === piece.revision || text === (piece.draft ?? piece.content) ? 'next' : 'behind'
 }
 
 /** Returns the piece with `text` as its draft and the next revision number. */
-export function drafted(piece: Piece, { writer, count }: Write, text: string): Piece {
+export function drafted(piece: Piece, { writer, count }: PieceWrite, text: string): Piece {
   return {
     ...piece,
     revision: piece.revision + 1,
@@ -92,9 +100,9 @@ export function drafted(piece: Piece, { writer, count }: Write, text: string): P
  * Returns the piece with `text` as a new submission. An existing grade is retained and still refers to the submission
  * that it was given for.
  */
-export function handedIn(piece: Piece, text: string, how: Pick<Handed, 'atMs' | 'by' | 'found'>): Piece {
+export function handedIn(piece: Piece, text: string, how: Pick<Submission, 'atMs' | 'by' | 'found'>): Piece {
   const handed = { ...how, n: (piece.handed?.n ?? 0) + 1, firstAtMs: piece.handed?.firstAtMs ?? how.atMs }
   return { ...piece, handed, content: text, draft: piece.draft === text ? null : piece.draft }
 }
 
-export const marked = (piece: Piece, mark: Mark | null): Piece => ({ ...piece, mark })
+export const marked = (piece: Piece, mark: Grade | null): Piece => ({ ...piece, mark })

@@ -1,4 +1,4 @@
-import { REFUSED } from '#shared/wire/messages.ts'
+import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 
 /** A refused work request, with its HTTP status and a message for the user. */
 export class WorkRefused extends Error {
@@ -13,6 +13,7 @@ export class WorkRefused extends Error {
 /** HTTP status for a well-formed request whose content is not acceptable. */
 export const UNFIT = 422
 
-export const tooMuch = (): WorkRefused => new WorkRefused(REFUSED.tooMany, 'Too much comes at once. Wait a moment.')
+export const tooMuch = (): WorkRefused =>
+  new WorkRefused(JOIN_ERROR_CODES.tooMany, 'Too much comes at once. Wait a moment.')
 
 export const notInClass = (): WorkRefused => new WorkRefused(UNFIT, 'That student is not in this class.')

@@ -1,10 +1,10 @@
-import { yes } from '#shared/classroom/class-record.ts'
-import type { Change, ClassRecord, Student } from '#shared/classroom/class-record.ts'
+import { acceptChange } from '#shared/classroom/class-record.ts'
+import type { ClassChange, ClassRecord, Student } from '#shared/classroom/class-record.ts'
 import { distinctName } from '#shared/classroom/distinct-name.ts'
 import { cleanName } from '#shared/classroom/names.ts'
-import { listStudent, removeStudent, renewToken } from '#shared/classroom/students.ts'
-import { CLOSED, REFUSED } from '#shared/wire/messages.ts'
-import type { GivenSeat } from '#shared/wire/work.ts'
+import { addToRoster, removeStudent, renewToken } from '#shared/classroom/students.ts'
+import { CLOSE_CODES, JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
+import type { StudentCredentials } from '#shared/wire/work.ts'
 import type { ClassSession } from '../class/class-session.ts'
 import { seatsOf, seeOff } from '../class/commands/roster.ts'
 import type { Gone } from '../class/commands/roster.ts'
@@ -24,9 +24,9 @@ export interface Visit {
 }
 
 const refusalOf = (reason: string): WorkRefused =>
-  new WorkRefused(reason === NOT_WRITTEN ? REFUSED.unavailable : UNFIT, reason)
+  new WorkRefused(reason === NOT_WRITTEN ? JOIN_ERROR_CODES.unavailable : UNFIT, reason)
 
-function studentIn({ students }: ClassRecord, id: string): GivenSeat['student'] {
+function studentIn({ students }: ClassRecord, id: string): StudentCredentials['student'] {
   const student = students.find(one => one.id === id)
   if (student === undefined) throw notInClass()
   return { id, name: student.name }
@@ -63,7 +63,7 @@ export class Roll {
     if (!open) return null
     const refusal = await this.#classes.wake(code, network)
     const session = this.#classes.find(code)
-    if (session === null) throw new WorkRefused(REFUSED.unavailable, refusal ?? COMING_BACK)
+    if (session === null) throw new WorkRefused(JOIN_ERROR_CODES.unavailable, refusal ?? COMING_BACK)
     return session
   }
 
@@ -85,11 +85,11 @@ export class Roll {
   }
 
   /** Adds a student to the roster without a seat. In an open class, the entry can be evicted like any newcomer's. */
-  async enrol(visit: Visit, name: string): Promise<GivenSeat> {
+  async enrol(visit: Visit, name: string): Promise<StudentCredentials> {
     const session = await this.owner(visit)
     if (session === null) {
       const { id, token } = newSeatToken()
-      const record = await this.change(visit, now => listStudent(now, id, name, hashOf(token)))
+      const record = await this.change(visit, now => addToRoster(now, id, name, hashOf(token)))
       return { student: studentIn(record, id), token }
     }
     const listed = await session.newcomers.enrol(name, visit.network)
@@ -100,13 +100,13 @@ export class Roll {
   }
 
   /** Issues a new token to a student and disconnects any page that uses the old one. */
-  async renew(visit: Visit, id: string): Promise<GivenSeat> {
+  async renew(visit: Visit, id: string): Promise<StudentCredentials> {
     const { token } = newSeatToken(id)
     const record = await this.change(visit, now => renewToken(now, id, hashOf(token)))
     this.#classes
       .find(visit.code)
       ?.connections.students.get(id)
-      ?.close(CLOSED.removed, 'Your instructor has made a new link to this seat. Ask for it.')
+      ?.close(CLOSE_CODES.removed, 'Your instructor has made a new link to this seat. Ask for it.')
     return { student: studentIn(record, id), token }
   }
 
@@ -114,12 +114,15 @@ export class Roll {
   async takeOff(visit: Visit, ids: readonly string[]): Promise<void> {
     const session = await this.owner(visit)
     let gone: readonly Gone[] = []
-    const reckon = (record: ClassRecord): Change => {
+    const reckon = (record: ClassRecord): ClassChange => {
       gone = seatsOf(
         record,
         record.students.map(({ id }) => id).filter(id => ids.includes(id)),
       )
-      return gone.reduce<Change>((now, { id }) => (now.ok ? removeStudent(now.record, id) : now), yes(record))
+      return gone.reduce<ClassChange>(
+        (now, { id }) => (now.ok ? removeStudent(now.record, id) : now),
+        acceptChange(record),
+      )
     }
     const result = await (session?.recordStore.change(reckon) ??
       this.#changeEnded(visit.code, reckon, async ({ students }, ownerEpoch) => {
@@ -132,7 +135,7 @@ export class Roll {
   }
 
   /** Changes the record of an open or closed class and returns it once it is persisted. */
-  async change(visit: Visit, reckon: (record: ClassRecord) => Change): Promise<ClassRecord> {
+  async change(visit: Visit, reckon: (record: ClassRecord) => ClassChange): Promise<ClassRecord> {
     const session = await this.owner(visit)
     const result = await (session?.recordStore.change(reckon) ?? this.#changeEnded(visit.code, reckon))
     if (!result.ok) throw refusalOf(result.reason)
@@ -146,9 +149,9 @@ export class Roll {
    */
   #changeEnded(
     code: string,
-    reckon: (record: ClassRecord) => Change,
+    reckon: (record: ClassRecord) => ClassChange,
     also?: (record: ClassRecord, ownerEpoch: number) => Promise<void>,
-  ): Promise<Change> {
+  ): Promise<ClassChange> {
     return this.#classes.inTurn(code, async () => {
       const tried = reckon(await this.#recordOf(code))
       if (!tried.ok) return tried
@@ -164,7 +167,7 @@ export class Roll {
   async #recordOf(code: string): Promise<ClassRecord> {
     const row = await this.#store.readClass(code)
     const record = row === null ? null : recordOf(row)
-    if (record === null) throw new WorkRefused(REFUSED.noClass, 'This code has no class.')
+    if (record === null) throw new WorkRefused(JOIN_ERROR_CODES.noClass, 'This code has no class.')
     return record
   }
 }

@@ -3,7 +3,7 @@ import type { Fact } from '../sim/model/facts.ts'
 import type { Mission } from '../sim/model/scenario.ts'
 import type { FactNo, NodeId, RoundStart, Settings, SimMs } from '../sim/model/types.ts'
 import { createMetricFold } from './figures.ts'
-import { serves } from './score.ts'
+import { isServed } from './score.ts'
 import { clusterInfoOf } from '../sim/create.ts'
 import type { EarnedSum } from './public-figures.ts'
 
@@ -54,18 +54,18 @@ export function watchEarned(mission: Mission, round: RoundStart): EarnedWatch {
   const wrongCosts = wrongCostsIn(mission, round.settings)
   const id = mission.pay.metric
   const metric = id === undefined ? undefined : mission.metrics[id]
-  const own = id === undefined || metric === undefined ? null : createMetricFold(mission, id, metric, round)
-  const answers: { fact: FactNo; node: NodeId; isWrong: boolean }[] = []
+  const paidMetric = id === undefined || metric === undefined ? null : createMetricFold(mission, id, metric, round)
+  const replies: { fact: FactNo; node: NodeId; isWrong: boolean }[] = []
   const cluster = { right: 0, wrong: 0, degraded: 0 }
   const { priceOf } = mission.pay
   const { nodes, timings, roles = {} } = clusterInfoOf(mission, round)
   const seats = new Map(nodes.map(node => [node, newSeat()]))
   const partners = [...seats].filter(([node]) => mission.pay.partners?.includes(roles[node] ?? '') === true)
-  const count = (what: keyof typeof cluster, by: number, node: NodeId | undefined): void => {
-    cluster[what] += by
+  const count = (counter: keyof typeof cluster, delta: number, node: NodeId | undefined): void => {
+    cluster[counter] += delta
     const seat = node === undefined ? undefined : seats.get(node)
-    if (seat !== undefined) seat[what] += by
-    if (what === 'right') for (const [, partner] of partners) partner.right += by
+    if (seat !== undefined) seat[counter] += delta
+    if (counter === 'right') for (const [, partner] of partners) partner.right += delta
   }
   let paidUntilMs = -Infinity
   const charge = (atMs: SimMs, node: NodeId | undefined): void => {
@@ -75,7 +75,7 @@ export function watchEarned(mission: Mission, round: RoundStart): EarnedWatch {
   }
   return {
     onFact(fact) {
-      own?.metric.fold(own.state, fact)
+      paidMetric?.metric.fold(paidMetric.state, fact)
       if (fact.kind === 'seat-changed') {
         const seat = seats.get(fact.node) ?? newSeat()
         seat.idleMs = idleMsOf(seat, fact.atMs)
@@ -83,23 +83,23 @@ export function watchEarned(mission: Mission, round: RoundStart): EarnedWatch {
       }
       if (priceOf !== undefined && (fact.kind === 'replied' || fact.kind === 'expired'))
         count('degraded', priceOf(fact.kind === 'replied' ? fact.reply : null, timings), fact.node ?? undefined)
-      if (fact.kind === 'replied' && serves(mission, fact)) {
+      if (fact.kind === 'replied' && isServed(mission, fact)) {
         count('right', 1, fact.node)
-        answers.push({ fact: fact.n, node: fact.node, isWrong: false })
-        if (answers.length > RECENT_REPLIES_MAX) answers.shift()
+        replies.push({ fact: fact.n, node: fact.node, isWrong: false })
+        if (replies.length > RECENT_REPLIES_MAX) replies.shift()
       }
       if (fact.kind !== 'breached' || fact.severity !== 'severe') return
       // Blame the last reply that the violation cites. It is penalised once, even if it violates several invariants.
-      const answer = answers.findLast(({ fact: n }) => fact.before.includes(n) || fact.because.includes(n))
-      if (answer === undefined) charge(fact.atMs, mission.pay.payer?.(fact))
-      else if (!answer.isWrong) {
-        answer.isWrong = true
-        count('right', -1, answer.node)
-        charge(fact.atMs, mission.pay.payer?.(fact) ?? answer.node)
+      const reply = replies.findLast(({ fact: n }) => fact.before.includes(n) || fact.because.includes(n))
+      if (reply === undefined) charge(fact.atMs, mission.pay.payer?.(fact))
+      else if (!reply.isWrong) {
+        reply.isWrong = true
+        count('right', -1, reply.node)
+        charge(fact.atMs, mission.pay.payer?.(fact) ?? reply.node)
       }
     },
     result(nowMs) {
-      const right = own?.metric.value(own.state, nowMs) ?? cluster.right
+      const right = paidMetric?.metric.value(paidMetric.state, nowMs) ?? cluster.right
       const forfeited = forfeitedBy([...seats.values()], right, nowMs)
       const { wrong, degraded } = cluster
       return {
@@ -110,8 +110,8 @@ export function watchEarned(mission: Mission, round: RoundStart): EarnedWatch {
         forfeited,
         total: right - degraded - forfeited - wrongCosts * wrong,
         seats: [...seats].map(([node, seat]) => {
-          const here = own?.metric.valueForNode?.(own.state, nowMs, node) ?? seat.right
-          return here - seat.degraded - forfeitedBy([seat], here, nowMs) - wrongCosts * seat.wrong
+          const seatValue = paidMetric?.metric.valueForNode?.(paidMetric.state, nowMs, node) ?? seat.right
+          return seatValue - seat.degraded - forfeitedBy([seat], seatValue, nowMs) - wrongCosts * seat.wrong
         }),
       }
     },
@@ -119,28 +119,28 @@ export function watchEarned(mission: Mission, round: RoundStart): EarnedWatch {
 }
 
 /** Number of evenly spaced samples in a score timeline. The last is at the end of the round. */
-export const COURSE_STEPS = 60
+export const TIMELINE_STEPS = 60
 
 /** Samples the total over a round that ends at `endMs`. Call `result` only at the end. */
-export function watchCourse(
+export function watchScoreTimeline(
   mission: Mission,
   round: RoundStart,
   endMs: SimMs,
-): { take(fact: Fact): void; result(): Earned & { course: number[] } } {
+): { onFact(fact: Fact): void; result(): Earned & { timeline: number[] } } {
   const earned = watchEarned(mission, round)
-  const course: number[] = []
-  const nextMs = (): SimMs => Math.round(((course.length + 1) * endMs) / COURSE_STEPS)
-  const noteBefore = (atMs: SimMs): void => {
-    while (course.length < COURSE_STEPS && nextMs() < atMs) course.push(earned.result(nextMs()).total)
+  const timeline: number[] = []
+  const nextMs = (): SimMs => Math.round(((timeline.length + 1) * endMs) / TIMELINE_STEPS)
+  const sampleBefore = (atMs: SimMs): void => {
+    while (timeline.length < TIMELINE_STEPS && nextMs() < atMs) timeline.push(earned.result(nextMs()).total)
   }
   return {
-    take(fact) {
-      noteBefore(fact.atMs)
+    onFact(fact) {
+      sampleBefore(fact.atMs)
       earned.onFact(fact)
     },
     result() {
-      noteBefore(Infinity)
-      return { ...earned.result(endMs), course }
+      sampleBefore(Infinity)
+      return { ...earned.result(endMs), timeline }
     },
   }
 }

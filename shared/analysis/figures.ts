@@ -29,7 +29,7 @@ export const metricValues = (folds: readonly MetricFold[], nowMs: SimMs): { [id:
   Object.fromEntries(folds.map(({ id, metric, state }) => [id, metric.value(state, nowMs)]))
 
 /** Returns whether a value meets the metric's objective, or null if either is missing. */
-export function meets(metric: Pick<Metric, 'objective'>, value: number | null): boolean | null {
+export function meetsObjective(metric: Pick<Metric, 'objective'>, value: number | null): boolean | null {
   const { objective } = metric
   if (objective === null || value === null) return null
   return (

@@ -2,7 +2,7 @@ import type { Fact } from '../sim/model/facts.ts'
 import { INBOX_MAX } from '../sim/model/limits.ts'
 import type { Mission } from '../sim/model/scenario.ts'
 import type { NodeId, RequestId } from '../sim/model/types.ts'
-import { serves } from './score.ts'
+import { isServed } from './score.ts'
 
 /**
  * Folds a cluster's facts into its current load: queue depths, missed heartbeats, replication lag and the causes of
@@ -21,27 +21,27 @@ export interface LoadState {
   /** Local numbers of the unhandled messages in each node's bounded inbox. */
   unhandledMessages: { [node: NodeId]: number[] }
   /** The number of messages and requests waiting at each node. */
-  queue: { [node: NodeId]: number }
+  queueDepth: { [node: NodeId]: number }
   /** The number of heartbeats to each node that were lost since the last delivered one. */
-  missed: { [node: NodeId]: number }
+  missedHeartbeats: { [node: NodeId]: number }
   /** Each node's persisted replication progress, in the mission's unit. */
-  at: { [node: NodeId]: number }
+  progress: { [node: NodeId]: number }
   /** Fact numbers of the latest successful replies. */
-  answers: number[]
+  recentReplies: number[]
 }
 
 /** The parts of a mission that load metrics need. */
-export type Measured = Pick<Mission, 'messages' | 'behind' | 'outcome'>
+export type MeasuredMission = Pick<Mission, 'messages' | 'behind' | 'outcome'>
 
 export function newLoad(nodes: readonly NodeId[]): LoadState {
-  const none = (): { [node: NodeId]: number } => Object.fromEntries(nodes.map(id => [id, 0]))
+  const zeros = (): { [node: NodeId]: number } => Object.fromEntries(nodes.map(id => [id, 0]))
   return {
     waiting: {},
     unhandledMessages: Object.fromEntries(nodes.map(id => [id, []])),
-    queue: none(),
-    missed: none(),
-    at: none(),
-    answers: [],
+    queueDepth: zeros(),
+    missedHeartbeats: zeros(),
+    progress: zeros(),
+    recentReplies: [],
   }
 }
 
@@ -49,32 +49,38 @@ export function newLoad(nodes: readonly NodeId[]): LoadState {
  * Folds in the next fact, and returns its error cause or null. `recentRepliesMax` is the number of recent replies that
  * a violation can identify as wrong.
  */
-export function foldLoad(state: LoadState, fact: Fact, mission: Measured, recentRepliesMax: number): ErrorCause | null {
+export function foldLoad(
+  state: LoadState,
+  fact: Fact,
+  mission: MeasuredMission,
+  recentRepliesMax: number,
+): ErrorCause | null {
   switch (fact.kind) {
     case 'requested':
-      wait(state, fact.request, fact.node)
+      enqueueRequest(state, fact.request, fact.node)
       return null
     case 'redirected':
-      leave(state, fact.request)
+      dequeueRequest(state, fact.request)
       return null
     case 'replied':
-      leave(state, fact.request)
-      if (!serves(mission, fact)) return 'refused'
-      state.answers.push(fact.n)
-      if (state.answers.length > recentRepliesMax) state.answers.shift()
+      dequeueRequest(state, fact.request)
+      if (!isServed(mission, fact)) return 'refused'
+      state.recentReplies.push(fact.n)
+      if (state.recentReplies.length > recentRepliesMax) state.recentReplies.shift()
       return null
     case 'expired':
-      leave(state, fact.request)
+      dequeueRequest(state, fact.request)
       return 'timeout'
     case 'unreached':
       return 'unreachable'
     case 'breached': {
-      const named = new Set([...fact.before, ...fact.because])
-      return state.answers.some(n => named.has(n)) ? 'wrong' : null
+      const cited = new Set([...fact.before, ...fact.because])
+      return state.recentReplies.some(n => cited.has(n)) ? 'wrong' : null
     }
     // A crashed node loses its queue.
     case 'crashed':
-      for (const [request, node] of Object.entries(state.waiting)) if (node === fact.node) leave(state, request)
+      for (const [request, node] of Object.entries(state.waiting))
+        if (node === fact.node) dequeueRequest(state, request)
       setUnhandledMessages(state, fact.node, [])
       return null
     case 'acted': {
@@ -83,23 +89,24 @@ export function foldLoad(state: LoadState, fact: Fact, mission: Measured, recent
         setUnhandledMessages(
           state,
           fact.node,
-          (state.unhandledMessages[fact.node] ?? []).filter(one => one !== message),
+          (state.unhandledMessages[fact.node] ?? []).filter(n => n !== message),
         )
       return null
     }
     case 'lost':
-      if (isBeat(mission, fact.message)) state.missed[fact.to] = (state.missed[fact.to] ?? 0) + 1
+      if (isHeartbeat(mission, fact.message))
+        state.missedHeartbeats[fact.to] = (state.missedHeartbeats[fact.to] ?? 0) + 1
       return null
     case 'delivered':
-      if (mission.messages[fact.body.kind]?.family === 'beat') state.missed[fact.node] = 0
+      if (mission.messages[fact.body.kind]?.family === 'beat') state.missedHeartbeats[fact.node] = 0
       // A full inbox drops its oldest message, handled or not.
       setUnhandledMessages(state, fact.node, [
-        ...(state.unhandledMessages[fact.node] ?? []).filter(one => one > fact.letter - INBOX_MAX),
+        ...(state.unhandledMessages[fact.node] ?? []).filter(n => n > fact.letter - INBOX_MAX),
         fact.letter,
       ])
       return null
     case 'stored':
-      if (mission.behind !== undefined) state.at[fact.node] = mission.behind.of(fact.disk)
+      if (mission.behind !== undefined) state.progress[fact.node] = mission.behind.of(fact.disk)
       return null
     default:
       return null
@@ -107,38 +114,38 @@ export function foldLoad(state: LoadState, fact: Fact, mission: Measured, recent
 }
 
 /** Returns how far each node is behind the most advanced one, in the mission's unit. */
-export function behindBy(state: LoadState, nodes: readonly NodeId[]): { [node: NodeId]: number } {
-  const max = Math.max(0, ...Object.values(state.at))
-  return Object.fromEntries(nodes.map(id => [id, max - (state.at[id] ?? 0)]))
+export function replicationLag(state: LoadState, nodes: readonly NodeId[]): { [node: NodeId]: number } {
+  const max = Math.max(0, ...Object.values(state.progress))
+  return Object.fromEntries(nodes.map(id => [id, max - (state.progress[id] ?? 0)]))
 }
 
-export const beats = ({ messages }: Measured): boolean =>
+export const usesHeartbeats = ({ messages }: MeasuredMission): boolean =>
   Object.values(messages).some(({ family }) => family === 'beat')
 
 /** A `lost` fact has only the message id, such as `A>B beat 3.1 #0`, whose second word is the kind. */
-function isBeat(mission: Measured, message: string): boolean {
+function isHeartbeat(mission: MeasuredMission, message: string): boolean {
   return mission.messages[message.split(' ')[1] ?? '']?.family === 'beat'
 }
 
-function wait(state: LoadState, request: RequestId, node: NodeId): void {
-  leave(state, request)
+function enqueueRequest(state: LoadState, request: RequestId, node: NodeId): void {
+  dequeueRequest(state, request)
   state.waiting[request] = node
-  deepen(state, node, 1)
+  adjustQueueDepth(state, node, 1)
 }
 
 function setUnhandledMessages(state: LoadState, node: NodeId, unhandledMessages: number[]): void {
-  const by = unhandledMessages.length - (state.unhandledMessages[node] ?? []).length
+  const delta = unhandledMessages.length - (state.unhandledMessages[node] ?? []).length
   state.unhandledMessages[node] = unhandledMessages
-  deepen(state, node, by)
+  adjustQueueDepth(state, node, delta)
 }
 
-function deepen(state: LoadState, node: NodeId, by: number): void {
-  state.queue[node] = Math.max(0, (state.queue[node] ?? 0) + by)
+function adjustQueueDepth(state: LoadState, node: NodeId, delta: number): void {
+  state.queueDepth[node] = Math.max(0, (state.queueDepth[node] ?? 0) + delta)
 }
 
-function leave(state: LoadState, request: RequestId): void {
+function dequeueRequest(state: LoadState, request: RequestId): void {
   const node = state.waiting[request]
   if (node === undefined) return
   delete state.waiting[request]
-  deepen(state, node, -1)
+  adjustQueueDepth(state, node, -1)
 }

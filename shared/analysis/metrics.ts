@@ -1,7 +1,7 @@
 import { addTime, newSteps, percentileMs } from '../missions/percentiles.ts'
 import type { Steps } from '../missions/percentiles.ts'
-import { beats, behindBy, ERROR_CAUSES, foldLoad, newLoad, PERCENTILES } from './load.ts'
-import type { ErrorCause, LoadState, Measured } from './load.ts'
+import { usesHeartbeats, replicationLag, ERROR_CAUSES, foldLoad, newLoad, PERCENTILES } from './load.ts'
+import type { ErrorCause, LoadState, MeasuredMission } from './load.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { NodeId, SimMs } from '../sim/model/types.ts'
 
@@ -21,7 +21,7 @@ const RECENT_REPLIES_MAX = 64
 
 interface Bucket {
   fromMs: SimMs
-  took: Steps
+  latencies: Steps
   errors: { [C in ErrorCause]: number }
   queue: { [node: NodeId]: number }
 }
@@ -34,14 +34,14 @@ export interface MetricsState {
 
 const emptyBucket = (fromMs: SimMs, queue: { readonly [node: NodeId]: number }): Bucket => ({
   fromMs,
-  took: newSteps(),
+  latencies: newSteps(),
   errors: { timeout: 0, unreachable: 0, refused: 0, wrong: 0 },
   queue: { ...queue },
 })
 
 export function newMetrics(nodes: readonly NodeId[]): MetricsState {
   const load = newLoad(nodes)
-  return { nodes, buckets: [emptyBucket(0, load.queue)], load }
+  return { nodes, buckets: [emptyBucket(0, load.queueDepth)], load }
 }
 
 /** Returns the bucket for a time, creating any missing buckets and dropping the oldest. */
@@ -50,20 +50,20 @@ function bucketAt(state: MetricsState, atMs: SimMs): Bucket {
   let last = state.buckets.at(-1) as Bucket
   // After a long gap, create only the buckets that will be retained.
   if (fromMs - last.fromMs > BUCKETS_MAX * BUCKET_MS)
-    state.buckets = [(last = emptyBucket(fromMs - BUCKETS_MAX * BUCKET_MS, state.load.queue))]
-  while (last.fromMs < fromMs) state.buckets.push((last = emptyBucket(last.fromMs + BUCKET_MS, state.load.queue)))
+    state.buckets = [(last = emptyBucket(fromMs - BUCKETS_MAX * BUCKET_MS, state.load.queueDepth))]
+  while (last.fromMs < fromMs) state.buckets.push((last = emptyBucket(last.fromMs + BUCKET_MS, state.load.queueDepth)))
   if (state.buckets.length > BUCKETS_MAX) state.buckets = state.buckets.slice(-BUCKETS_MAX)
   return last
 }
 
 /** Folds in the next fact. */
-export function foldMetrics(state: MetricsState, fact: Fact, mission: Measured): void {
+export function foldMetrics(state: MetricsState, fact: Fact, mission: MeasuredMission): void {
   const bucket = bucketAt(state, fact.atMs)
   const { load } = state
   const error = foldLoad(load, fact, mission, RECENT_REPLIES_MAX)
   if (error !== null) bucket.errors[error]++
-  if (fact.kind === 'replied' && error === null) addTime(bucket.took, fact.tookMs)
-  for (const id of state.nodes) bucket.queue[id] = Math.max(bucket.queue[id] ?? 0, load.queue[id] ?? 0)
+  if (fact.kind === 'replied' && error === null) addTime(bucket.latencies, fact.tookMs)
+  for (const id of state.nodes) bucket.queue[id] = Math.max(bucket.queue[id] ?? 0, load.queueDepth[id] ?? 0)
 }
 
 export interface Metrics {
@@ -76,15 +76,17 @@ export interface Metrics {
   queue: { [node: NodeId]: number[] }
   queueNow: { [node: NodeId]: number }
   /** Null if the mission has no heartbeats. */
-  missed: { [node: NodeId]: number } | null
+  missedHeartbeats: { [node: NodeId]: number } | null
   /** How far each node is behind the most advanced one. Null if the mission does not measure lag. */
-  behind: { unit: string; by: { [node: NodeId]: number } } | null
+  replicationLag: { unit: string; byNode: { [node: NodeId]: number } } | null
 }
 
 /** Returns the metrics so far. Percentiles use the nearest rank, rounded up to a histogram boundary. */
-export function metricsOf(state: MetricsState, mission: Measured): Metrics {
+export function metricsOf(state: MetricsState, mission: MeasuredMission): Metrics {
   const { buckets, nodes, load } = state
-  const windows = buckets.map((_, at) => merged(buckets.slice(Math.max(0, at + 1 - WINDOW_BUCKETS), at + 1)))
+  const windows = buckets.map((_, index) =>
+    mergeLatencies(buckets.slice(Math.max(0, index + 1 - WINDOW_BUCKETS), index + 1)),
+  )
   return {
     timesMs: buckets.map(({ fromMs }) => fromMs),
     latencyMs: Object.fromEntries(
@@ -94,17 +96,18 @@ export function metricsOf(state: MetricsState, mission: Measured): Metrics {
       ERROR_CAUSES.map(cause => [cause, buckets.map(({ errors }) => errors[cause])]),
     ) as Metrics['errors'],
     queue: Object.fromEntries(nodes.map(id => [id, buckets.map(({ queue }) => queue[id] ?? 0)])),
-    queueNow: { ...load.queue },
-    missed: beats(mission) ? { ...load.missed } : null,
-    behind: mission.behind === undefined ? null : { unit: mission.behind.unit, by: behindBy(load, nodes) },
+    queueNow: { ...load.queueDepth },
+    missedHeartbeats: usesHeartbeats(mission) ? { ...load.missedHeartbeats } : null,
+    replicationLag:
+      mission.behind === undefined ? null : { unit: mission.behind.unit, byNode: replicationLag(load, nodes) },
   }
 }
 
-function merged(buckets: readonly Bucket[]): Steps {
+function mergeLatencies(buckets: readonly Bucket[]): Steps {
   const all = newSteps()
-  for (const { took } of buckets) {
-    all.count += took.count
-    for (const [step, count] of Object.entries(took.of)) all.of[step] = (all.of[step] ?? 0) + count
+  for (const { latencies } of buckets) {
+    all.count += latencies.count
+    for (const [step, count] of Object.entries(latencies.of)) all.of[step] = (all.of[step] ?? 0) + count
   }
   return all
 }

@@ -13,16 +13,16 @@ export interface Score {
   /** The breakdown of the points. Absent if nothing was deducted. */
   sum?: EarnedSum
   safety: number | null
-  inTime: number | null
+  onTimePercent: number | null
   p99Ms: SimMs | null
-  few: boolean
+  hasFewSamples: boolean
 }
 
 /** A student's decisions: how many there were, how many a correct node could have made, and the first few others. */
 export interface QualitySummary {
-  offered: number
-  agreed: number
-  missed: readonly Decision[]
+  decisionCount: number
+  soundCount: number
+  mistakes: readonly Decision[]
 }
 
 export const MISTAKES_LISTED_MAX = 12

@@ -15,15 +15,15 @@ const STEP_MS = 5_000
 type Values = ReturnType<typeof metricValues>
 
 export interface MetricsWatcher {
-  take(fact: Fact): void
+  onFact(fact: Fact): void
   /**
    * Returns the values over the whole round and over the last `RECENT_MS`, and any chart data. All facts before `nowMs`
    * must have been passed to `onFact`.
    */
-  at(nowMs: SimMs): { values: Values; recent: Values; chart?: Json }
+  valuesAt(nowMs: SimMs): { values: Values; recent: Values; chart?: Json }
 }
 
-const less = (sums: MetricTotals, before: MetricTotals = {}): MetricTotals =>
+const subtractSums = (sums: MetricTotals, before: MetricTotals = {}): MetricTotals =>
   Object.fromEntries(Object.entries(sums).map(([name, sum]) => [name, sum - (before[name] ?? 0)]))
 
 /**
@@ -33,30 +33,30 @@ const less = (sums: MetricTotals, before: MetricTotals = {}): MetricTotals =>
 export function watchMetrics(mission: Mission, round: RoundStart): MetricsWatcher {
   const folds = createMetricFolds(mission, round)
   /** The sums of every metric at each step of the window, oldest first. */
-  const marks: (MetricTotals | undefined)[][] = []
+  const checkpoints: (MetricTotals | undefined)[][] = []
   const { chart } = mission
-  const charted = chart?.init() ?? {}
+  const chartState = chart?.init() ?? {}
   let nextMs = 0
-  const markUntil = (nowMs: SimMs): void => {
+  const checkpointUntil = (nowMs: SimMs): void => {
     for (; nextMs <= nowMs; nextMs += STEP_MS) {
-      marks.push(folds.map(({ metric, state }) => metric.totals?.at(state, nextMs)))
-      if (marks.length > RECENT_MS / STEP_MS + 1) marks.shift()
+      checkpoints.push(folds.map(({ metric, state }) => metric.totals?.at(state, nextMs)))
+      if (checkpoints.length > RECENT_MS / STEP_MS + 1) checkpoints.shift()
     }
   }
   return {
-    take(fact) {
-      markUntil(fact.atMs)
+    onFact(fact) {
+      checkpointUntil(fact.atMs)
       foldMissionMetrics(folds, fact)
-      chart?.fold(charted, fact)
+      chart?.fold(chartState, fact)
     },
-    at(nowMs) {
-      markUntil(nowMs)
+    valuesAt(nowMs) {
+      checkpointUntil(nowMs)
       const values = metricValues(folds, nowMs)
       const recent = { ...values }
-      for (const [place, { id, metric, state }] of folds.entries())
+      for (const [index, { id, metric, state }] of folds.entries())
         if (metric.totals !== undefined)
-          recent[id] = metric.totals.value(less(metric.totals.at(state, nowMs), marks[0]?.[place]))
-      return chart === undefined ? { values, recent } : { values, recent, chart: chart.data(charted) }
+          recent[id] = metric.totals.value(subtractSums(metric.totals.at(state, nowMs), checkpoints[0]?.[index]))
+      return chart === undefined ? { values, recent } : { values, recent, chart: chart.data(chartState) }
     },
   }
 }

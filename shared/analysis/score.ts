@@ -1,6 +1,6 @@
 import { addTime, newSteps, percentileMs } from '../missions/percentiles.ts'
 import type { Steps } from '../missions/percentiles.ts'
-import { closes, linkEffectOf } from '../faults/effects.ts'
+import { blocksLink, linkEffectOf } from '../faults/effects.ts'
 import type { Fact, FactOf, Severity } from '../sim/model/facts.ts'
 import type { Dependency, Mission } from '../sim/model/scenario.ts'
 import type { NodeId, RequestId, SimMs } from '../sim/model/types.ts'
@@ -22,16 +22,16 @@ const REACHABLE_SHARE = 0.5
 /** With fewer replies, the 99th percentile is the slowest reply and is labelled as such. */
 export const P99_SAMPLES_MIN = 100
 
-interface Waiting {
+interface PendingRequest {
   request: RequestId
   node: NodeId
   startedMs: SimMs
   deadlineMs: SimMs
   needs: Dependency
   /** Since when the contacted node has been able to serve the request. Null while it is not. */
-  ableSinceMs: SimMs | null
+  servableSinceMs: SimMs | null
   /** The longest such period that has ended. */
-  ableMs: number
+  longestServableMs: number
 }
 
 export interface ScoreState {
@@ -39,14 +39,14 @@ export interface ScoreState {
   /** Nodes that are crashed or paused. */
   down: { [node: NodeId]: true }
   /** The directed links that each active fault blocks, as `A>B`. */
-  cuts: { [fault: string]: readonly string[] }
+  blockedLinks: { [fault: string]: readonly string[] }
   /** By client. Each client has at most one outstanding request. */
-  waiting: { [client: string]: Waiting }
+  waiting: { [client: string]: PendingRequest }
   served: number
   missed: number
   excused: number
   /** Histogram of reply latencies. */
-  took: Steps
+  latencies: Steps
   violations: { [S in Severity]: number }
 }
 
@@ -54,7 +54,7 @@ export interface Score {
   /** From 100 (no violations) down to 0. Null until a safety invariant is exercised (see `watchCoverage`). */
   safety: number | null
   /** The percentage of counted requests that were served on time. Null if there are none. */
-  inTime: number | null
+  onTimePercent: number | null
   /** The 99th percentile of reply latency, by nearest rank. Null if there are no replies. */
   p99Ms: number | null
   served: number
@@ -68,77 +68,77 @@ export function newScore(nodes: readonly NodeId[]): ScoreState {
   return {
     nodes,
     down: {},
-    cuts: {},
+    blockedLinks: {},
     waiting: {},
     served: 0,
     missed: 0,
     excused: 0,
-    took: newSteps(),
+    latencies: newSteps(),
     violations: { severe: 0, minor: 0, liveness: 0 },
   }
 }
 
 /** Returns true if the mission counts the reply as a success. */
-export const serves = ({ outcome }: Pick<Mission, 'outcome'>, { reply }: FactOf<'replied'>): boolean =>
+export const isServed = ({ outcome }: Pick<Mission, 'outcome'>, { reply }: FactOf<'replied'>): boolean =>
   outcome === undefined || outcome(reply) === 'served'
 
 /** Folds in the next fact. */
 export function foldScore(state: ScoreState, fact: Fact, mission: Pick<Mission, 'outcome' | 'needs'>): void {
   switch (fact.kind) {
     case 'asked':
-      wait(state, fact, fact.to, mission)
+      trackRequest(state, fact, fact.to, mission)
       return
     // A redirected request is still attributed to the node that was contacted first.
     case 'requested':
-      if (fact.hop === 0) wait(state, fact, fact.node, mission)
+      if (fact.hop === 0) trackRequest(state, fact, fact.node, mission)
       return
     case 'replied': {
-      if (!serves(mission, fact)) {
-        const one = state.waiting[fact.customer]
+      if (!isServed(mission, fact)) {
+        const pending = state.waiting[fact.customer]
         delete state.waiting[fact.customer]
         // A refusal ends the request's time early.
-        if (one !== undefined) giveUp(state, one, fact.atMs, fact.atMs)
+        if (pending !== undefined) countUnserved(state, pending, fact.atMs, fact.atMs)
         return
       }
       state.served++
-      addTime(state.took, fact.tookMs)
+      addTime(state.latencies, fact.tookMs)
       delete state.waiting[fact.customer]
       return
     }
     case 'unreached':
     case 'expired': {
-      const one = state.waiting[fact.customer]
+      const pending = state.waiting[fact.customer]
       delete state.waiting[fact.customer]
-      if (one?.request === fact.request) giveUp(state, one, fact.atMs)
+      if (pending?.request === fact.request) countUnserved(state, pending, fact.atMs)
       // No node registered the request. The target was crashed or paused, or its queue was full, which is the cluster's
       // own fault.
-      else if (fact.kind === 'unreached' && isAble(state, fact.to, 'majority')) state.missed++
+      else if (fact.kind === 'unreached' && canServe(state, fact.to, 'majority')) state.missed++
       else state.excused++
       return
     }
     case 'crashed':
     case 'paused':
       state.down[fact.node] = true
-      reckon(state, fact.atMs)
+      updateServability(state, fact.atMs)
       return
     case 'restarted':
     case 'resumed':
       delete state.down[fact.node]
-      reckon(state, fact.atMs)
+      updateServability(state, fact.atMs)
       return
     case 'fault-started':
     case 'fault-turned': {
-      const cuts = cutsOf(fact, state.nodes)
-      if (cuts.length > 0) state.cuts[fact.fault] = cuts
-      else if (state.cuts[fact.fault] !== undefined) delete state.cuts[fact.fault]
+      const blockedLinks = blockedLinksOf(fact, state.nodes)
+      if (blockedLinks.length > 0) state.blockedLinks[fact.fault] = blockedLinks
+      else if (state.blockedLinks[fact.fault] !== undefined) delete state.blockedLinks[fact.fault]
       else return
-      reckon(state, fact.atMs)
+      updateServability(state, fact.atMs)
       return
     }
     case 'fault-ended': {
-      if (state.cuts[fact.fault] !== undefined) {
-        delete state.cuts[fact.fault]
-        reckon(state, fact.atMs)
+      if (state.blockedLinks[fact.fault] !== undefined) {
+        delete state.blockedLinks[fact.fault]
+        updateServability(state, fact.atMs)
       }
       return
     }
@@ -150,7 +150,7 @@ export function foldScore(state: ScoreState, fact: Fact, mission: Pick<Mission, 
 }
 
 /** Starts tracking a request when the client sends it, even if the node receives it later. */
-function wait(
+function trackRequest(
   state: ScoreState,
   { request, customer: client, operation, atMs, deadlineAtMs }: FactOf<'asked' | 'requested'>,
   node: NodeId,
@@ -159,7 +159,7 @@ function wait(
   const before = state.waiting[client]
   if (before?.request === request) return
   // The client gave up after a redirect loop. Its next request is the only sign of that.
-  if (before !== undefined) giveUp(state, before, atMs)
+  if (before !== undefined) countUnserved(state, before, atMs)
   const needs = mission.needs?.(operation) ?? 'majority'
   state.waiting[client] = {
     request,
@@ -167,22 +167,22 @@ function wait(
     startedMs: atMs,
     deadlineMs: deadlineAtMs,
     needs,
-    ableSinceMs: isAble(state, node, needs) ? atMs : null,
-    ableMs: 0,
+    servableSinceMs: canServe(state, node, needs) ? atMs : null,
+    longestServableMs: 0,
   }
 }
 
 /** Returns the directed links that a fault blocks, including those that drop or hold every message. */
-function cutsOf(fact: FactOf<'fault-started'> | FactOf<'fault-turned'>, ids: readonly NodeId[]): string[] {
+function blockedLinksOf(fact: FactOf<'fault-started'> | FactOf<'fault-turned'>, ids: readonly NodeId[]): string[] {
   const phase = fact.kind === 'fault-turned' ? fact.phase : 0
   return fact.links
-    .filter(([from, to]) => closes(linkEffectOf(fact, from, to, { ids, phase })))
+    .filter(([from, to]) => blocksLink(linkEffectOf(fact, from, to, { ids, phase })))
     .map(([from, to]) => `${from}>${to}`)
 }
 
 /** Returns true if a node is running and has two-way links to the nodes that a request needs. */
-function isAble({ nodes, down, cuts }: ScoreState, id: NodeId, needs: Dependency): boolean {
-  const closed = new Set(Object.values(cuts).flat())
+function canServe({ nodes, down, blockedLinks }: ScoreState, id: NodeId, needs: Dependency): boolean {
+  const closed = new Set(Object.values(blockedLinks).flat())
   const reaches = (peer: NodeId): boolean =>
     peer === id || (down[peer] === undefined && !closed.has(`${id}>${peer}`) && !closed.has(`${peer}>${id}`))
   if (down[id] !== undefined) return false
@@ -191,43 +191,44 @@ function isAble({ nodes, down, cuts }: ScoreState, id: NodeId, needs: Dependency
 }
 
 /** Re-evaluates each pending request after a change to nodes or links, and closes the servable periods that end now. */
-function reckon(state: ScoreState, nowMs: SimMs): void {
-  for (const one of Object.values(state.waiting)) {
-    const able = isAble(state, one.node, one.needs)
-    if (able && one.ableSinceMs === null) one.ableSinceMs = nowMs
-    if (able || one.ableSinceMs === null) continue
-    one.ableMs = Math.max(one.ableMs, nowMs - one.ableSinceMs)
-    one.ableSinceMs = null
+function updateServability(state: ScoreState, nowMs: SimMs): void {
+  for (const pending of Object.values(state.waiting)) {
+    const servable = canServe(state, pending.node, pending.needs)
+    if (servable && pending.servableSinceMs === null) pending.servableSinceMs = nowMs
+    if (servable || pending.servableSinceMs === null) continue
+    pending.longestServableMs = Math.max(pending.longestServableMs, nowMs - pending.servableSinceMs)
+    pending.servableSinceMs = null
   }
 }
 
 /** Counts an unserved request as missed or excused. `untilMs` is when its time ran out. */
-function giveUp(state: ScoreState, one: Waiting, nowMs: SimMs, untilMs = one.deadlineMs): void {
-  const since = one.ableSinceMs
-  const ableMs = since === null ? one.ableMs : Math.max(one.ableMs, nowMs - since)
-  const hadMs = untilMs - one.startedMs
-  if (hadMs === 0 ? since !== null : ableMs >= REACHABLE_SHARE * hadMs) state.missed++
+function countUnserved(state: ScoreState, pending: PendingRequest, nowMs: SimMs, untilMs = pending.deadlineMs): void {
+  const since = pending.servableSinceMs
+  const longestServableMs =
+    since === null ? pending.longestServableMs : Math.max(pending.longestServableMs, nowMs - since)
+  const allowedMs = untilMs - pending.startedMs
+  if (allowedMs === 0 ? since !== null : longestServableMs >= REACHABLE_SHARE * allowedMs) state.missed++
   else state.excused++
 }
 
 /** Returns the share of counted requests that were served on time, or null if there are none. */
-export const inTimeShare = (served: number, missed: number): number | null =>
+export const computeOnTimeShare = (served: number, missed: number): number | null =>
   served + missed === 0 ? null : served / (served + missed)
 /** Converts a share to whole percent for display. The result is 100 only if no request was missed. */
-export const inTimePercent = (share: number | null): number | null =>
+export const toOnTimePercent = (share: number | null): number | null =>
   share === null ? null : Math.min(share === 1 ? 100 : 99, Math.round(100 * share))
 
 /** Returns the score so far. `isExercised` says whether any safety invariant was exercised. */
-export function scoreOf(state: ScoreState, isTried: boolean): Score {
+export function scoreOf(state: ScoreState, isExercised: boolean): Score {
   const { served, missed, excused, violations } = state
   const cost = (Object.keys(SAFETY_COST) as Severity[]).reduce(
     (sum, severity) => sum + violations[severity] * SAFETY_COST[severity],
     0,
   )
   return {
-    safety: isTried ? Math.max(0, 100 - cost) : null,
-    inTime: inTimePercent(inTimeShare(served, missed)),
-    p99Ms: percentileMs(state.took, 99),
+    safety: isExercised ? Math.max(0, 100 - cost) : null,
+    onTimePercent: toOnTimePercent(computeOnTimeShare(served, missed)),
+    p99Ms: percentileMs(state.latencies, 99),
     served,
     missed,
     excused,
@@ -239,17 +240,17 @@ export function scoreOf(state: ScoreState, isTried: boolean): Score {
 export function publicScoreOf(
   state: ScoreState,
   { total, right, wrong, wrongCosts, degraded, forfeited }: EarnedSum & { total: number },
-  isTried: boolean,
+  isExercised: boolean,
 ): PublicScore {
-  const { safety, inTime, p99Ms, served } = scoreOf(state, isTried)
+  const { safety, onTimePercent, p99Ms, served } = scoreOf(state, isExercised)
   return {
     earned: total,
     ...(total === right
       ? {}
       : { sum: { right, wrong, wrongCosts, forfeited, ...(degraded === undefined ? {} : { degraded }) } }),
     safety,
-    inTime,
+    onTimePercent,
     p99Ms,
-    few: served < P99_SAMPLES_MIN,
+    hasFewSamples: served < P99_SAMPLES_MIN,
   }
 }

@@ -10,59 +10,59 @@ import type { RoundStart, SimMs } from '../sim/model/types.ts'
  */
 
 /**
- * `kept` and `broken`: upheld or violated `times` times. `due`: a situation that may still violate it is in progress,
+ * `kept` and `violationCount`: upheld or violated `times` times. `due`: a situation that may still violate it is in progress,
  * and ends at `atMs` if that is known. `untried`: not exercised yet.
  */
-export type Standing =
+export type InvariantOutcome =
   | { state: 'kept' | 'broken'; times: number }
   | { state: 'due'; atMs: SimMs | null }
   | { state: 'untried' }
 
-export interface TrialsWatch {
+export interface CoverageWatcher {
   /** Call with every fact, in order. */
-  take(fact: Fact): void
+  onFact(fact: Fact): void
   /** Returns an invariant's outcome at `nowMs`, which defaults to the time of the last fact. */
-  standing(invariant: string, nowMs?: SimMs): Standing
+  outcomeOf(invariant: string, nowMs?: SimMs): InvariantOutcome
   /** Returns true if any invariant other than a liveness property was exercised. Otherwise no safety score is shown. */
-  isSafetyTried(): boolean
+  isSafetyExercised(): boolean
 }
 
-interface Watched {
-  trials: Coverage
+interface TrackedInvariant {
+  coverage: Coverage
   state: CoverageState
   isSafety: boolean
-  broken: number
+  violationCount: number
 }
 
 /** Tracks the coverage of all invariants from the start of a round. */
-export function watchTrials(mission: Mission, round: RoundStart): TrialsWatch {
+export function watchCoverage(mission: Mission, round: RoundStart): CoverageWatcher {
   const cluster = clusterInfoOf(mission, round)
-  const watched = new Map<string, Watched>()
+  const tracked = new Map<string, TrackedInvariant>()
   const folds = new Map<string, ((fact: Fact) => void)[]>()
   let factMs = 0
   let ended = false
-  const judge: Checker = {
+  const checker: Checker = {
     get nowMs() {
       return factMs
     },
     reportViolation: () => undefined,
     checkAt: () => undefined,
   }
-  for (const [id, { coverage: trials, severity }] of Object.entries(mission.invariants)) {
-    const state = trials.init(cluster)
-    watched.set(id, { trials, state, isSafety: severity !== 'liveness', broken: 0 })
-    for (const [kind, fold] of Object.entries(trials.folds) as [
+  for (const [id, { coverage, severity }] of Object.entries(mission.invariants)) {
+    const state = coverage.init(cluster)
+    tracked.set(id, { coverage, state, isSafety: severity !== 'liveness', violationCount: 0 })
+    for (const [kind, fold] of Object.entries(coverage.folds) as [
       string,
       NonNullable<FactHandlers<CoverageState>[Fact['kind']]>,
     ][]) {
-      const known = folds.get(kind) ?? []
-      known.push(fact => fold(state, fact as never, judge, cluster))
-      folds.set(kind, known)
+      const handlers = folds.get(kind) ?? []
+      handlers.push(fact => fold(state, fact as never, checker, cluster))
+      folds.set(kind, handlers)
     }
   }
-  const standing = ({ trials, state, broken }: Watched, nowMs: SimMs): Standing => {
-    if (broken > 0) return { state: 'broken', times: broken }
-    const open = trials.pendingUntilMs?.(state, cluster) ?? []
+  const outcomeOf = ({ coverage, state, violationCount }: TrackedInvariant, nowMs: SimMs): InvariantOutcome => {
+    if (violationCount > 0) return { state: 'broken', times: violationCount }
+    const open = coverage.pendingUntilMs?.(state, cluster) ?? []
     const running = open.filter(atMs => atMs > nowMs)
     const times = state.exercisedCount + open.length - running.length
     if (times > 0) return { state: 'kept', times }
@@ -71,18 +71,20 @@ export function watchTrials(mission: Mission, round: RoundStart): TrialsWatch {
     return { state: 'due', atMs: ended || atMs === Infinity ? null : atMs }
   }
   return {
-    take(fact) {
+    onFact(fact) {
       factMs = fact.atMs
       if (fact.kind === 'ended') ended = true
       for (const fold of folds.get(fact.kind) ?? []) fold(fact)
-      const one = fact.kind === 'breached' ? watched.get(fact.claim) : undefined
-      if (one !== undefined) one.broken++
+      const entry = fact.kind === 'breached' ? tracked.get(fact.claim) : undefined
+      if (entry !== undefined) entry.violationCount++
     },
-    standing(invariant, nowMs = factMs) {
-      const one = watched.get(invariant)
-      return one === undefined ? { state: 'untried' } : standing(one, nowMs)
+    outcomeOf(invariant, nowMs = factMs) {
+      const entry = tracked.get(invariant)
+      return entry === undefined ? { state: 'untried' } : outcomeOf(entry, nowMs)
     },
-    isSafetyTried: () =>
-      [...watched.values()].some(one => one.isSafety && ['kept', 'broken'].includes(standing(one, factMs).state)),
+    isSafetyExercised: () =>
+      [...tracked.values()].some(
+        entry => entry.isSafety && ['kept', 'broken'].includes(outcomeOf(entry, factMs).state),
+      ),
   }
 }

@@ -1,4 +1,4 @@
-import type { Leaderless } from '../chaos/leaderless.ts'
+import type { LeaderlessInterval } from '../chaos/leaderless.ts'
 import type { Fact, Severity } from '../sim/model/facts.ts'
 import type { FactNo, SimMs } from '../sim/model/types.ts'
 import { SAFETY_COST } from './score.ts'
@@ -9,7 +9,7 @@ import { SAFETY_COST } from './score.ts'
  * Sorts violations for every screen and report: most severe first, then newest. A truncated list therefore still
  * includes the main event. The input must be in chronological order.
  */
-export function worstFirst<T extends { readonly severity: Severity; readonly atMs: SimMs }>(
+export function sortWorstFirst<T extends { readonly severity: Severity; readonly atMs: SimMs }>(
   violations: readonly T[],
 ): T[] {
   return violations
@@ -21,27 +21,27 @@ export function worstFirst<T extends { readonly severity: Severity; readonly atM
  * Returns the first violation of a round that began at a start position, and the time of the first action in its
  * witness. Later violations are symptoms. Returns null if there is none. `factAt` returns null for an unavailable fact.
  */
-export function firstCause<T extends { readonly atMs: SimMs; readonly witness: readonly FactNo[] }>(
+export function findFirstCause<T extends { readonly atMs: SimMs; readonly witness: readonly FactNo[] }>(
   [violation]: readonly T[],
   factAt: (n: FactNo) => Pick<Fact, 'kind' | 'atMs'> | null,
 ): { violation: T; atMs: SimMs } | null {
   if (violation === undefined) return null
-  const deed = violation.witness.map(factAt).find(fact => fact?.kind === 'acted')
-  return { violation, atMs: (deed ?? violation).atMs }
+  const action = violation.witness.map(factAt).find(fact => fact?.kind === 'acted')
+  return { violation, atMs: (action ?? violation).atMs }
 }
 
 /** The outcome of one cluster's round, for `pickReplay`. */
-export interface Played {
+export interface ClusterOutcome {
   cluster: number
   violations: readonly { n: FactNo; atMs: SimMs; severity: Severity }[]
   /** The longest period without a leader, or null if there was none. */
-  leaderless: Leaderless | null
+  leaderless: LeaderlessInterval | null
   /** Points above the bots' reference score. Null until that is known. */
   overPar: number | null
 }
 
 /** The cluster whose replay is most instructive, the time to start from, and the reason. */
-export type WorthShowing = { cluster: number; atMs: SimMs } & (
+export type ReplayPick = { cluster: number; atMs: SimMs } & (
   | { why: 'breach'; n: FactNo }
   | { why: 'leaderless'; forMs: SimMs }
   | { why: 'par'; overPar: number }
@@ -51,14 +51,14 @@ export type WorthShowing = { cluster: number; atMs: SimMs } & (
  * Picks the replay to show the class: the worst violation in any cluster, else the longest period without a leader,
  * else the cluster furthest from the reference score, from its start. Returns null if none of these exists.
  */
-export function worthShowing(all: readonly Played[]): WorthShowing | null {
-  const [worst] = worstFirst(
-    all
+export function pickReplay(outcomes: readonly ClusterOutcome[]): ReplayPick | null {
+  const [worst] = sortWorstFirst(
+    outcomes
       .flatMap(({ cluster, violations }) => violations.map(({ n, atMs, severity }) => ({ cluster, n, atMs, severity })))
       .toSorted((a, b) => a.atMs - b.atMs),
   )
   if (worst !== undefined) return { cluster: worst.cluster, atMs: worst.atMs, why: 'breach', n: worst.n }
-  const [longest] = all
+  const [longest] = outcomes
     .flatMap(({ cluster, leaderless }) =>
       leaderless === null
         ? []
@@ -73,7 +73,7 @@ export function worthShowing(all: readonly Played[]): WorthShowing | null {
     )
     .toSorted((a, b) => b.forMs - a.forMs)
   if (longest !== undefined) return longest
-  const [furthest] = all
+  const [furthest] = outcomes
     .flatMap(({ cluster, overPar }) =>
       overPar === null || overPar === 0 ? [] : [{ cluster, atMs: 0, why: 'par' as const, overPar }],
     )

@@ -3,22 +3,23 @@
 
 import { z } from 'zod'
 
-type Says = { error: string }
+type ErrorOptions = { error: string }
 
 /** Returns a schema for a list of at most `max` items. It checks the length first and stops at the first bad item. */
-export const boundedList = <T>(item: z.ZodType<T>, max: number, says: Says): z.ZodType<T[]> =>
+export const boundedList = <T>(item: z.ZodType<T>, max: number, errorOptions: ErrorOptions): z.ZodType<T[]> =>
   z
-    .array(z.unknown(), says)
-    .max(max, says)
-    .transform((given, context) => {
+    .array(z.unknown(), errorOptions)
+    .max(max, errorOptions)
+    .transform((values, context) => {
       const items: T[] = []
-      for (const [at, one] of given.entries()) {
-        const read = item.safeParse(one)
-        if (!read.success) {
-          for (const issue of read.error.issues.slice(0, 1)) context.addIssue({ ...issue, path: [at, ...issue.path] })
+      for (const [index, value] of values.entries()) {
+        const parsed = item.safeParse(value)
+        if (!parsed.success) {
+          for (const issue of parsed.error.issues.slice(0, 1))
+            context.addIssue({ ...issue, path: [index, ...issue.path] })
           return z.NEVER
         }
-        items.push(read.data)
+        items.push(parsed.data)
       }
       return items
     })
@@ -27,5 +28,5 @@ export const boundedList = <T>(item: z.ZodType<T>, max: number, says: Says): z.Z
 export const FIELDS_MAX = 16
 
 /** Returns a schema that rejects objects with more than `FIELDS_MAX` keys. Pipe it into the record's schema. */
-export const fewFields = (says: Says): z.ZodUnknown =>
-  z.unknown().refine(value => typeof value !== 'object' || Object.keys(value ?? {}).length <= FIELDS_MAX, says)
+export const boundedKeyCount = (errorOptions: ErrorOptions): z.ZodUnknown =>
+  z.unknown().refine(value => typeof value !== 'object' || Object.keys(value ?? {}).length <= FIELDS_MAX, errorOptions)

@@ -4,7 +4,7 @@ import type { Mission } from '../sim/model/scenario.ts'
 import type { SimMs } from '../sim/model/types.ts'
 
 /** An interval without a leader. */
-export interface Leaderless {
+export interface LeaderlessInterval {
   fromMs: SimMs
   toMs: SimMs
 }
@@ -12,29 +12,29 @@ export interface Leaderless {
 /** Tracks the longest interval without a leader, as a topic for class discussion. */
 export function watchLeaderless(mission: Pick<Mission, 'leading'>): {
   /** Must be called with every fact of the run, in order. */
-  take(fact: Fact): void
+  observe(fact: Fact): void
   /**
    * Returns the longest interval up to `nowMs`, the earliest if there is a tie. Returns null if the mission has no
    * leaders or the cluster always had one.
    */
-  longest(nowMs: SimMs): Leaderless | null
+  longest(nowMs: SimMs): LeaderlessInterval | null
 } {
   const leaders = watchLeaders(mission)
   let sinceMs: SimMs | null = 0
-  let longestSoFar: Leaderless | null = null
-  const upTo = (toMs: SimMs): Leaderless | null =>
+  let longestSoFar: LeaderlessInterval | null = null
+  const longestUpTo = (toMs: SimMs): LeaderlessInterval | null =>
     sinceMs !== null && toMs - sinceMs > (longestSoFar === null ? 0 : longestSoFar.toMs - longestSoFar.fromMs)
       ? { fromMs: sinceMs, toMs }
       : longestSoFar
   return {
-    take(fact) {
+    observe(fact) {
       leaders.onFact(fact)
-      const isLed = leaders.now().length > 0
-      if (isLed && sinceMs !== null) {
-        longestSoFar = upTo(fact.atMs)
+      const hasLeader = leaders.current().length > 0
+      if (hasLeader && sinceMs !== null) {
+        longestSoFar = longestUpTo(fact.atMs)
         sinceMs = null
-      } else if (!isLed) sinceMs ??= fact.atMs
+      } else if (!hasLeader) sinceMs ??= fact.atMs
     },
-    longest: nowMs => (mission.leading === undefined ? null : upTo(nowMs)),
+    longest: nowMs => (mission.leading === undefined ? null : longestUpTo(nowMs)),
   }
 }

@@ -3,19 +3,19 @@ import type { Mission } from '../sim/model/scenario.ts'
 import type { NodeId } from '../sim/model/types.ts'
 
 /** The node that last acquired the lock. `isInCriticalSection` is true between its read and its write. */
-export interface Holder {
+export interface LockHolder {
   node: NodeId
-  isAtWork: boolean
+  isInCriticalSection: boolean
 }
 
 /** A tracker of a cluster's leaders and lock holder. */
-export interface Leaders {
+export interface LeaderWatcher {
   /** Must be called with every fact of the run, in order. */
   onFact(fact: Fact): void
   /** Returns the current leaders. If there are several, the first counts as "the leader". */
-  now(): readonly NodeId[]
+  current(): readonly NodeId[]
   /** Returns the last node to acquire the lock, or null if there is none or the mission has no `locking`. */
-  holder(): Holder | null
+  holder(): LockHolder | null
 }
 
 /**
@@ -23,21 +23,22 @@ export interface Leaders {
  * leader: a node's on-screen label is display text and depends on the locale. A mission without `leading` never has a
  * leader.
  */
-export function watchLeaders({ leading, locking }: Pick<Mission, 'leading' | 'locking'>): Leaders {
-  const led = leading?.init() ?? {}
-  const locked = locking?.init() ?? {}
+export function watchLeaders({ leading, locking }: Pick<Mission, 'leading' | 'locking'>): LeaderWatcher {
+  const leaderState = leading?.init() ?? {}
+  const lockState = locking?.init() ?? {}
   return {
     onFact(fact) {
-      leading?.fold(led, fact)
-      locking?.fold(locked, fact)
+      leading?.fold(leaderState, fact)
+      locking?.fold(lockState, fact)
     },
-    now: () => leading?.leaders(led) ?? [],
+    current: () => leading?.leaders(leaderState) ?? [],
     holder() {
-      const node = locking?.holder(locked) ?? null
-      return node === null ? null : { node, isAtWork: locking?.isInCriticalSection(locked) === true }
+      const node = locking?.holder(lockState) ?? null
+      return node === null ? null : { node, isInCriticalSection: locking?.isInCriticalSection(lockState) === true }
     },
   }
 }
 
 /** Returns the leader, or else the lock holder. */
-export const foremost = (leaders: Leaders): NodeId | undefined => leaders.now()[0] ?? leaders.holder()?.node
+export const leaderOrLockHolder = (leaders: LeaderWatcher): NodeId | undefined =>
+  leaders.current()[0] ?? leaders.holder()?.node

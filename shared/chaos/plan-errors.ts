@@ -6,8 +6,8 @@ export type PlanError =
   /** `reason` is the JSON parser's error message, or null if there is none. */
   | { code: 'not-json'; reason: string | null }
   | { code: 'wrong-shape' }
-  | { code: 'other-format'; found: Found; reads: string }
-  | { code: 'other-mission'; madeFor: string; mission: string }
+  | { code: 'other-format'; actual: ActualValue; supported: string }
+  | { code: 'other-mission'; planMission: string; mission: string }
   | { code: 'too-long'; chars: number; max: number }
   | { code: 'unknown-field'; path: string }
   /** `other` is the path of the other step with this name. */
@@ -15,11 +15,11 @@ export type PlanError =
   /** `names` lists the steps that wait for each other in a cycle. */
   | { code: 'circle'; path: string; names: readonly string[] }
   /** `path` is empty for the plan itself. */
-  | { code: 'must-be'; path: string; expected: PlanExpected; found: Found }
+  | { code: 'must-be'; path: string; expected: PlanExpectedValue; actual: ActualValue }
   | { code: 'refused'; path: string; refusal: FaultRefusal }
 
 /** The expected value of a plan's field. */
-export type PlanExpected =
+export type PlanExpectedValue =
   | ExpectedValue
   | { code: 'whole-or-null'; least: number; most: number; unit: string }
   | { code: 'one-of-or-null'; options: readonly string[] }
@@ -46,7 +46,7 @@ export type PlanExpected =
   | { code: 'plain-values' }
 
 /** A short description of the value that was found instead. */
-export type Found =
+export type ActualValue =
   | { code: 'nothing' }
   /** The value as JSON, truncated if it is long. */
   | { code: 'value'; text: string }

@@ -4,7 +4,7 @@ import type { Seed, Json } from '../sim/model/types.ts'
 /** Format tag of the fault plan files that instructors save, load and share. `validate-plan.ts` parses them. */
 export const PLAN_FORMAT = 'netsplit-plan/1'
 
-export interface ChaosPlan {
+export interface FaultPlan {
   format: typeof PLAN_FORMAT
   title: string
   /** The mission that the plan was written for, or null for any mission. */
@@ -15,42 +15,45 @@ export interface ChaosPlan {
 }
 
 /** Formats JSON on one line, with a space after each comma and colon. */
-function line(value: Json): string {
-  if (Array.isArray(value)) return `[${(value as readonly Json[]).map(line).join(', ')}]`
+function toInlineJson(value: Json): string {
+  if (Array.isArray(value)) return `[${(value as readonly Json[]).map(toInlineJson).join(', ')}]`
   if (value === null || typeof value !== 'object') return JSON.stringify(value)
   return `{ ${Object.entries(value)
-    .map(([name, one]) => `${JSON.stringify(name)}: ${line(one as Json)}`)
+    .map(([name, item]) => `${JSON.stringify(name)}: ${toInlineJson(item as Json)}`)
     .join(', ')} }`.replace('{  }', '{}')
 }
 
 /** Returns a step with its fields in canonical order. */
-function ordered(step: PlanStep): { [field: string]: Json } {
-  if (step.do === 'halt') return waiting({ do: step.do, atMs: step.atMs }, step.when)
+function canonicalStep(step: PlanStep): { [field: string]: Json } {
+  if (step.do === 'halt') return withCondition({ do: step.do, atMs: step.atMs }, step.when)
   const { id, atMs, type, params, durationMs, when } = step
   const sorted = Object.fromEntries(Object.entries(params).toSorted(([a], [b]) => (a < b ? -1 : 1)))
-  return waiting({ do: step.do, ...(id === undefined ? {} : { id }), atMs, type, params: sorted, durationMs }, when)
+  return withCondition(
+    { do: step.do, ...(id === undefined ? {} : { id }), atMs, type, params: sorted, durationMs },
+    when,
+  )
 }
 
 /** Appends the condition, with its fields in canonical order, to a step's other fields. */
-function waiting(begun: { [field: string]: Json }, when: PlanCondition | undefined): { [field: string]: Json } {
-  if (when === undefined) return begun
+function withCondition(fields: { [field: string]: Json }, when: PlanCondition | undefined): { [field: string]: Json } {
+  if (when === undefined) return fields
   switch (when.kind) {
     case 'leader':
     case 'no-leader':
-      return { ...begun, when: { kind: when.kind, forMs: when.forMs } }
+      return { ...fields, when: { kind: when.kind, forMs: when.forMs } }
     case 'holder-at-work':
-      return { ...begun, when: { kind: when.kind } }
+      return { ...fields, when: { kind: when.kind } }
     case 'after':
-      return { ...begun, when: { kind: when.kind, fault: when.fault, ms: when.ms } }
+      return { ...fields, when: { kind: when.kind, fault: when.fault, ms: when.ms } }
     case 'reached':
-      return { ...begun, when: { kind: when.kind, milestone: when.milestone } }
+      return { ...fields, when: { kind: when.kind, milestone: when.milestone } }
     case 'breach':
-      return { ...begun, when: { kind: when.kind, claim: when.claim } }
+      return { ...fields, when: { kind: when.kind, claim: when.claim } }
   }
 }
 
 /** Serializes a plan as canonical JSON with one line per step. Equal plans produce the same text. */
-export function encodePlan({ format, title, scenario: mission, seed, steps }: ChaosPlan): string {
+export function encodePlan({ format, title, scenario: mission, seed, steps }: FaultPlan): string {
   const head = Object.entries({ format, title, scenario: mission, seed }).map(
     ([name, value]) => `  ${JSON.stringify(name)}: ${JSON.stringify(value)},`,
   )
@@ -59,7 +62,7 @@ export function encodePlan({ format, title, scenario: mission, seed, steps }: Ch
     ...head,
     steps.length === 0
       ? '  "steps": []'
-      : `  "steps": [\n${steps.map(step => `    ${line(ordered(step))}`).join(',\n')}\n  ]`,
+      : `  "steps": [\n${steps.map(step => `    ${toInlineJson(canonicalStep(step))}`).join(',\n')}\n  ]`,
     '}',
     '',
   ].join('\n')

@@ -6,68 +6,68 @@ import type { Fault, FaultField } from '../sim/model/fault.ts'
 import { validateFaultParams } from '../sim/fault-check.ts'
 import type { RandomFaultLimits, Mission } from '../sim/model/scenario.ts'
 import type { PlannedFault, PlanStep } from '../sim/model/plan.ts'
-import { registry } from '../faults/index.ts'
+import { faultRegistry } from '../faults/index.ts'
 
 /** Minimum and maximum time between the starts of two random faults, in ms. Faults may overlap. */
 const GAP_MS = [1_000, 24_000] as const
 /** Minimum and maximum duration of a fault if the mission sets none, in ms. */
-const LASTS_MS = [2_000, 60_000] as const
+const DEFAULT_DURATION_MS = [2_000, 60_000] as const
 /** Maximum attempts to draw a valid combination of parameters. A few suffice unless the mission's limits are wrong. */
-const TRIES_MAX = 50
+const ATTEMPTS_MAX = 50
 
 /** Returns an integer from `min` to `max` inclusive, determined by the seed, `purpose` and `n`. */
-type Pick = (what: string, n: number, min: number, max: number) => number
+type Draw = (purpose: string, n: number, min: number, max: number) => number
 
-function sample(
+function sampleField(
   field: FaultField,
   limit: readonly [number, number] | readonly string[] | undefined,
-  what: string,
+  purpose: string,
   n: number,
-  pick: Pick,
+  draw: Draw,
   ids: readonly NodeId[],
 ): Json {
   switch (field.type) {
     case 'nodes': {
-      const count = pick(`${what} count`, n, 1, field.proper ? ids.length - 1 : ids.length)
+      const count = draw(`${purpose} count`, n, 1, field.proper ? ids.length - 1 : ids.length)
       const pool = [...ids]
       const chosen = Array.from(
         { length: count },
-        (_, at) => pool.splice(pick(`${what} ${at}`, n, 0, pool.length - 1), 1)[0],
+        (_, index) => pool.splice(draw(`${purpose} ${index}`, n, 0, pool.length - 1), 1)[0],
       )
       return ids.filter(id => chosen.includes(id))
     }
     case 'node':
-      return ids[pick(what, n, 0, ids.length - 1)] ?? ''
+      return ids[draw(purpose, n, 0, ids.length - 1)] ?? ''
     case 'integer': {
       const [min, max] = limit ?? []
-      const wide =
+      const range =
         typeof min === 'number' && typeof max === 'number'
           ? ([Math.max(min, field.min), Math.min(max, field.max)] as const)
           : ([field.min, field.max] as const)
-      return pick(what, n, wide[0], wide[1])
+      return draw(purpose, n, range[0], range[1])
     }
     case 'choice': {
       const options = field.options.filter(
         option => limit === undefined || (limit as readonly unknown[]).includes(option),
       )
-      return options[pick(what, n, 0, options.length - 1)] ?? ''
+      return options[draw(purpose, n, 0, options.length - 1)] ?? ''
     }
   }
 }
 
-function paramsFor(
+function sampleParams(
   type: string,
   fault: Fault,
   limits: RandomFaultLimits,
   n: number,
-  pick: Pick,
+  draw: Draw,
   ids: readonly NodeId[],
 ): { [name: string]: Json } | null {
-  for (let attempt = 0; attempt < TRIES_MAX; attempt++) {
+  for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
     const params = Object.fromEntries(
       Object.entries(fault.fields).map(([name, field]): [string, Json] => [
         name,
-        sample(field, limits[type]?.params?.[name], `${type} ${name} ${attempt}`, n, pick, ids),
+        sampleField(field, limits[type]?.params?.[name], `${type} ${name} ${attempt}`, n, draw, ids),
       ]),
     )
     if (validateFaultParams(fault, params, ids) === null) return params
@@ -81,32 +81,32 @@ function paramsFor(
  * are invalid for this cluster size are skipped. Throws `AssertionFailed` if it draws a fault type from `limits` that
  * does not exist.
  */
-export function monkeyPlan(
+export function generateRandomPlan(
   seed: Seed,
   limits: RandomFaultLimits,
   ids: readonly NodeId[],
   fromMs: SimMs,
   untilMs: SimMs,
 ): PlanStep[] {
-  const pick: Pick = (what, n, min, max) => drawBetween(seed, `monkey ${what}`, n, 0, min, max)
+  const draw: Draw = (purpose, n, min, max) => drawBetween(seed, `monkey ${purpose}`, n, 0, min, max)
   const types = Object.keys(limits)
   const plan: PlanStep[] = []
   let atMs = fromMs
   for (let n = 0; types.length > 0; n++) {
-    atMs += pick('gap', n, ...GAP_MS)
-    const type = types[pick('type', n, 0, types.length - 1)] ?? ''
-    const fault = registry[type]
+    atMs += draw('gap', n, ...GAP_MS)
+    const type = types[draw('type', n, 0, types.length - 1)] ?? ''
+    const fault = faultRegistry[type]
     assert(fault !== undefined, `the limits name a fault ${type}, and there is none`)
-    const [min, max] = limits[type]?.durationMs ?? LASTS_MS
-    const durationMs = pick('duration', n, Math.min(min, fault.durationMsMax), Math.min(max, fault.durationMsMax))
+    const [min, max] = limits[type]?.durationMs ?? DEFAULT_DURATION_MS
+    const durationMs = draw('duration', n, Math.min(min, fault.durationMsMax), Math.min(max, fault.durationMsMax))
     if (atMs + durationMs > untilMs) break
-    const params = paramsFor(type, fault, limits, n, pick, ids)
+    const params = sampleParams(type, fault, limits, n, draw, ids)
     if (params !== null) plan.push({ do: 'fault', id: `m${n}`, atMs, type, params, durationMs } satisfies PlannedFault)
   }
   return [...plan, { do: 'halt', atMs: untilMs }]
 }
 
 /** Generates the random faults for a round of this length. They end after 60% of the round. */
-export function monkeySteps(mission: Mission, seed: Seed, nodes: number, durationMs: SimMs): PlanStep[] {
-  return monkeyPlan(seed, mission.chaosLimits, nodeIds(nodes), 5_000, Math.floor(durationMs * 0.6))
+export function randomStepsForRound(mission: Mission, seed: Seed, nodes: number, durationMs: SimMs): PlanStep[] {
+  return generateRandomPlan(seed, mission.chaosLimits, nodeIds(nodes), 5_000, Math.floor(durationMs * 0.6))
 }

@@ -2,8 +2,8 @@ import { isDeepEqual } from '../sim/engine/disk.ts'
 import type { Mission } from '../sim/model/scenario.ts'
 import type { MissionStep, PlanStep } from '../sim/model/plan.ts'
 import type { Seed, SimMs } from '../sim/model/types.ts'
-import { monkeySteps } from './random-plan.ts'
-import { idOf } from './plan-runner.ts'
+import { randomStepsForRound } from './random-plan.ts'
+import { stepId } from './plan-runner.ts'
 
 /**
  * The length of a lap. Default and random fault plans are designed for five simulated minutes, and start again with
@@ -12,15 +12,15 @@ import { idOf } from './plan-runner.ts'
 export const LAP_MS = 300_000
 
 /** Shifts a step into a lap. Faults in later laps get new ids, so their random node selectors are drawn afresh. */
-function inLap(step: MissionStep, place: number, lap: number): MissionStep {
+function shiftToLap(step: MissionStep, index: number, lap: number): MissionStep {
   const atMs = step.atMs + lap * LAP_MS
-  const nameOf = (id: string): string => `${id}-${lap + 1}`
+  const lapId = (id: string): string => `${id}-${lap + 1}`
   if (lap === 0 || step.do === 'halt') return { ...step, atMs }
   return {
     ...step,
     atMs,
-    id: nameOf(idOf(step, place)),
-    ...(step.when?.kind === 'after' ? { when: { ...step.when, fault: nameOf(step.when.fault) } } : {}),
+    id: lapId(stepId(step, index)),
+    ...(step.when?.kind === 'after' ? { when: { ...step.when, fault: lapId(step.when.fault) } } : {}),
   }
 }
 
@@ -28,26 +28,26 @@ function inLap(step: MissionStep, place: number, lap: number): MissionStep {
  * Concatenates the steps that `stepsOf` returns for each lap of the round, numbered from 0. The first lap's steps are
  * unchanged.
  */
-export function lapsOf(durationMs: SimMs, stepsOf: (lap: number) => readonly MissionStep[]): MissionStep[] {
+export function repeatPerLap(durationMs: SimMs, stepsOf: (lap: number) => readonly MissionStep[]): MissionStep[] {
   return Array.from({ length: Math.max(1, Math.ceil(durationMs / LAP_MS)) }, (_, lap) =>
-    stepsOf(lap).map((step, place) => inLap(step, place, lap)),
+    stepsOf(lap).map((step, index) => shiftToLap(step, index, lap)),
   ).flat()
 }
 
 /** Generates the random faults for one lap. */
-export const monkeyLap = (mission: Mission, seed: Seed, nodes: number): PlanStep[] =>
-  monkeySteps(mission, seed, nodes, LAP_MS)
+export const randomStepsForLap = (mission: Mission, seed: Seed, nodes: number): PlanStep[] =>
+  randomStepsForRound(mission, seed, nodes, LAP_MS)
 
 /**
  * Returns the steps of a user's chosen plan for a round of this length. If the plan equals the random plan for its
  * seed, it continues with new random faults in each lap. Any other plan runs once, as written.
  */
-export function chosenSteps(
+export function expandChosenPlan(
   { seed, steps }: { readonly seed: Seed | null; readonly steps: readonly PlanStep[] },
   mission: Mission,
   nodes: number,
   durationMs: SimMs,
 ): readonly PlanStep[] {
-  if (seed === null || !isDeepEqual(steps, monkeyLap(mission, seed, nodes))) return steps
-  return lapsOf(durationMs, lap => monkeyLap(mission, seed + lap, nodes))
+  if (seed === null || !isDeepEqual(steps, randomStepsForLap(mission, seed, nodes))) return steps
+  return repeatPerLap(durationMs, lap => randomStepsForLap(mission, seed + lap, nodes))
 }

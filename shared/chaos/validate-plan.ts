@@ -3,13 +3,13 @@
 // offending field.
 
 import type { z } from 'zod'
-import { registry } from '../faults/index.ts'
-import { idOf } from './plan-runner.ts'
-import { resolve, selectorsForRoles } from './targets.ts'
+import { faultRegistry } from '../faults/index.ts'
+import { stepId } from './plan-runner.ts'
+import { resolveSelectors, selectorsForRoles } from './targets.ts'
 import { PLAN_FORMAT } from './plan.ts'
-import type { ChaosPlan } from './plan.ts'
-import type { Found, PlanError, PlanExpected } from './plan-errors.ts'
-import { expectedBy, PLAN_CHARS_MAX, planShape } from './plan-schema.ts'
+import type { FaultPlan } from './plan.ts'
+import type { ActualValue, PlanError, PlanExpectedValue } from './plan-errors.ts'
+import { decodeExpected, PLAN_CHARS_MAX, planSchema } from './plan-schema.ts'
 import { scenarios } from '../missions/index.ts'
 import { nodeIds } from '../sim/create.ts'
 import type { Fault, FaultParams } from '../sim/model/fault.ts'
@@ -21,12 +21,12 @@ import type { FaultRefusal } from '../sim/model/refusals.ts'
 import { NODE_IDS } from '../sim/model/types.ts'
 import type { Json, NodeId } from '../sim/model/types.ts'
 
-export type ReadPlan = { ok: true; plan: ChaosPlan } | { ok: false; error: PlanError }
+export type ParsePlanResult = { ok: true; plan: FaultPlan } | { ok: false; error: PlanError }
 /**
  * The mission and cluster size in which a plan will run. If either is omitted, the plan only has to be valid for some
  * value of it.
  */
-export interface PlanUse {
+export interface PlanTarget {
   mission?: Mission
   nodes?: number
   /** The id of the round's start position, or null if it has none. */
@@ -39,14 +39,14 @@ const TEXT_LENGTH_MAX = 65_536
 const DEFAULT_NODES = 5
 
 type Path = readonly (string | number)[]
-const pathText = (path: Path): string =>
+const formatPath = (path: Path): string =>
   path
-    .map(one => (typeof one === 'number' ? `[${one}]` : `.${one.slice(0, 40)}`))
+    .map(item => (typeof item === 'number' ? `[${item}]` : `.${item.slice(0, 40)}`))
     .join('')
     .replace(/^\./, '')
 
 /** Returns a short description of a value for an error message. Never throws. */
-function foundIn(value: unknown): Found {
+function summarizeValue(value: unknown): ActualValue {
   switch (typeof value) {
     case 'string':
       return { code: 'value', text: JSON.stringify(value).slice(0, 42) }
@@ -62,31 +62,34 @@ function foundIn(value: unknown): Found {
       return { code: 'something' }
   }
 }
-const must = (path: Path, expected: PlanExpected, value: unknown): PlanError => ({
+const mustBeError = (path: Path, expected: PlanExpectedValue, value: unknown): PlanError => ({
   code: 'must-be',
-  path: pathText(path),
+  path: formatPath(path),
   expected,
-  found: foundIn(value),
+  actual: summarizeValue(value),
 })
 
 /** Returns the value at `path`, or undefined. */
 function valueAt(value: unknown, path: readonly PropertyKey[]): unknown {
-  let at: unknown = value
+  let current: unknown = value
   for (const name of path)
-    at = at !== null && typeof at === 'object' ? (at as { readonly [name: PropertyKey]: unknown })[name] : undefined
-  return at
+    current =
+      current !== null && typeof current === 'object'
+        ? (current as { readonly [name: PropertyKey]: unknown })[name]
+        : undefined
+  return current
 }
 
 /** Converts the first Zod issue to a `PlanError`. */
-function wrongShape(error: z.ZodError, value: unknown): PlanError {
+function toPlanError(error: z.ZodError, value: unknown): PlanError {
   const issue = error.issues[0]
   if (issue === undefined) return { code: 'wrong-shape' }
-  const path = issue.path.map(one => (typeof one === 'number' ? one : String(one)))
+  const path = issue.path.map(item => (typeof item === 'number' ? item : String(item)))
   if (issue.code === 'unrecognized_keys')
-    return { code: 'unknown-field', path: pathText([...path, issue.keys[0] ?? '']) }
-  if (issue.code === 'invalid_key') return { code: 'unknown-field', path: pathText(path) }
-  const expected = expectedBy(issue.message)
-  return expected === null ? { code: 'wrong-shape' } : must(path, expected, valueAt(value, issue.path))
+    return { code: 'unknown-field', path: formatPath([...path, issue.keys[0] ?? '']) }
+  if (issue.code === 'invalid_key') return { code: 'unknown-field', path: formatPath(path) }
+  const expected = decodeExpected(issue.message)
+  return expected === null ? { code: 'wrong-shape' } : mustBeError(path, expected, valueAt(value, issue.path))
 }
 
 /**
@@ -94,20 +97,20 @@ function wrongShape(error: z.ZodError, value: unknown): PlanError {
  * `shared/describe/plan-errors.ts` formats the error, e.g. `steps[2].params.share must be a whole number from 1 to 100
  * %, not 120.`
  */
-export function readPlan(given: unknown, use: PlanUse = {}): ReadPlan {
-  const value = typeof given === 'string' ? parsed(given) : { ok: true as const, value: given }
+export function parsePlan(input: unknown, target: PlanTarget = {}): ParsePlanResult {
+  const value = typeof input === 'string' ? parseJson(input) : { ok: true as const, value: input }
   if (!value.ok) return value
-  const of = valueAt(value.value, ['format'])
-  if (of !== PLAN_FORMAT && value.value !== null && typeof value.value === 'object')
-    return { ok: false, error: { code: 'other-format', found: foundIn(of), reads: PLAN_FORMAT } }
-  const shape = planShape.safeParse(value.value)
-  if (!shape.success) return { ok: false, error: wrongShape(shape.error, value.value) }
-  const plan: ChaosPlan = shape.data
-  const error = wrongPlan(plan, use)
+  const format = valueAt(value.value, ['format'])
+  if (format !== PLAN_FORMAT && value.value !== null && typeof value.value === 'object')
+    return { ok: false, error: { code: 'other-format', actual: summarizeValue(format), supported: PLAN_FORMAT } }
+  const result = planSchema.safeParse(value.value)
+  if (!result.success) return { ok: false, error: toPlanError(result.error, value.value) }
+  const plan: FaultPlan = result.data
+  const error = validatePlan(plan, target)
   return error === null ? { ok: true, plan } : { ok: false, error }
 }
 
-function parsed(text: string): { ok: true; value: unknown } | { ok: false; error: PlanError } {
+function parseJson(text: string): { ok: true; value: unknown } | { ok: false; error: PlanError } {
   if (text.length > TEXT_LENGTH_MAX) return { ok: false, error: { code: 'text-too-long', max: TEXT_LENGTH_MAX } }
   try {
     return { ok: true, value: JSON.parse(text) }
@@ -119,122 +122,142 @@ function parsed(text: string): { ok: true; value: unknown } | { ok: false; error
 }
 
 /** Validates a plan that matches the schema against its intended use. Returns the first error, or null. */
-export function wrongPlan(plan: ChaosPlan, use: PlanUse = {}): PlanError | null {
+export function validatePlan(plan: FaultPlan, target: PlanTarget = {}): PlanError | null {
   const { scenario: missionId, steps } = plan
-  const made = missionId === null ? undefined : Object.hasOwn(scenarios, missionId) ? scenarios[missionId] : null
-  if (made === null) return must(['scenario'], { code: 'one-of-or-null', options: Object.keys(scenarios) }, missionId)
-  if (made !== undefined && use.mission !== undefined && made.id !== use.mission.id)
-    return { code: 'other-mission', madeFor: made.id, mission: use.mission.id }
+  const planMission = missionId === null ? undefined : Object.hasOwn(scenarios, missionId) ? scenarios[missionId] : null
+  if (planMission === null)
+    return mustBeError(['scenario'], { code: 'one-of-or-null', options: Object.keys(scenarios) }, missionId)
+  if (planMission !== undefined && target.mission !== undefined && planMission.id !== target.mission.id)
+    return { code: 'other-mission', planMission: planMission.id, mission: target.mission.id }
   const chars = JSON.stringify(plan).length
   if (chars > PLAN_CHARS_MAX) return { code: 'too-long', chars, max: PLAN_CHARS_MAX }
-  const mission = use.mission ?? made
-  const names = steps.map(idOf)
-  for (const [place, step] of steps.entries()) {
-    const condition =
+  const mission = target.mission ?? planMission
+  const names = steps.map(stepId)
+  for (const [stepIndex, step] of steps.entries()) {
+    const conditionError =
       step.when === undefined
         ? null
-        : wrongCondition(step.when, ['steps', place, 'when'], steps, place, mission, use.position)
+        : validateCondition(step.when, ['steps', stepIndex, 'when'], steps, stepIndex, mission, target.position)
     if (step.do === 'halt') {
-      if (condition !== null) return condition
+      if (conditionError !== null) return conditionError
       continue
     }
     // A `halt` step has an implicit id too, derived from its index.
     const other = names.findIndex(
-      (name, at) => at !== place && name === names[place] && (at < place || steps[at]?.do === 'halt'),
+      (name, index) =>
+        index !== stepIndex && name === names[stepIndex] && (index < stepIndex || steps[index]?.do === 'halt'),
     )
     if (other >= 0)
-      return { code: 'same-name', path: `steps[${place}].id`, other: `steps[${other}]`, name: names[place] ?? '' }
-    const error = wrongStep(step, ['steps', place], mission, use.nodes) ?? condition
+      return {
+        code: 'same-name',
+        path: `steps[${stepIndex}].id`,
+        other: `steps[${other}]`,
+        name: names[stepIndex] ?? '',
+      }
+    const error = validateStep(step, ['steps', stepIndex], mission, target.nodes) ?? conditionError
     if (error !== null) return error
   }
-  return circle(steps, names)
+  return findCycle(steps, names)
 }
 
 /** Returns an error if steps wait for each other in a cycle, because none of them would ever start. */
-function circle(steps: readonly PlanStep[], names: readonly string[]): PlanError | null {
-  const next = (place: number): number => {
-    const step = steps[place]
+function findCycle(steps: readonly PlanStep[], names: readonly string[]): PlanError | null {
+  const next = (stepIndex: number): number => {
+    const step = steps[stepIndex]
     return step?.do === 'fault' && step.when?.kind === 'after' ? names.indexOf(step.when.fault) : -1
   }
-  for (const place of steps.keys()) {
+  for (const stepIndex of steps.keys()) {
     const chain: number[] = []
-    for (let at = place; at >= 0 && !chain.includes(at); at = next(at)) chain.push(at)
-    if (next(chain.at(-1) ?? place) === place)
+    for (let index = stepIndex; index >= 0 && !chain.includes(index); index = next(index)) chain.push(index)
+    if (next(chain.at(-1) ?? stepIndex) === stepIndex)
       return {
         code: 'circle',
-        path: `steps[${place}].when.fault`,
-        names: [...chain, place].map(at => names[at] ?? ''),
+        path: `steps[${stepIndex}].when.fault`,
+        names: [...chain, stepIndex].map(index => names[index] ?? ''),
       }
   }
   return null
 }
 
-function wrongStep(
+function validateStep(
   step: PlannedFault,
   path: Path,
   mission: Mission | undefined,
   nodes: number | undefined,
 ): PlanError | null {
-  const fault = Object.hasOwn(registry, step.type) ? registry[step.type] : undefined
-  if (fault === undefined) return must([...path, 'type'], { code: 'one-of', options: Object.keys(registry) }, step.type)
+  const fault = Object.hasOwn(faultRegistry, step.type) ? faultRegistry[step.type] : undefined
+  if (fault === undefined)
+    return mustBeError([...path, 'type'], { code: 'one-of', options: Object.keys(faultRegistry) }, step.type)
   const defaultIds = nodeIds(nodes ?? mission?.nodes.defaultCount ?? DEFAULT_NODES)
-  const word = wrongWord(fault, step, [...path, 'params'], mission)
-  if (word !== null) return word
-  const error = wrongAt(fault, step, [...path, 'params'], defaultIds)
+  const selectorError = validateSelectors(fault, step, [...path, 'params'], mission)
+  if (selectorError !== null) return selectorError
+  const error = validateParamsFor(fault, step, [...path, 'params'], defaultIds)
   // A plan need not fit every cluster size: it may name a node that only large clusters have.
   const sizes =
     nodes === undefined
-      ? Array.from({ length: NODES_MAX }, (_, at) => at + 1).filter(
+      ? Array.from({ length: NODES_MAX }, (_, index) => index + 1).filter(
           size => mission === undefined || (size >= mission.nodes.min && size <= mission.nodes.max),
         )
       : []
-  if (error !== null && !sizes.some(size => wrongAt(fault, step, path, nodeIds(size)) === null)) return error
-  const duration = validateFaultDuration(fault, step.durationMs)
-  if (duration !== null) return refused([...path, 'durationMs'], duration)
-  const refusal = mission === undefined ? null : checkFaultAllowed(fault, resolved(fault, step, defaultIds), mission)
-  return refusal === null ? null : refused([...path, 'type'], refusal)
+  if (error !== null && !sizes.some(size => validateParamsFor(fault, step, path, nodeIds(size)) === null)) return error
+  const durationError = validateFaultDuration(fault, step.durationMs)
+  if (durationError !== null) return refusalError([...path, 'durationMs'], durationError)
+  const refusal =
+    mission === undefined ? null : checkFaultAllowed(fault, resolveForValidation(fault, step, defaultIds), mission)
+  return refusal === null ? null : refusalError([...path, 'type'], refusal)
 }
 
 /**
  * Checks that each node parameter is a node id or a selector. Role selectors are valid only in a mission with that
  * role. These errors do not depend on the cluster size.
  */
-function wrongWord(fault: Fault, { params }: PlannedFault, path: Path, mission: Mission | undefined): PlanError | null {
+function validateSelectors(
+  fault: Fault,
+  { params }: PlannedFault,
+  path: Path,
+  mission: Mission | undefined,
+): PlanError | null {
   const selectors = selectorsForRoles(Object.keys(mission?.lesson.roles ?? {}))
-  const expected: PlanExpected = { code: 'node-or-word', selectors }
-  const known = (one: unknown): boolean => selectors.some(word => word === one) || NODE_IDS.includes(one as NodeId)
+  const expected: PlanExpectedValue = { code: 'node-or-word', selectors }
+  const isKnown = (item: unknown): boolean =>
+    selectors.some(selector => selector === item) || NODE_IDS.includes(item as NodeId)
   for (const [name, field] of Object.entries(fault.fields)) {
     const value = params[name]
-    const at =
-      field.type === 'nodes' && Array.isArray(value) ? (value as readonly Json[]).findIndex(one => !known(one)) : -1
-    if (at >= 0) return must([...path, name, at], expected, (value as readonly Json[])[at])
-    if (field.type === 'node' && !known(value)) return must([...path, name], expected, value)
+    const index =
+      field.type === 'nodes' && Array.isArray(value) ? (value as readonly Json[]).findIndex(item => !isKnown(item)) : -1
+    if (index >= 0) return mustBeError([...path, name, index], expected, (value as readonly Json[])[index])
+    if (field.type === 'node' && !isKnown(value)) return mustBeError([...path, name], expected, value)
   }
   return null
 }
 
 /** Resolves the selectors for validation, with the first node as leader and the lowest value for each random draw. */
-function resolved(fault: Fault, { params }: PlannedFault, ids: readonly NodeId[]): FaultParams {
-  return resolve(fault, params, { ids, leader: ids[0] ?? '', pick: (_what, min) => min })
+function resolveForValidation(fault: Fault, { params }: PlannedFault, ids: readonly NodeId[]): FaultParams {
+  return resolveSelectors(fault, params, { ids, leader: ids[0] ?? '', pick: (_what, min) => min })
 }
 
-const refused = (path: Path, refusal: FaultRefusal): PlanError => ({ code: 'refused', path: pathText(path), refusal })
+const refusalError = (path: Path, refusal: FaultRefusal): PlanError => ({
+  code: 'refused',
+  path: formatPath(path),
+  refusal,
+})
 
-function wrongAt(fault: Fault, step: PlannedFault, path: Path, ids: readonly NodeId[]): PlanError | null {
-  const wrong = validateFaultParams(fault, { ...resolved(fault, step, ids) }, ids)
-  if (wrong === null) return null
+function validateParamsFor(fault: Fault, step: PlannedFault, path: Path, ids: readonly NodeId[]): PlanError | null {
+  const refusal = validateFaultParams(fault, { ...resolveForValidation(fault, step, ids) }, ids)
+  if (refusal === null) return null
   // Report the value as written in the plan, not with its selectors resolved.
-  if (wrong.code === 'must-be') return must([...path, wrong.name], wrong.expected, step.params[wrong.name])
-  return refused(wrong.code === 'unknown-parameter' ? [...path, wrong.name] : path, wrong)
+  if (refusal.code === 'must-be')
+    return mustBeError([...path, refusal.name], refusal.expected, step.params[refusal.name])
+  return refusalError(refusal.code === 'unknown-parameter' ? [...path, refusal.name] : path, refusal)
 }
 
-function wrongCondition(
+function validateCondition(
   when: PlanCondition,
   path: Path,
   steps: readonly PlanStep[],
-  place: number,
+  stepIndex: number,
   mission: Mission | undefined,
-  position: PlanUse['position'],
+  position: PlanTarget['position'],
 ): PlanError | null {
   switch (when.kind) {
     case 'leader':
@@ -243,34 +266,36 @@ function wrongCondition(
     case 'holder-at-work':
       return mission === undefined || mission.locking !== undefined
         ? null
-        : must([...path, 'kind'], { code: 'no-lock' }, when.kind)
+        : mustBeError([...path, 'kind'], { code: 'no-lock' }, when.kind)
     case 'after': {
-      const others = steps.flatMap((step, at) => (step.do === 'fault' && at !== place ? [idOf(step, at)] : []))
+      const others = steps.flatMap((step, index) =>
+        step.do === 'fault' && index !== stepIndex ? [stepId(step, index)] : [],
+      )
       return others.includes(when.fault)
         ? null
-        : must([...path, 'fault'], { code: 'other-step', names: others }, when.fault)
+        : mustBeError([...path, 'fault'], { code: 'other-step', names: others }, when.fault)
     }
     case 'reached': {
       const milestones = (mission === undefined ? Object.values(scenarios) : [mission])
-        .flatMap(one => Object.values(one.positions ?? {}))
-        .flatMap(one => Object.keys(one.milestones ?? {}))
+        .flatMap(item => Object.values(item.positions ?? {}))
+        .flatMap(item => Object.keys(item.milestones ?? {}))
       if (!milestones.includes(when.milestone))
-        return must([...path, 'milestone'], { code: 'milestone', names: milestones }, when.milestone)
-      const owners = Object.entries(mission?.positions ?? {}).flatMap(([id, one]) =>
-        Object.hasOwn(one.milestones ?? {}, when.milestone) ? id : [],
+        return mustBeError([...path, 'milestone'], { code: 'milestone', names: milestones }, when.milestone)
+      const owners = Object.entries(mission?.positions ?? {}).flatMap(([id, item]) =>
+        Object.hasOwn(item.milestones ?? {}, when.milestone) ? id : [],
       )
       const [owner] = owners
       return position === undefined || owner === undefined || owners.includes(position ?? '')
         ? null
-        : must([...path, 'milestone'], { code: 'own-milestone', position: owner }, when.milestone)
+        : mustBeError([...path, 'milestone'], { code: 'own-milestone', position: owner }, when.milestone)
     }
     case 'breach': {
-      const invariants = (mission === undefined ? Object.values(scenarios) : [mission]).flatMap(one =>
-        Object.keys(one.invariants),
+      const invariants = (mission === undefined ? Object.values(scenarios) : [mission]).flatMap(item =>
+        Object.keys(item.invariants),
       )
       return when.claim === null || invariants.includes(when.claim)
         ? null
-        : must([...path, 'claim'], { code: 'one-of-or-null', options: invariants }, when.claim)
+        : mustBeError([...path, 'claim'], { code: 'one-of-or-null', options: invariants }, when.claim)
     }
   }
 }

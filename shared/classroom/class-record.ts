@@ -1,14 +1,14 @@
-import type { ChaosPlan } from '../chaos/plan.ts'
+import type { FaultPlan } from '../chaos/plan.ts'
 import type { Exercise } from './exercises.ts'
-import type { EarlierSeatings, Seating } from './seatings.ts'
+import type { PackedSeatings, Seating } from './seatings.ts'
 import { FIRST_MISSION, scenarios } from '../missions/index.ts'
 import type { Level, PlayedBy, SimMs, Seed } from '../sim/model/types.ts'
 import { CLUSTER_SIZE_MIN } from './limits.ts'
 import type { RunningSession } from './session/plan.ts'
-import type { Shown } from './session/shown.ts'
+import type { ActiveSlide } from './session/shown.ts'
 import type { Phase } from './phase.ts'
 import type { Question } from './asking/question.ts'
-import type { Sittings } from './asking/sittings.ts'
+import type { SurveyStates } from './asking/sittings.ts'
 
 /**
  * The persistent state of a class: its roster, phase, settings and past rounds. All personal data is here and none is
@@ -22,13 +22,13 @@ export interface ClassRecord {
   /** Number of rounds started so far. */
   round: number
   students: readonly Student[]
-  setUp: SetUp
+  setUp: RoundSetup
   /** The fault plan for the next rounds. Defaults to the mission's own. */
-  plan?: ChaosPlan
+  plan?: FaultPlan
   /** Empty until the first briefing forms the clusters. */
   clusters: readonly SeatedCluster[]
   /** The current or most recent round. */
-  playing: Playing | null
+  playing: RoundRecord | null
   /** Ids (from `commandId`) of the latest instructor commands that changed this record, used to discard duplicates. */
   applied: readonly (number | string)[]
   /** Hashes of the co-instructor and projector keys. Absent in an older class until its instructor next joins. */
@@ -36,7 +36,7 @@ export interface ClassRecord {
   /** Seatings of the latest rounds, oldest first. Absent in records that predate this field. */
   seatings?: readonly Seating[]
   /** Seatings of the rounds before those, in compact form. */
-  earlierSeatings?: EarlierSeatings
+  earlierSeatings?: PackedSeatings
   /** The assigned homework, oldest first. */
   exercises?: readonly Exercise[]
   /** Number of votes opened so far. Absent means 0. */
@@ -44,7 +44,7 @@ export interface ClassRecord {
   /** The current question to the class. */
   question?: Question
   /** The pre- and post-course surveys. Absent if neither was opened. */
-  survey?: Sittings
+  survey?: SurveyStates
   /** Whether students and the projector view see scores during a round. */
   scoresLive?: boolean
   /**
@@ -52,7 +52,7 @@ export interface ClassRecord {
    */
   standInAfterS?: number
   /** The slide shown between rounds. If absent, pages show the phase. Starting a briefing or a round clears it. */
-  shown?: Shown
+  shown?: ActiveSlide
   /** The session plan that the class follows. */
   session?: RunningSession
   /** Whether one browser may take several seats. */
@@ -71,7 +71,7 @@ export interface Student {
  * `sameSeed` gives all clusters the same seed. `clusterParams` holds the cluster-wide parameters that differ from their
  * defaults. `position` is the start position and defaults to the mission's initial state.
  */
-export interface SetUp {
+export interface RoundSetup {
   scenario: string
   level: Level
   clusterSize: number
@@ -91,16 +91,16 @@ export interface SeatedCluster {
  * Everything needed to build the headers of a round's recordings. It is persisted before the recordings are created, so
  * that a crash between the two writes loses nothing.
  */
-export interface Playing {
+export interface RoundRecord {
   round: number
-  setUp: SetUp
+  setUp: RoundSetup
   durationMs: SimMs
   chaos: boolean
-  plan?: ChaosPlan
-  clusters: readonly PlayingCluster[]
+  plan?: FaultPlan
+  clusters: readonly RoundCluster[]
 }
 
-interface PlayingCluster {
+interface RoundCluster {
   recordingId: string
   seed: Seed
   name: string
@@ -111,11 +111,11 @@ interface PlayingCluster {
 
 const APPLIED_COMMANDS_MAX = 64
 
-export type Change = { ok: true; record: ClassRecord } | { ok: false; reason: string }
+export type ClassChange = { ok: true; record: ClassRecord } | { ok: false; reason: string }
 
-export const no = (reason: string): Change => ({ ok: false, reason })
+export const rejectChange = (reason: string): ClassChange => ({ ok: false, reason })
 
-export const yes = (record: ClassRecord): Change => ({ ok: true, record })
+export const acceptChange = (record: ClassRecord): ClassChange => ({ ok: true, record })
 
 export function newClass(title: string, keys?: ClassRecord['keys']): ClassRecord {
   const first = scenarios[FIRST_MISSION]
@@ -140,7 +140,7 @@ export function newClass(title: string, keys?: ClassRecord['keys']): ClassRecord
 export const hasHomework = (record: ClassRecord | null): boolean => (record?.exercises?.length ?? 0) > 0
 
 /** The author and sequence number of a command. */
-export interface Commanded {
+export interface CommandOrigin {
   author: string
   seq: number
 }
@@ -149,10 +149,10 @@ export interface Commanded {
 export const DEFAULT_AUTHOR = 'host'
 
 /** Returns the id under which a command is listed in `appliedCommands`. */
-export const appliedMark = ({ author, seq }: Commanded): number | string =>
+export const commandId = ({ author, seq }: CommandOrigin): number | string =>
   author === DEFAULT_AUTHOR ? seq : `${author} ${seq}`
 
 /** Records that an instructor's command has been applied. */
-export function applied(record: ClassRecord, commanded: Commanded): ClassRecord {
-  return { ...record, applied: [...record.applied, appliedMark(commanded)].slice(-APPLIED_COMMANDS_MAX) }
+export function recordAppliedCommand(record: ClassRecord, origin: CommandOrigin): ClassRecord {
+  return { ...record, applied: [...record.applied, commandId(origin)].slice(-APPLIED_COMMANDS_MAX) }
 }

@@ -1,5 +1,5 @@
 import unhomoglyph from 'unhomoglyph'
-import { charactersOf } from './legible.ts'
+import { splitCharacters } from './legible.ts'
 import { NAME_LENGTH_MAX } from './names.ts'
 
 /**
@@ -15,7 +15,7 @@ const skeletonOf = (text: string): string =>
     .replace(/([ijl])\u0307/gu, '$1')
 
 /** Returns two skeletons, because confusables depend on case: "Ian" resembles both "lan" and "ian". */
-const looksOf = (name: string): string[] => [
+const skeletonsOf = (name: string): string[] => [
   skeletonOf(skeletonOf(name.normalize('NFD')).toLowerCase()),
   skeletonOf(name.normalize('NFKD').toLowerCase()),
 ]
@@ -25,10 +25,10 @@ const looksOf = (name: string): string[] => [
  * truncated so that the suffix fits. The comparison ignores case but not accents.
  */
 export function distinctName(name: string, taken: readonly string[]): string {
-  const known = new Set(taken.flatMap(looksOf))
-  const characters = charactersOf(name)
+  const known = new Set(taken.flatMap(skeletonsOf))
+  const characters = splitCharacters(name)
   let distinct = name
-  for (let n = 2; looksOf(distinct).some(look => known.has(look)); n++) {
+  for (let n = 2; skeletonsOf(distinct).some(skeleton => known.has(skeleton)); n++) {
     const tail = ` ${n}`
     const head = characters.slice(0, NAME_LENGTH_MAX - tail.length)
     distinct = head.join('').trimEnd() + tail

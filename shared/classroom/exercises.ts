@@ -12,7 +12,7 @@ export const EXERCISE_MINUTES: readonly number[] = [2, 3, 5, 10]
 /**
  * An exercise as an instructor defines it: a solo round with bots, followed by the worksheets with the ids in `sheets`.
  */
-export interface WantedExercise {
+export interface ExerciseSpec {
   mission: string
   level: Level
   nodes: number
@@ -28,7 +28,7 @@ export interface WantedExercise {
 /**
  * An assigned exercise. Its URL contains the random, server-generated `id` and no settings that a student could edit.
  */
-export interface Exercise extends WantedExercise {
+export interface Exercise extends ExerciseSpec {
   id: string
   /** The bots' reference score: the median and the range of most runs. Null until an instructor's page computes it. */
   par: { total: number; low: number; high: number } | null

@@ -26,7 +26,7 @@ export const CLUSTER_SIZE_MAX = 7
 /** Default seconds of inactivity after which a bot stands in for a student. */
 export const STAND_IN_S_DEFAULT = 30
 /** The stand-in delays that an instructor can choose, in seconds. 0 means never. */
-export const STAND_IN_S: readonly number[] = [0, 15, STAND_IN_S_DEFAULT, 60, 120]
+export const STAND_IN_OPTIONS_S: readonly number[] = [0, 15, STAND_IN_S_DEFAULT, 60, 120]
 
 /**
  * Maximum wall-clock length of a round: one lesson. The limit is lower for missions that run at a high speed (see

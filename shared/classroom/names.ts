@@ -1,4 +1,4 @@
-import { charactersOf, legible } from './legible.ts'
+import { splitCharacters, sanitizeText } from './legible.ts'
 
 /**
  * Names of students and clusters. A student's name is shown to the whole class, so it is sanitised, limited in length,
@@ -10,28 +10,28 @@ export const NAME_LENGTH_MAX = 20
 /** Maximum length of a name before sanitising, in UTF-16 code units. Emoji with modifiers take many units. */
 export const NAME_UNITS_MAX = 400
 
-export type CleanName = { ok: true; name: string } | { ok: false; reason: string }
+export type CleanNameResult = { ok: true; name: string } | { ok: false; reason: string }
 
 /** Sanitises a name with `sanitizeText`. Returns an error message if the result is empty or too long. Never throws. */
-export function cleanName(raw: string): CleanName {
+export function cleanName(raw: string): CleanNameResult {
   return clean(raw, NAME_LENGTH_MAX, 'A name')
 }
 
 /** Like `cleanName`, for the title of a class. */
-export function cleanTitle(raw: string, lengthMax: number): CleanName {
+export function cleanTitle(raw: string, lengthMax: number): CleanNameResult {
   return clean(raw, lengthMax, 'A title')
 }
 
-function clean(raw: string, lengthMax: number, what: string): CleanName {
-  const tooLong: CleanName = { ok: false, reason: `${what} has at most ${lengthMax} characters.` }
+function clean(raw: string, lengthMax: number, subject: string): CleanNameResult {
+  const tooLong: CleanNameResult = { ok: false, reason: `${subject} has at most ${lengthMax} characters.` }
   if (raw.length > NAME_UNITS_MAX) return tooLong
-  const name = legible(raw)
-  if (name === '') return { ok: false, reason: `${what} needs at least one letter.` }
-  return charactersOf(name).length > lengthMax ? tooLong : { ok: true, name }
+  const name = sanitizeText(raw)
+  if (name === '') return { ok: false, reason: `${subject} needs at least one letter.` }
+  return splitCharacters(name).length > lengthMax ? tooLong : { ok: true, name }
 }
 
 /** Word lists for suggested names, in each language's word order. The Spanish adjectives do not inflect for gender. */
-const PARTS = {
+const NAME_PARTS = {
   en: [
     [
       'Amber',
@@ -143,10 +143,10 @@ const PARTS = {
 } as const
 
 /** Suggests a two-word name for a student who does not want to type one. `draw` is any random integer. */
-export function proposeName(draw: number, language: keyof typeof PARTS = 'en'): string {
-  const [first, second] = PARTS[language]
-  const at = Math.abs(Math.trunc(draw)) % (first.length * second.length)
-  return `${first[at % first.length]} ${second[Math.floor(at / first.length)]}`
+export function suggestName(draw: number, language: keyof typeof NAME_PARTS = 'en'): string {
+  const [first, second] = NAME_PARTS[language]
+  const index = Math.abs(Math.trunc(draw)) % (first.length * second.length)
+  return `${first[index % first.length]} ${second[Math.floor(index / first.length)]}`
 }
 
 /** Cluster names, in the order in which they are assigned. */

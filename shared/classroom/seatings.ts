@@ -15,19 +15,19 @@ export interface Seating {
 }
 
 /** Old seatings, packed into a fifth of the space. Each seat is an index into `students`, or -1 for no student. */
-export interface EarlierSeatings {
+export interface PackedSeatings {
   students: readonly string[]
   rounds: readonly { round: number; clusters: readonly (readonly number[])[] }[]
 }
 
 /** The fields of the class record that this module uses. */
-interface Seated {
+interface SeatingFields {
   phase: string
   round: number
   clusters: readonly { readonly seats: readonly (string | null)[] }[]
   students: readonly { readonly id: string }[]
   seatings?: readonly Seating[]
-  earlierSeatings?: EarlierSeatings
+  earlierSeatings?: PackedSeatings
 }
 
 /**
@@ -39,58 +39,64 @@ export const RECENT_SEATINGS_MAX = 40
  * Maximum number of packed rounds; older ones are dropped. Ten rounds a day for twenty weeks take 160 KB for 40
  * students.
  */
-export const EARLIER_SEATINGS_MAX = 1_000
+export const PACKED_SEATINGS_MAX = 1_000
 
 /**
  * Records the current seats as the seating of the running round. A vacated seat stays attributed to its previous
  * student until another takes it. Does nothing outside a round. `assignedRoles` is passed when a round starts.
  */
-export function noteSeats<R extends Seated>(record: R, dealt?: Seating['turns']): R {
+export function recordSeating<R extends SeatingFields>(record: R, assignedRoles?: Seating['turns']): R {
   if (record.phase !== 'round') return record
   const { round, clusters, seatings = [] } = record
   const before = seatingOf(record, round)
-  const turns = dealt ?? before?.turns
-  const noted: Seating = {
+  const soloRoles = assignedRoles ?? before?.turns
+  const current: Seating = {
     round,
     clusters: clusters.map(({ seats }, cluster) =>
-      seats.map((who, seat) => who ?? before?.clusters[cluster]?.[seat] ?? null),
+      seats.map((student, seat) => student ?? before?.clusters[cluster]?.[seat] ?? null),
     ),
-    ...(turns === undefined ? {} : { turns }),
+    ...(soloRoles === undefined ? {} : { turns: soloRoles }),
   }
-  const all = [...seatings.filter(one => one.round !== round), noted]
-  const leaving = all.slice(0, -RECENT_SEATINGS_MAX)
+  const all = [...seatings.filter(seating => seating.round !== round), current]
+  const overflow = all.slice(0, -RECENT_SEATINGS_MAX)
   return {
     ...record,
     seatings: all.slice(-RECENT_SEATINGS_MAX),
-    ...(leaving.length === 0 ? {} : { earlierSeatings: packed(record, leaving) }),
+    ...(overflow.length === 0 ? {} : { earlierSeatings: packSeatings(record, overflow) }),
   }
 }
 
 /**
  * Adds `more` to the packed seatings. Students who are no longer on the roster are dropped, which bounds `students`.
  */
-function packed({ students: listed, earlierSeatings: earlier }: Seated, more: readonly Seating[]): EarlierSeatings {
-  const students = listed.map(({ id }) => id)
-  const before = earlier?.rounds.map(one => unpacked(one, earlier)) ?? []
+function packSeatings(
+  { students: roster, earlierSeatings: earlier }: SeatingFields,
+  more: readonly Seating[],
+): PackedSeatings {
+  const students = roster.map(({ id }) => id)
+  const before = earlier?.rounds.map(seating => unpackSeating(seating, earlier)) ?? []
   return {
     students,
-    rounds: [...before, ...more].slice(-EARLIER_SEATINGS_MAX).map(({ round, clusters }) => ({
+    rounds: [...before, ...more].slice(-PACKED_SEATINGS_MAX).map(({ round, clusters }) => ({
       round,
-      clusters: clusters.map(seats => seats.map(who => students.indexOf(who ?? ''))),
+      clusters: clusters.map(seats => seats.map(student => students.indexOf(student ?? ''))),
     })),
   }
 }
 
-const unpacked = ({ round, clusters }: EarlierSeatings['rounds'][number], { students }: EarlierSeatings): Seating => ({
+const unpackSeating = (
+  { round, clusters }: PackedSeatings['rounds'][number],
+  { students }: PackedSeatings,
+): Seating => ({
   round,
-  clusters: clusters.map(seats => seats.map(place => students[place] ?? null)),
+  clusters: clusters.map(seats => seats.map(index => students[index] ?? null)),
 })
 
 /** Returns the seating of a round, or null if it was dropped or never recorded. */
-export function seatingOf({ seatings, earlierSeatings: earlier }: Seated, round: number): Seating | null {
-  const old = earlier?.rounds.find(one => one.round === round)
-  if (earlier !== undefined && old !== undefined) return unpacked(old, earlier)
-  return seatings?.find(one => one.round === round) ?? null
+export function seatingOf({ seatings, earlierSeatings: earlier }: SeatingFields, round: number): Seating | null {
+  const old = earlier?.rounds.find(seating => seating.round === round)
+  if (earlier !== undefined && old !== undefined) return unpackSeating(old, earlier)
+  return seatings?.find(seating => seating.round === round) ?? null
 }
 
 /**
@@ -98,17 +104,17 @@ export function seatingOf({ seatings, earlierSeatings: earlier }: Seated, round:
  * recently, in any cluster. Every student therefore gets the role before anyone repeats it. A student who is alone with
  * bots gets it every other round.
  */
-export function nextTurn(
-  { seatings = [] }: Pick<Seated, 'seatings'>,
+export function nextSoloRoleSeat(
+  { seatings = [] }: Pick<SeatingFields, 'seatings'>,
   mission: string,
   seats: readonly (string | null)[],
 ): number {
-  const holders = seatings.flatMap(({ clusters, turns }) =>
-    turns?.scenario === mission ? [turns.seats.map((seat, cluster) => clusters[cluster]?.[seat])] : [],
+  const holders = seatings.flatMap(({ clusters, turns: soloRoles }) =>
+    soloRoles?.scenario === mission ? [soloRoles.seats.map((seat, cluster) => clusters[cluster]?.[seat])] : [],
   )
-  const students = seats.filter(who => who !== null)
-  const lastHad = (student: string): number => holders.findLastIndex(round => round.includes(student))
-  const [next] = students.toSorted((a, b) => lastHad(a) - lastHad(b))
+  const students = seats.filter(student => student !== null)
+  const lastHeldIndex = (student: string): number => holders.findLastIndex(round => round.includes(student))
+  const [next] = students.toSorted((a, b) => lastHeldIndex(a) - lastHeldIndex(b))
   if (next === undefined) return 0
   return seats.indexOf(students.length === 1 && holders.at(-1)?.includes(next) === true ? null : next)
 }

@@ -3,7 +3,7 @@
  * (`performance.now()`), so that setting the system clock affects no class. Time is always computed from a base point,
  * so the delays of late timers do not accumulate.
  */
-export class Pace {
+export class SimClock {
   #baseSimMs: number
   #baseWallMs = 0
   #speed: number
@@ -22,7 +22,7 @@ export class Pace {
   }
 
   /** Returns the simulated time at `wallMs`, not rounded. */
-  at(wallMs: number): number {
+  simTimeAt(wallMs: number): number {
     return this.#running ? this.#baseSimMs + Math.max(0, wallMs - this.#baseWallMs) * this.#speed : this.#baseSimMs
   }
 
@@ -46,12 +46,12 @@ export class Pace {
   }
 
   pause(wallMs: number): void {
-    this.set(this.at(wallMs), wallMs)
+    this.set(this.simTimeAt(wallMs), wallMs)
     this.#running = false
   }
 
-  change(speed: number, wallMs: number): void {
-    this.set(this.at(wallMs), wallMs)
+  setSpeed(speed: number, wallMs: number): void {
+    this.set(this.simTimeAt(wallMs), wallMs)
     this.#speed = speed
   }
 }

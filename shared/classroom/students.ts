@@ -1,5 +1,5 @@
-import { no, yes } from './class-record.ts'
-import type { Change, ClassRecord } from './class-record.ts'
+import { rejectChange, acceptChange } from './class-record.ts'
+import type { ClassChange, ClassRecord } from './class-record.ts'
 import { STUDENTS_MAX } from './limits.ts'
 import { distinctName } from './distinct-name.ts'
 import { cleanName } from './names.ts'
@@ -17,55 +17,65 @@ export function joinClass(
   rawName: string,
   tokenHash: string,
   absent?: ReadonlySet<string>,
-): Change {
-  if (record.phase === 'closed') return no('This class has ended.')
-  const listed = listStudent(record, id, rawName, tokenHash)
-  return !listed.ok || record.clusters.length === 0 ? listed : takeSeat(listed.record, id, absent)
+): ClassChange {
+  if (record.phase === 'closed') return rejectChange('This class has ended.')
+  const added = addToRoster(record, id, rawName, tokenHash)
+  return !added.ok || record.clusters.length === 0 ? added : takeSeat(added.record, id, absent)
 }
 
 /** Adds a student to the roster without a seat, even if the class has ended. Submitting work needs no seat. */
-export function listStudent(record: ClassRecord, id: string, rawName: string, tokenHash: string): Change {
+export function addToRoster(record: ClassRecord, id: string, rawName: string, tokenHash: string): ClassChange {
   const cleaned = cleanName(rawName)
   if (!cleaned.ok) return cleaned
-  if (record.students.length >= STUDENTS_MAX) return no('This class is full.')
+  if (record.students.length >= STUDENTS_MAX) return rejectChange('This class is full.')
   const name = distinctName(
     cleaned.name,
-    record.students.map(one => one.name),
+    record.students.map(entry => entry.name),
   )
-  return yes({ ...record, students: [...record.students, { id, name, tokenHash }] })
+  return acceptChange({ ...record, students: [...record.students, { id, name, tokenHash }] })
 }
 
 /** Replaces a student's token, which invalidates the old one. */
-export function renewToken(record: ClassRecord, student: string, tokenHash: string): Change {
-  if (!record.students.some(one => one.id === student)) return no('That student is not in this class.')
-  return yes({ ...record, students: record.students.map(one => (one.id === student ? { ...one, tokenHash } : one)) })
+export function renewToken(record: ClassRecord, student: string, tokenHash: string): ClassChange {
+  if (!record.students.some(entry => entry.id === student)) return rejectChange('That student is not in this class.')
+  return acceptChange({
+    ...record,
+    students: record.students.map(entry => (entry.id === student ? { ...entry, tokenHash } : entry)),
+  })
 }
 
-export function renameStudent(record: ClassRecord, student: string, rawName: string): Change {
+export function renameStudent(record: ClassRecord, student: string, rawName: string): ClassChange {
   const cleaned = cleanName(rawName)
   if (!cleaned.ok) return cleaned
-  if (!record.students.some(one => one.id === student)) return no('That student is not in this class.')
+  if (!record.students.some(entry => entry.id === student)) return rejectChange('That student is not in this class.')
   const name = distinctName(
     cleaned.name,
-    record.students.filter(one => one.id !== student).map(one => one.name),
+    record.students.filter(entry => entry.id !== student).map(entry => entry.name),
   )
-  return yes({ ...record, students: record.students.map(one => (one.id === student ? { ...one, name } : one)) })
+  return acceptChange({
+    ...record,
+    students: record.students.map(entry => (entry.id === student ? { ...entry, name } : entry)),
+  })
 }
 
 /** Sets the seconds of inactivity after which a bot stands in for a student. 0 means never. */
-export function chooseStandIn(record: ClassRecord, afterS: number): Change {
-  return record.phase === 'closed' ? no('This class has ended.') : yes({ ...record, standInAfterS: afterS })
+export function setStandInDelay(record: ClassRecord, afterS: number): ClassChange {
+  return record.phase === 'closed'
+    ? rejectChange('This class has ended.')
+    : acceptChange({ ...record, standInAfterS: afterS })
 }
 
 /** Sets whether one browser may take several seats. Seats that are already taken are unaffected. */
-export function allowSharedLaptops(record: ClassRecord, allowed: boolean): Change {
-  return record.phase === 'closed' ? no('This class has ended.') : yes({ ...record, sharedLaptops: allowed })
+export function allowSharedLaptops(record: ClassRecord, allowed: boolean): ClassChange {
+  return record.phase === 'closed'
+    ? rejectChange('This class has ended.')
+    : acceptChange({ ...record, sharedLaptops: allowed })
 }
 
 /** Removes a student from the roster. A bot takes their seat, and their token becomes invalid. */
-export function removeStudent(record: ClassRecord, student: string): Change {
-  if (!record.students.some(one => one.id === student)) return no('That student is not in this class.')
-  const at = seatOf(record, student)
-  const without = { ...record, students: record.students.filter(one => one.id !== student) }
-  return yes(at === null ? without : withSeat(without, at, null))
+export function removeStudent(record: ClassRecord, student: string): ClassChange {
+  if (!record.students.some(entry => entry.id === student)) return rejectChange('That student is not in this class.')
+  const location = seatOf(record, student)
+  const without = { ...record, students: record.students.filter(entry => entry.id !== student) }
+  return acceptChange(location === null ? without : withSeat(without, location, null))
 }

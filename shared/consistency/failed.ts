@@ -1,4 +1,4 @@
-import { capital } from '../i18n/format.ts'
+import { capitalize } from '../i18n/format.ts'
 import { groupBy } from './grouped.ts'
 import type { History, Operation } from './history.ts'
 import { sameJson } from './json.ts'
@@ -93,7 +93,7 @@ export function withFailedOperations(witness: Witness, history: History): Witnes
     ...witness,
     operations,
     anomaly: 'aborted-read',
-    sentence: capital(
+    sentence: capitalize(
       `${describeWithClient(read)}${formatCallTime(read)}, but only what failed can explain that: ${failuresText}.`,
     ),
   }

@@ -1,13 +1,13 @@
-import { inSpanish } from '../faults/spanish.ts'
+import { spanishFaults } from '../faults/spanish.ts'
 import { createFactDescriber } from './facts.ts'
-import type { FactCatalogue } from './facts.ts'
-import { capital, secondsText } from '../i18n/format.ts'
+import type { FactText } from './facts.ts'
+import { capitalize, formatSecondsWithUnit } from '../i18n/format.ts'
 import * as refusals from './refusals-es.ts'
 
-const to = (client: string): string => client.replace(/^el /, 'al ')
+const withPrepositionA = (client: string): string => client.replace(/^el /, 'al ')
 
 /** The generic Spanish text for facts. */
-const spanish: FactCatalogue = {
+const spanish: FactText = {
   lost: {
     loss: 'se perdió por el camino',
     cut: 'se perdió: la red está cortada',
@@ -25,12 +25,12 @@ const spanish: FactCatalogue = {
     double: 'sale por segunda vez',
   },
   client: client => `el cliente ${client + 1}`,
-  seconds: ms => secondsText(ms, 'tenths', ','),
-  asks: (client, node, what) => `${capital(client)} pide a ${node}: ${what}.`,
-  asksAgain: (client, node, what) => `${capital(client)}, enviado de otro, pide a ${node}: ${what}.`,
-  waits: (client, node, what) => `${capital(client)} pide a ${node}: ${what}. Tiene que esperar.`,
+  seconds: ms => formatSecondsWithUnit(ms, 'tenths', ','),
+  requests: (client, node, what) => `${capitalize(client)} pide a ${node}: ${what}.`,
+  requestsAfterRedirect: (client, node, what) => `${capitalize(client)}, enviado de otro, pide a ${node}: ${what}.`,
+  waits: (client, node, what) => `${capitalize(client)} pide a ${node}: ${what}. Tiene que esperar.`,
   takesUp: (node, client, what) => `${node} atiende lo que pidió ${client}: ${what}.`,
-  unreached: (client, node) => `${capital(client)} no alcanza a ${node}.`,
+  unreached: (client, node) => `${capitalize(client)} no alcanza a ${node}.`,
   sends: (node, what, to) => `${node} envía ${what} a ${to}.`,
   reaches: (what, from, node) => `${what} de ${from} llega a ${node}.`,
   message: (from, to, fate) => `Un mensaje de ${from} a ${to} ${fate}.`,
@@ -40,19 +40,19 @@ const spanish: FactCatalogue = {
   refused: (node, reason) => `${node} intenta lo que no se puede hacer. ${reason}`,
   stored: node => `${node} lo tiene en el disco.`,
   timer: (node, name) => `Suena la alarma de ${node}: ${name}.`,
-  answers: (node, client, after, what) => `${node} responde ${to(client)} tras ${after}: ${what}.`,
-  redirects: (node, client, other) => `${node} envía ${to(client)} a ${other}.`,
+  answers: (node, client, after, what) => `${node} responde ${withPrepositionA(client)} tras ${after}: ${what}.`,
+  redirects: (node, client, other) => `${node} envía ${withPrepositionA(client)} a ${other}.`,
   givesUp: (client, node) =>
-    node === null ? `${capital(client)} se rinde.` : `${capital(client)} se cansa de esperar a ${node}.`,
+    node === null ? `${capitalize(client)} se rinde.` : `${capitalize(client)} se cansa de esperar a ${node}.`,
   jumps: (node, back, by) => `El reloj de ${node} salta ${back ? 'atrás' : 'adelante'} ${by}.`,
   drifts: (node, msPerSecond) =>
     `Desde ahora el reloj de ${node} ${msPerSecond === 0 ? 'va bien' : `${msPerSecond < 0 ? 'pierde' : 'gana'} ${Math.abs(msPerSecond)} ms por segundo`}.`,
   crashes: (node, lostWrite) =>
     `${node} cae. Su memoria se pierde${lostWrite ? ', y lo que no estaba a salvo en el disco' : ''}.`,
   back: node => `${node} ha vuelto, con lo que había en su disco.`,
-  stands: node => `${node} se queda parado, y no lo nota.`,
-  resumes: (node, after, things) =>
-    `${node} sigue tras ${after}; le ${things === 1 ? 'esperaba 1 cosa' : `esperaban ${things} cosas`}.`,
+  pauses: node => `${node} se queda parado, y no lo nota.`,
+  resumes: (node, after, itemCount) =>
+    `${node} sigue tras ${after}; le ${itemCount === 1 ? 'esperaba 1 cosa' : `esperaban ${itemCount} cosas`}.`,
   faultBegins: type => `Empieza un fallo: ${type}.`,
   faultTurns: (title, on) => `${title}: ${on ? 'otra vez sí' : 'otra vez no'}.`,
   faultEnds: (title, healed) => `${healed ? 'Curado a mano' : 'Acabado'}: ${title.toLowerCase()}.`,
@@ -65,4 +65,4 @@ const spanish: FactCatalogue = {
 }
 
 /** Describes facts in Spanish. */
-export const { describeFact, describeViolation, faultTitle } = createFactDescriber(spanish, inSpanish, refusals)
+export const { describeFact, describeViolation, faultTitle } = createFactDescriber(spanish, spanishFaults, refusals)

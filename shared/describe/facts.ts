@@ -7,9 +7,9 @@ import type { InterceptMode } from '../sim/model/inputs.ts'
 import type { FaultParams, FaultRegistry } from '../sim/model/fault.ts'
 import type { Mission } from '../sim/model/scenario.ts'
 import type { Json } from '../sim/model/types.ts'
-import { capital, secondsText } from '../i18n/format.ts'
+import { capitalize, formatSecondsWithUnit } from '../i18n/format.ts'
 import * as refusals from './refusals.ts'
-import type { Refusing } from './refusals.ts'
+import type { RefusalDescriber } from './refusals.ts'
 
 /**
  * Describes facts as sentences, for views that may show the whole cluster: the replay, the instructor view and the
@@ -51,14 +51,14 @@ const english = {
   held,
   caught,
   client: clientName,
-  seconds: (ms: number): string => secondsText(ms, 'tenths'),
-  asks: (client: string, node: string, what: string): string => `${capital(client)} asks ${node}: ${what}.`,
-  asksAgain: (client: string, node: string, what: string): string =>
-    `${capital(client)}, sent on, asks ${node}: ${what}.`,
+  seconds: (ms: number): string => formatSecondsWithUnit(ms, 'tenths'),
+  requests: (client: string, node: string, what: string): string => `${capitalize(client)} asks ${node}: ${what}.`,
+  requestsAfterRedirect: (client: string, node: string, what: string): string =>
+    `${capitalize(client)}, sent on, asks ${node}: ${what}.`,
   waits: (client: string, node: string, what: string): string =>
-    `${capital(client)} asks ${node}: ${what}. It has to wait.`,
+    `${capitalize(client)} asks ${node}: ${what}. It has to wait.`,
   takesUp: (node: string, client: string, what: string): string => `${node} takes up what ${client} asked: ${what}.`,
-  unreached: (client: string, node: string): string => `${capital(client)} cannot reach ${node}.`,
+  unreached: (client: string, node: string): string => `${capitalize(client)} cannot reach ${node}.`,
   sends: (node: string, what: string, to: string): string => `${node} sends ${what} to ${to}.`,
   reaches: (what: string, from: string, node: string): string => `${what} from ${from} reaches ${node}.`,
   message: (from: string, to: string, fate: string): string => `A message from ${from} to ${to} ${fate}.`,
@@ -72,7 +72,7 @@ const english = {
     `${node} answers ${client} after ${seconds}: ${what}.`,
   redirects: (node: string, client: string, to: string): string => `${node} sends ${client} on to ${to}.`,
   givesUp: (client: string, node: string | null): string =>
-    node === null ? `${capital(client)} gives up.` : `${capital(client)} gives up waiting for ${node}.`,
+    node === null ? `${capitalize(client)} gives up.` : `${capitalize(client)} gives up waiting for ${node}.`,
   jumps: (node: string, back: boolean, seconds: string): string =>
     `The clock of ${node} jumps ${back ? 'back' : 'ahead'} by ${seconds}.`,
   drifts: (node: string, msPerSecond: number): string =>
@@ -80,9 +80,9 @@ const english = {
   crashes: (node: string, lostWrite: boolean): string =>
     `${node} crashes. Its memory is lost${lostWrite ? ', and what it had not synced' : ''}.`,
   back: (node: string): string => `${node} is back, with what was on its disk.`,
-  stands: (node: string): string => `${node} stands still, and does not notice.`,
-  resumes: (node: string, seconds: string, things: number): string =>
-    `${node} goes on after ${seconds}; ${things === 1 ? '1 thing' : `${things} things`} waited for it.`,
+  pauses: (node: string): string => `${node} stands still, and does not notice.`,
+  resumes: (node: string, seconds: string, itemCount: number): string =>
+    `${node} goes on after ${seconds}; ${itemCount === 1 ? '1 thing' : `${itemCount} things`} waited for it.`,
   faultBegins: (type: string): string => `A fault begins: ${type}.`,
   faultTurns: (title: string, on: boolean): string => `${title}: ${on ? 'on' : 'off'} again.`,
   faultEnds: (title: string, healed: boolean): string =>
@@ -94,7 +94,7 @@ const english = {
   ends: 'The round ends.',
   secondCopy: 'It is a second copy.',
 }
-export type FactCatalogue = Translation<typeof english>
+export type FactText = Translation<typeof english>
 
 /** Formatters for facts in one language. */
 export interface FactDescriber {
@@ -117,7 +117,11 @@ const describeOperation = (mission: Mission, operation: FactOf<'requested'>['ope
   mission.describeOperation?.(operation as never) ?? formatBody(operation)
 
 /** Creates the formatters for a catalogue. `registry` and `refusalDescriber` must be in the same language. */
-export function createFactDescriber(t: FactCatalogue, registry: FaultRegistry, refusing: Refusing): FactDescriber {
+export function createFactDescriber(
+  t: FactText,
+  registry: FaultRegistry,
+  refusalDescriber: RefusalDescriber,
+): FactDescriber {
   const faultTitle = (type: string): string =>
     (Object.hasOwn(registry, type) ? registry[type]?.title : undefined) ?? type
   const describeViolation: FactDescriber['describeViolation'] = (fact, mission) =>
@@ -125,20 +129,24 @@ export function createFactDescriber(t: FactCatalogue, registry: FaultRegistry, r
   const faultSentence = (type: string, params: Json): string =>
     (Object.hasOwn(registry, type) ? registry[type]?.sentence(params as FaultParams) : undefined) ?? t.faultBegins(type)
   /** A request with a cause arrived earlier, while the node was paused or busy, and is only being handled now. */
-  const requested = (
+  const describeRequested = (
     { node, customer: client, because, hop, operation }: FactOf<'requested'>,
     mission: Mission,
   ): string =>
     because.length > 0
       ? t.takesUp(node, t.client(client), describeOperation(mission, operation))
-      : (hop === 0 ? t.asks : t.asksAgain)(t.client(client), node, describeOperation(mission, operation))
+      : (hop === 0 ? t.requests : t.requestsAfterRedirect)(
+          t.client(client),
+          node,
+          describeOperation(mission, operation),
+        )
 
-  function general(fact: Fact, mission: Mission): string {
+  function describeGeneric(fact: Fact, mission: Mission): string {
     switch (fact.kind) {
       case 'asked':
         return t.waits(t.client(fact.customer), fact.to, describeOperation(mission, fact.operation))
       case 'requested':
-        return requested(fact, mission)
+        return describeRequested(fact, mission)
       case 'unreached':
         return t.unreached(t.client(fact.customer), fact.to)
       case 'sent':
@@ -152,7 +160,7 @@ export function createFactDescriber(t: FactCatalogue, registry: FaultRegistry, r
       case 'chosen':
         return t.chosen(fact.node, fact.by, formatParameters(fact.values, mission))
       case 'refused':
-        return t.refused(fact.node, refusing.describeRefusal(fact.reason, mission))
+        return t.refused(fact.node, refusalDescriber.describeRefusal(fact.reason, mission))
       case 'stored':
         return t.stored(fact.node)
       case 'timer':
@@ -178,7 +186,7 @@ export function createFactDescriber(t: FactCatalogue, registry: FaultRegistry, r
       case 'restarted':
         return t.back(fact.node)
       case 'paused':
-        return t.stands(fact.node)
+        return t.pauses(fact.node)
       case 'resumed':
         return t.resumes(fact.node, t.seconds(fact.pausedMs), fact.heldCount)
       case 'fault-started':
@@ -188,7 +196,7 @@ export function createFactDescriber(t: FactCatalogue, registry: FaultRegistry, r
       case 'fault-ended':
         return t.faultEnds(faultTitle(fact.type), fact.healed)
       case 'fault-refused':
-        return t.faultRefused(refusing.describeFaultRefusal(fact.reason, registry))
+        return t.faultRefused(refusalDescriber.describeFaultRefusal(fact.reason, registry))
       case 'seat-changed':
         return t.plays(fact.node, fact.playedBy === 'bot')
       case 'level-changed':
@@ -206,7 +214,7 @@ export function createFactDescriber(t: FactCatalogue, registry: FaultRegistry, r
     faultTitle,
     describeViolation,
     describeFact(fact, mission, violation) {
-      const sentence = mission.describeFact?.(fact, violation) ?? general(fact, mission)
+      const sentence = mission.describeFact?.(fact, violation) ?? describeGeneric(fact, mission)
       return fact.kind === 'delivered' && fact.copy > 0 ? `${sentence} ${t.secondCopy}` : sentence
     },
   }

@@ -1,7 +1,7 @@
-import { inSpanish } from '../faults/spanish.ts'
+import { spanishFaults } from '../faults/spanish.ts'
 import type { PlanError } from '../chaos/plan-errors.ts'
 import type { PlanErrorText } from './plan-errors.ts'
-import { sentenceIn } from './refusals.ts'
+import { formatByCode } from './refusals.ts'
 import { describeFaultRefusal, spanish as refusals } from './refusals-es.ts'
 
 const expected: PlanErrorText['expected'] = {
@@ -32,7 +32,7 @@ const expected: PlanErrorText['expected'] = {
   'plain-values': () => 'ser un valor simple o una lista de ellos',
 }
 
-const found: PlanErrorText['found'] = {
+const actualText: PlanErrorText['actual'] = {
   value: ({ text }) => text,
   list: ({ length }) => `una lista de ${length}`,
   object: () => 'un objeto',
@@ -41,25 +41,26 @@ const found: PlanErrorText['found'] = {
 
 const spanish: PlanErrorText = {
   expected,
-  found,
+  actual: actualText,
   errors: {
     'text-too-long': ({ max }) => `El plan tiene más de ${max} caracteres.`,
     'not-json': ({ reason }) => `El plan no es JSON: ${reason ?? 'no se puede leer'}.`,
     'wrong-shape': () => 'El plan no tiene la forma esperada.',
-    'other-format': ({ found: one, reads }) =>
-      `${one.code === 'nothing' ? 'falta format' : `format es ${sentenceIn(found, one)}`}; este programa lee ${reads}.`,
-    'other-mission': ({ madeFor, mission }) => `scenario: este plan se hizo para ${madeFor}, no para ${mission}.`,
+    'other-format': ({ actual: value, supported }) =>
+      `${value.code === 'nothing' ? 'falta format' : `format es ${formatByCode(actualText, value)}`}; este programa lee ${supported}.`,
+    'other-mission': ({ planMission, mission }) =>
+      `scenario: este plan se hizo para ${planMission}, no para ${mission}.`,
     'too-long': ({ chars, max }) =>
       `steps: el plan tiene ${chars} caracteres sin blancos; a una clase se pueden enviar como mucho ${max}.`,
     'unknown-field': ({ path }) => `${path}: no existe ese campo.`,
     'same-name': ({ path, other, name }) => `${path}: ${other} ya se llama ${JSON.stringify(name)}.`,
     circle: ({ path, names }) =>
       `${path}: estos pasos se esperan unos a otros, así que no empieza ninguno: ${names.join(' > ')}.`,
-    'must-be': ({ path, expected: what, found: one }) =>
-      `${path === '' ? 'El plan' : path} tiene que ${sentenceIn(expected, what)}${one.code === 'nothing' ? '; falta' : `, no ${sentenceIn(found, one)}`}.`,
-    refused: ({ path, refusal }) => `${path}: ${describeFaultRefusal(refusal, inSpanish)}`,
+    'must-be': ({ path, expected: expectation, actual: value }) =>
+      `${path === '' ? 'El plan' : path} tiene que ${formatByCode(expected, expectation)}${value.code === 'nothing' ? '; falta' : `, no ${formatByCode(actualText, value)}`}.`,
+    refused: ({ path, refusal }) => `${path}: ${describeFaultRefusal(refusal, spanishFaults)}`,
   },
 }
 
 /** Formats a fault plan error in Spanish. */
-export const formatPlanError = (error: PlanError): string => sentenceIn(spanish.errors, error) ?? ''
+export const formatPlanError = (error: PlanError): string => formatByCode(spanish.errors, error) ?? ''

@@ -1,14 +1,14 @@
 import { faults } from '../faults/index.ts'
-import type { Found, PlanError, PlanExpected } from '../chaos/plan-errors.ts'
+import type { ActualValue, PlanError, PlanExpectedValue } from '../chaos/plan-errors.ts'
 import type { FaultRefusal, RefusalFormatters } from '../sim/model/refusals.ts'
-import { english as refusals, describeFaultRefusal, sentenceIn } from './refusals.ts'
+import { english as refusals, describeFaultRefusal, formatByCode } from './refusals.ts'
 
 /** Formats the validation errors of fault plans. */
 
 /** The text of fault plan errors in one language. A missing error code is a compile error. */
 export interface PlanErrorText {
-  expected: RefusalFormatters<PlanExpected>
-  found: RefusalFormatters<Exclude<Found, { code: 'nothing' }>>
+  expected: RefusalFormatters<PlanExpectedValue>
+  actual: RefusalFormatters<Exclude<ActualValue, { code: 'nothing' }>>
   errors: RefusalFormatters<PlanError>
 }
 
@@ -40,7 +40,7 @@ const expected: PlanErrorText['expected'] = {
   'plain-values': () => 'be a plain value or a list of them',
 }
 
-const found: PlanErrorText['found'] = {
+const actualText: PlanErrorText['actual'] = {
   value: ({ text }) => text,
   list: ({ length }) => `a list of ${length}`,
   object: () => 'an object',
@@ -48,28 +48,29 @@ const found: PlanErrorText['found'] = {
 }
 
 /** Describes the requirement on a field, as a phrase that follows "must". */
-export const formatExpectation = (what: PlanExpected): string => sentenceIn(expected, what) ?? ''
+export const formatExpectation = (expectation: PlanExpectedValue): string => formatByCode(expected, expectation) ?? ''
 
 const english: PlanErrorText = {
   expected,
-  found,
+  actual: actualText,
   errors: {
     'text-too-long': ({ max }) => `The plan has more than ${max} characters.`,
     'not-json': ({ reason }) => `The plan is no JSON: ${reason ?? 'it cannot be read'}.`,
     'wrong-shape': () => 'The plan is not of the expected shape.',
-    'other-format': ({ found: one, reads }) =>
-      `format ${one.code === 'nothing' ? 'is missing' : `is ${sentenceIn(found, one)}`}; this program reads ${reads}.`,
-    'other-mission': ({ madeFor, mission }) => `scenario: this plan was made for ${madeFor}, not for ${mission}.`,
+    'other-format': ({ actual: value, supported }) =>
+      `format ${value.code === 'nothing' ? 'is missing' : `is ${formatByCode(actualText, value)}`}; this program reads ${supported}.`,
+    'other-mission': ({ planMission, mission }) =>
+      `scenario: this plan was made for ${planMission}, not for ${mission}.`,
     'too-long': ({ chars, max }) =>
       `steps: the plan has ${chars} characters without blanks; at most ${max} can be sent to a class.`,
     'unknown-field': ({ path }) => `${path}: there is no such field.`,
     'same-name': ({ path, other, name }) => `${path}: ${other} is named ${JSON.stringify(name)} already.`,
     circle: ({ path, names }) => `${path}: these steps wait for each other, so none begins: ${names.join(' > ')}.`,
-    'must-be': ({ path, expected: what, found: one }) =>
-      `${path === '' ? 'The plan' : path} must ${formatExpectation(what)}${one.code === 'nothing' ? '; it is missing' : `, not ${sentenceIn(found, one)}`}.`,
+    'must-be': ({ path, expected: expectation, actual: value }) =>
+      `${path === '' ? 'The plan' : path} must ${formatExpectation(expectation)}${value.code === 'nothing' ? '; it is missing' : `, not ${formatByCode(actualText, value)}`}.`,
     refused: ({ path, refusal }) => `${path}: ${describeFaultRefusal(refusal satisfies FaultRefusal, faults)}`,
   },
 }
 
 /** Formats a fault plan error in English. An error about a field begins with the field's path. */
-export const formatPlanError = (error: PlanError): string => sentenceIn(english.errors, error) ?? ''
+export const formatPlanError = (error: PlanError): string => formatByCode(english.errors, error) ?? ''

@@ -1,14 +1,14 @@
-import { registry } from '../faults/index.ts'
-import { isTargetWord } from '../chaos/targets.ts'
-import type { TargetWord } from '../chaos/targets.ts'
+import { faultRegistry } from '../faults/index.ts'
+import { isNodeSelector } from '../chaos/targets.ts'
+import type { NodeSelector } from '../chaos/targets.ts'
 import type { PlanCondition, PlanStep } from '../sim/model/plan.ts'
 import type { Json } from '../sim/model/types.ts'
-import { capital, inSeconds } from '../i18n/format.ts'
+import { capitalize, formatSeconds } from '../i18n/format.ts'
 
 /** Describes a fault plan before it runs, when targets such as the leader or a random node are not yet resolved. */
 
 /** The description of each node selector. */
-export const SELECTOR_LABELS: { readonly [W in TargetWord]: string } = {
+export const SELECTOR_LABELS: { readonly [W in NodeSelector]: string } = {
   leader: 'the leader',
   others: 'the others',
   all: 'all nodes',
@@ -29,17 +29,17 @@ export const SELECTOR_LABELS: { readonly [W in TargetWord]: string } = {
 const labelSelectors = (value: Json): Json =>
   Array.isArray(value)
     ? (value as readonly Json[]).map(labelSelectors)
-    : isTargetWord(value)
+    : isNodeSelector(value)
       ? SELECTOR_LABELS[value]
       : value
 
 /** Describes a step, using the sentence that its fault type defines. */
-export function stepSentence(step: PlanStep): string {
+export function describeStep(step: PlanStep): string {
   if (step.do === 'halt') return 'All faults end.'
-  const fault = Object.hasOwn(registry, step.type) ? registry[step.type] : undefined
+  const fault = Object.hasOwn(faultRegistry, step.type) ? faultRegistry[step.type] : undefined
   return fault === undefined
     ? `A fault begins: ${step.type}.`
-    : capital(
+    : capitalize(
         fault.sentence(
           Object.fromEntries(Object.entries(step.params).map(([name, value]) => [name, labelSelectors(value)])),
         ),
@@ -50,13 +50,13 @@ export function stepSentence(step: PlanStep): string {
 export function describeCondition(when: PlanCondition): string {
   switch (when.kind) {
     case 'leader':
-      return when.forMs === 0 ? 'when somebody leads' : `when somebody has led for ${inSeconds(when.forMs)} s`
+      return when.forMs === 0 ? 'when somebody leads' : `when somebody has led for ${formatSeconds(when.forMs)} s`
     case 'no-leader':
-      return when.forMs === 0 ? 'when nobody leads' : `when nobody has led for ${inSeconds(when.forMs)} s`
+      return when.forMs === 0 ? 'when nobody leads' : `when nobody has led for ${formatSeconds(when.forMs)} s`
     case 'holder-at-work':
       return 'when the holder of the lock is at work'
     case 'after':
-      return when.ms === 0 ? `when ${when.fault} is over` : `${inSeconds(when.ms)} s after the end of ${when.fault}`
+      return when.ms === 0 ? `when ${when.fault} is over` : `${formatSeconds(when.ms)} s after the end of ${when.fault}`
     case 'reached':
       return `when ${when.milestone} is reached`
     case 'breach':

@@ -1,4 +1,4 @@
-import { refusingIn, sentenceIn } from './refusals.ts'
+import { createRefusalDescriber, formatByCode } from './refusals.ts'
 import type { RefusalText } from './refusals.ts'
 
 /** Translations of units that are words and not symbols. */
@@ -24,7 +24,8 @@ export const spanish: RefusalText = {
     'request-gone': () => 'Esa petición ya no está.',
     'unknown-action': () => 'No existe esa acción.',
     'unknown-field': ({ name }) => `Esta acción no tiene el campo ${JSON.stringify(name)}.`,
-    'must-be': ({ name, expected: what }) => `${name} tiene que ${sentenceIn(expected, what) ?? 'ser otra cosa'}.`,
+    'must-be': ({ name, expected: expectation }) =>
+      `${name} tiene que ${formatByCode(expected, expectation) ?? 'ser otra cosa'}.`,
     'unknown-fault': ({ type }) => `No existe el fallo ${JSON.stringify(type)}.`,
     'fault-active': ({ id }) => `Ya actúa un fallo llamado ${JSON.stringify(id)}.`,
     'too-many-faults': ({ most: max }) => `Actúan como mucho ${max} fallos a la vez.`,
@@ -41,4 +42,4 @@ export const spanish: RefusalText = {
   unknown: code => `No se puede hacer (${code}).`,
 }
 
-export const { describeRefusal, describeFaultRefusal } = refusingIn(spanish)
+export const { describeRefusal, describeFaultRefusal } = createRefusalDescriber(spanish)

@@ -34,7 +34,8 @@ export const english: RefusalText = {
     'request-gone': () => 'That request is gone.',
     'unknown-action': () => 'There is no such action.',
     'unknown-field': ({ name }) => `This action has no field ${JSON.stringify(name)}.`,
-    'must-be': ({ name, expected: what }) => `${name} must ${sentenceIn(expected, what) ?? 'be something else'}.`,
+    'must-be': ({ name, expected: expectation }) =>
+      `${name} must ${formatByCode(expected, expectation) ?? 'be something else'}.`,
     'unknown-fault': ({ type }) => `There is no fault ${JSON.stringify(type)}.`,
     'fault-active': ({ id }) => `A fault named ${JSON.stringify(id)} is active already.`,
     'too-many-faults': ({ most: max }) => `At most ${max} faults at a time.`,
@@ -51,7 +52,7 @@ export const english: RefusalText = {
 }
 
 /** Formats `value` with the catalogue's entry for its code. Returns null if there is no such entry. */
-export function sentenceIn(catalogue: object, value: { readonly code: string }): string | null {
+export function formatByCode(catalogue: object, value: { readonly code: string }): string | null {
   if (!Object.hasOwn(catalogue, value.code)) return null
   return (catalogue as { readonly [code: string]: (value: object) => string })[value.code]?.(value) ?? null
 }
@@ -60,7 +61,7 @@ export function sentenceIn(catalogue: object, value: { readonly code: string }):
  * Formatters for rejections in one language. Earlier versions stored rejections as sentences, which are returned
  * unchanged.
  */
-export interface Refusing {
+export interface RefusalDescriber {
   /**
    * Formats a rejected action. `mission` supplies mission-specific text in the same language; null uses only generic
    * text.
@@ -71,22 +72,22 @@ export interface Refusing {
 }
 
 /** Creates the formatters for a catalogue. */
-export function refusingIn(t: RefusalText): Refusing {
+export function createRefusalDescriber(t: RefusalText): RefusalDescriber {
   return {
     describeRefusal: (refusal, mission) =>
       typeof refusal === 'string'
         ? refusal
-        : (sentenceIn(mission?.refusals ?? {}, refusal) ?? sentenceIn(t.refusals, refusal) ?? t.unknown(refusal.code)),
+        : (formatByCode(mission?.refusals ?? {}, refusal) ??
+          formatByCode(t.refusals, refusal) ??
+          t.unknown(refusal.code)),
     describeFaultRefusal(refusal, registry) {
       if (typeof refusal === 'string') return refusal
-      if (refusal.code !== 'invalid') return sentenceIn(t.refusals, refusal) ?? t.unknown(refusal.code)
+      if (refusal.code !== 'invalid') return formatByCode(t.refusals, refusal) ?? t.unknown(refusal.code)
       const { why } = refusal
-      const fault = Object.values(registry).find(({ validator: invalid }) =>
-        Object.hasOwn(invalid?.sentences ?? {}, why),
-      )
+      const fault = Object.values(registry).find(({ validator }) => Object.hasOwn(validator?.sentences ?? {}, why))
       return fault?.validator?.sentences[why] ?? t.unknown(why)
     },
   }
 }
 
-export const { describeRefusal, describeFaultRefusal } = refusingIn(english)
+export const { describeRefusal, describeFaultRefusal } = createRefusalDescriber(english)

@@ -1,24 +1,24 @@
-import { seeCall } from '../invariants/replication/calls.ts'
-import type { InvocationFact, CallEvent, OpenCalls } from '../invariants/replication/calls.ts'
+import { trackCall } from '../invariants/replication/calls.ts'
+import type { InvocationFact, CallEvent, PendingCalls } from '../invariants/replication/calls.ts'
 import type { Fact } from '../sim/model/facts.ts'
 
 /** Returns the start or end of a client operation that `fact` represents, or null. Updates `open`. */
-export function callEventOf(open: OpenCalls, fact: Fact): CallEvent | null {
+export function callEventOf(open: PendingCalls, fact: Fact): CallEvent | null {
   switch (fact.kind) {
     case 'asked':
     case 'requested':
     case 'replied':
     case 'expired':
     case 'unreached':
-      return seeCall(open, fact)
+      return trackCall(open, fact)
     default:
       return null
   }
 }
 
 /** Yields the fact that began each client operation, in order. */
-export function* asksIn(facts: Iterable<Fact>): Generator<InvocationFact, void, void> {
-  const open: OpenCalls = {}
+export function* invocationsIn(facts: Iterable<Fact>): Generator<InvocationFact, void, void> {
+  const open: PendingCalls = {}
   for (const fact of facts) {
     const event = callEventOf(open, fact)
     if (event?.kind === 'called') yield event.invocation

@@ -1,7 +1,7 @@
 // Writes CSV that a spreadsheet in a given locale opens correctly on a double click. The output follows RFC 4180,
 // except that the separator depends on the locale.
 
-import { onOneLine, partsOf } from './format.ts'
+import { toSingleLine, toChunks } from './format.ts'
 
 /**
  * A `verbatim` cell is written without escaping or quotes. It is for tokens that an import format requires, never for
@@ -10,9 +10,9 @@ import { onOneLine, partsOf } from './format.ts'
 export type Cell = string | number | null | { verbatim: string }
 
 /** The field separator and decimal mark of a locale. */
-export interface Dialect {
+export interface CsvDialect {
   separator: ',' | ';'
-  point: '.' | ','
+  decimalMark: '.' | ','
 }
 
 /** Switzerland and Liechtenstein use a decimal point but still separate fields with semicolons. */
@@ -22,26 +22,26 @@ const POINT_AND_SEMICOLON: readonly (string | undefined)[] = ['CH', 'LI']
  * Returns the CSV dialect for a BCP 47 language tag. Locales with a decimal comma, such as Spain but not Mexico,
  * separate fields with semicolons. Throws a `RangeError` if the tag is invalid.
  */
-export function dialectOf(locale: string): Dialect {
-  if ((0.5).toLocaleString(locale).includes(',')) return { separator: ';', point: ',' }
-  return { separator: POINT_AND_SEMICOLON.includes(new Intl.Locale(locale).region) ? ';' : ',', point: '.' }
+export function csvDialectFor(locale: string): CsvDialect {
+  if ((0.5).toLocaleString(locale).includes(',')) return { separator: ';', decimalMark: ',' }
+  return { separator: POINT_AND_SEMICOLON.includes(new Intl.Locale(locale).region) ? ';' : ',', decimalMark: '.' }
 }
 
 /** Lets spreadsheets recognise the file as UTF-8. */
 const BYTE_ORDER_MARK = '\ufeff'
 
 /** Yields a complete CSV file in chunks, with a byte order mark and CRLF line endings. */
-export function* csvParts(rows: Iterable<readonly Cell[]>, dialect: Dialect): Generator<string, void, void> {
+export function* csvChunks(rows: Iterable<readonly Cell[]>, dialect: CsvDialect): Generator<string, void, void> {
   function* lines(): Generator<string, void, void> {
-    for (const row of rows) yield rowText(row, dialect)
+    for (const row of rows) yield formatRow(row, dialect)
   }
   yield BYTE_ORDER_MARK
-  yield* partsOf(lines(), '\r\n')
+  yield* toChunks(lines(), '\r\n')
 }
 
 /** Formats a row without a line ending. */
-export const rowText = (cells: readonly Cell[], dialect: Dialect): string =>
-  cells.map(cell => cellText(cell, dialect)).join(dialect.separator)
+export const formatRow = (cells: readonly Cell[], dialect: CsvDialect): string =>
+  cells.map(cell => formatCell(cell, dialect)).join(dialect.separator)
 
 /**
  * Formats a cell on one line and prevents formula injection. Spreadsheets evaluate text that begins with `=`, `+`, `-`
@@ -49,11 +49,11 @@ export const rowText = (cells: readonly Cell[], dialect: Dialect): string =>
  * other dialect's separator, because the file may be opened in another locale. The cell is quoted if it contains either
  * separator or a quote, or begins or ends with whitespace.
  */
-function cellText(cell: Cell, { separator, point }: Dialect): string {
+function formatCell(cell: Cell, { separator, decimalMark }: CsvDialect): string {
   if (cell === null) return ''
-  if (typeof cell === 'number') return String(cell).replace('.', point)
+  if (typeof cell === 'number') return String(cell).replace('.', decimalMark)
   if (typeof cell === 'object') return cell.verbatim
-  const text = onOneLine(cell).replace(/(?:^|[,;])(?=[\s"]*[=+\-@\uff1d\uff0b\uff0d\uff20])/g, before =>
+  const text = toSingleLine(cell).replace(/(?:^|[,;])(?=[\s"]*[=+\-@\uff1d\uff0b\uff0d\uff20])/g, before =>
     before === separator ? before : `${before}'`,
   )
   return /[",;]|^\s|\s$/.test(text) ? `"${text.replaceAll('"', '""')}"` : text

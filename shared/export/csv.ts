@@ -1,28 +1,28 @@
 import { describeFact } from '../describe/facts.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { Mission } from '../sim/model/scenario.ts'
-import { clockText } from '../i18n/format.ts'
-import { csvParts, dialectOf } from './csv-dialect.ts'
-import type { Cell, Dialect } from './csv-dialect.ts'
-import type { Format } from './format.ts'
+import { formatClock } from '../i18n/format.ts'
+import { csvChunks, csvDialectFor } from './csv-dialect.ts'
+import type { Cell, CsvDialect } from './csv-dialect.ts'
+import type { ExportFormat } from './format.ts'
 
-export const csv: Format = {
+export const csv: ExportFormat = {
   title: 'a table for spreadsheets, one fact a row',
-  byKey: false,
+  supportsKey: false,
   write({ facts, mission }, { locale = 'en' }) {
-    const dialect = dialectOf(locale)
-    return { ok: true, parts: csvParts(rows(facts, mission, dialect), dialect) }
+    const dialect = csvDialectFor(locale)
+    return { ok: true, chunks: csvChunks(rows(facts, mission, dialect), dialect) }
   },
 }
 
 /** The columns in order, each with the function that computes its cell. */
-const columns: { readonly [name: string]: (fact: Fact, mission: Mission, dialect: Dialect) => Cell } = {
+const columns: { readonly [name: string]: (fact: Fact, mission: Mission, dialect: CsvDialect) => Cell } = {
   fact: ({ n }) => n,
   at_ms: ({ atMs }) => atMs,
-  time: ({ atMs }, _, { point }) => clockText(atMs, 'mm:ss.ttt').replace('.', point),
+  time: ({ atMs }, _, { decimalMark }) => formatClock(atMs, 'mm:ss.ttt').replace('.', decimalMark),
   node: ({ node }) => node,
   kind: ({ kind }) => kind,
-  what: whatOf,
+  what: subtypeOf,
   from: fact => ('from' in fact ? fact.from : fact.kind === 'sent' ? fact.node : null),
   to: fact => ('to' in fact ? fact.to : fact.kind === 'delivered' ? fact.node : null),
   message: fact => ('message' in fact ? fact.message : null),
@@ -36,7 +36,7 @@ const columns: { readonly [name: string]: (fact: Fact, mission: Mission, dialect
 /**
  * Returns a fact's subtype, such as the kind of message, action, operation, reply or fault, or the violated invariant.
  */
-function whatOf(fact: Fact): Cell {
+function subtypeOf(fact: Fact): Cell {
   switch (fact.kind) {
     case 'sent':
     case 'delivered':
@@ -71,7 +71,7 @@ function whatOf(fact: Fact): Cell {
   }
 }
 
-function* rows(facts: readonly Fact[], mission: Mission, dialect: Dialect): Generator<Cell[], void, void> {
+function* rows(facts: readonly Fact[], mission: Mission, dialect: CsvDialect): Generator<Cell[], void, void> {
   yield Object.keys(columns)
   for (const fact of facts) yield Object.values(columns).map(cell => cell(fact, mission, dialect))
 }

@@ -4,12 +4,12 @@
 // Each nemesis operation is logged twice, as its invocation and its completion.
 
 import type { Fact, FactOf } from '../sim/model/facts.ts'
-import type { InvocationFact, OpenCalls } from '../invariants/replication/calls.ts'
+import type { InvocationFact, PendingCalls } from '../invariants/replication/calls.ts'
 import { callEventOf } from './calls.ts'
-import { edn, ednFields, ednMap, keyword } from './edn.ts'
+import { toEdn, ednFields, ednMap, keyword } from './edn.ts'
 import { faultEventOf } from './fault-events.ts'
 import { NS_PER_MS } from './format.ts'
-import type { Round } from './format.ts'
+import type { ExportRound } from './format.ts'
 
 /** The `:f` and `:value` of a Jepsen operation, as EDN text. */
 export interface EdnCall {
@@ -17,24 +17,24 @@ export interface EdnCall {
   value: string
 }
 /** The completion of an operation. A `fail` or `info` repeats the value of the invocation, as the checkers require. */
-export type EdnAnswer =
-  | { type: 'ok'; value: string; more?: { readonly [name: string]: string } }
+export type EdnCompletion =
+  | { type: 'ok'; value: string; extraFields?: { readonly [name: string]: string } }
   | { type: 'fail' | 'info' }
 
 /** The mapping from a mission's client operations to Jepsen operations. */
-export interface EdnReading {
+export interface JepsenMapping {
   /** Operations that establish the initial state. An extra client performs them before all others. */
-  setUp: readonly EdnCall[]
+  setup: readonly EdnCall[]
   /** Returns null to omit the operation. */
   call(invocation: InvocationFact): EdnCall | null
-  answer(invocation: InvocationFact, replied: FactOf<'replied'>): EdnAnswer
+  completion(invocation: InvocationFact, replied: FactOf<'replied'>): EdnCompletion
 }
 
 /** Yields the lines of a round's history. Operations that are still open when the round ends complete with `:info`. */
-export function* ednLines(round: Round, reading: EdnReading): Generator<string, void, void> {
+export function* ednLines(round: ExportRound, mapping: JepsenMapping): Generator<string, void, void> {
   const workloadClients = round.mission.workload.clientCount(round.header.settings.nodes, round.header.settings.level)
-  const clients = workloadClients + (reading.setUp.length > 0 ? 1 : 0)
-  const processes = Array.from({ length: clients }, (_, index) => index)
+  const clientCount = workloadClients + (mapping.setup.length > 0 ? 1 : 0)
+  const processes = Array.from({ length: clientCount }, (_, index) => index)
   const processOf = (client: number): string => String(processes[client])
   let index = 0
   const line = (
@@ -42,57 +42,66 @@ export function* ednLines(round: Round, reading: EdnReading): Generator<string, 
     process: string,
     { f, value }: EdnCall,
     atMs: number,
-    more: { readonly [name: string]: string } = {},
+    extraFields: { readonly [name: string]: string } = {},
   ): string =>
-    ednMap({ index: String(index++), type: keyword(type), process, f, value, time: String(atMs * NS_PER_MS), ...more })
-  const given = (fact: FactOf<'expired' | 'unreached'>): string => (fact.kind === 'expired' ? ':timeout' : ':unreached')
-  const unknown = (invocation: InvocationFact, call: EdnCall, atMs: number, error: string): string => {
+    ednMap({
+      index: String(index++),
+      type: keyword(type),
+      process,
+      f,
+      value,
+      time: String(atMs * NS_PER_MS),
+      ...extraFields,
+    })
+  const errorKeyword = (fact: FactOf<'expired' | 'unreached'>): string =>
+    fact.kind === 'expired' ? ':timeout' : ':unreached'
+  const indeterminateLine = (invocation: InvocationFact, call: EdnCall, atMs: number, error: string): string => {
     const written = line('info', processOf(invocation.customer), call, atMs, { error })
-    processes[invocation.customer] = (processes[invocation.customer] ?? invocation.customer) + clients
+    processes[invocation.customer] = (processes[invocation.customer] ?? invocation.customer) + clientCount
     return written
   }
 
-  for (const call of reading.setUp) {
+  for (const call of mapping.setup) {
     yield line('invoke', processOf(workloadClients), call, 0)
     yield line('ok', processOf(workloadClients), call, 0)
   }
-  const open: OpenCalls = {}
+  const open: PendingCalls = {}
   for (const fact of round.facts) {
-    for (const done of nemesisCalls(fact)) yield line('info', ':nemesis', done, fact.atMs)
+    for (const nemesisCall of nemesisCalls(fact)) yield line('info', ':nemesis', nemesisCall, fact.atMs)
     const event = callEventOf(open, fact)
-    const call = event === null ? null : reading.call(event.invocation)
+    const call = event === null ? null : mapping.call(event.invocation)
     if (event === null || call === null) continue
     switch (event.kind) {
       case 'called':
         yield line('invoke', processOf(event.invocation.customer), call, fact.atMs, {
-          node: edn(event.invocation.kind === 'asked' ? event.invocation.to : event.invocation.node),
+          node: toEdn(event.invocation.kind === 'asked' ? event.invocation.to : event.invocation.node),
         })
         break
       case 'given-up':
-        yield event.taken
-          ? unknown(event.invocation, call, fact.atMs, given(event.fact))
-          : line('fail', processOf(event.invocation.customer), call, fact.atMs, { error: given(event.fact) })
+        yield event.accepted
+          ? indeterminateLine(event.invocation, call, fact.atMs, errorKeyword(event.fact))
+          : line('fail', processOf(event.invocation.customer), call, fact.atMs, { error: errorKeyword(event.fact) })
         break
       case 'answered': {
-        const answer = reading.answer(event.invocation, event.fact)
-        if (answer.type === 'info') {
-          yield unknown(event.invocation, call, fact.atMs, ':unknown')
+        const completion = mapping.completion(event.invocation, event.fact)
+        if (completion.type === 'info') {
+          yield indeterminateLine(event.invocation, call, fact.atMs, ':unknown')
           break
         }
         yield line(
-          answer.type,
+          completion.type,
           processOf(event.invocation.customer),
-          { f: call.f, value: answer.type === 'ok' ? answer.value : call.value },
+          { f: call.f, value: completion.type === 'ok' ? completion.value : call.value },
           fact.atMs,
-          { node: edn(event.fact.node), ...(answer.type === 'ok' ? answer.more : {}) },
+          { node: toEdn(event.fact.node), ...(completion.type === 'ok' ? completion.extraFields : {}) },
         )
         break
       }
     }
   }
   for (const { invocation } of Object.values(open)) {
-    const call = reading.call(invocation)
-    if (call !== null) yield unknown(invocation, call, round.endMs, ':round-ended')
+    const call = mapping.call(invocation)
+    if (call !== null) yield indeterminateLine(invocation, call, round.endMs, ':round-ended')
   }
 }
 
@@ -110,7 +119,7 @@ function nemesisCalls(fact: Fact): EdnCall[] {
       { f, value: event.fact.healed ? ':healed' : ':over' },
     ]
   const { params, nodes, links } = event.fact
-  const paramsEdn = typeof params === 'object' && params !== null ? ednFields(params) : edn(params)
+  const paramsEdn = typeof params === 'object' && params !== null ? ednFields(params) : toEdn(params)
   return [
     { f, value: paramsEdn },
     { f, value: ednFields({ nodes, links }) },

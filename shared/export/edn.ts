@@ -1,13 +1,13 @@
 // Writes Extensible Data Notation that Clojure's `clojure.edn/read-string` can read.
 
 import type { Json } from '../sim/model/json.ts'
-import { plainJson } from './format.ts'
+import { safeJson } from './format.ts'
 
 /** Names that every EDN reader accepts as keywords. */
 const KEYWORD = /^[a-z][a-z0-9_-]*$/i
 
 /** Formats a name as `:name`, or as a string if it is not a safe keyword. */
-export const keyword = (name: string): string => (KEYWORD.test(name) ? `:${name}` : plainJson(name))
+export const keyword = (name: string): string => (KEYWORD.test(name) ? `:${name}` : safeJson(name))
 
 /** Formats a map with keyword keys, omitting undefined values. The values must already be EDN text. */
 export function ednMap(fields: { readonly [name: string]: string | undefined }): string {
@@ -21,17 +21,17 @@ export function ednMap(fields: { readonly [name: string]: string | undefined }):
  * Formats JSON as EDN. Null becomes `nil` and arrays become vectors. Object keys remain strings, because they are data.
  * A JSON string is already a valid EDN string.
  */
-export function edn(value: Json | undefined): string {
+export function toEdn(value: Json | undefined): string {
   if (value === null || value === undefined) return 'nil'
-  if (typeof value === 'string') return plainJson(value)
+  if (typeof value === 'string') return safeJson(value)
   if (typeof value !== 'object') return String(value)
-  if (Array.isArray(value)) return `[${value.map((one: Json) => edn(one)).join(' ')}]`
+  if (Array.isArray(value)) return `[${value.map((item: Json) => toEdn(item)).join(' ')}]`
   return `{${Object.entries(value as { readonly [key: string]: Json | undefined })
-    .map(([key, one]) => `${plainJson(key)} ${edn(one)}`)
+    .map(([key, item]) => `${safeJson(key)} ${toEdn(item)}`)
     .join(', ')}}`
 }
 
 /** Formats an object whose top-level field names become keywords. Nested values are formatted by `toEdn`. */
 export function ednFields(fields: object): string {
-  return ednMap(Object.fromEntries(Object.entries(fields).map(([name, value]) => [name, edn(value as Json)])))
+  return ednMap(Object.fromEntries(Object.entries(fields).map(([name, value]) => [name, toEdn(value as Json)])))
 }

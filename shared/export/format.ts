@@ -4,7 +4,7 @@ import type { Mission } from '../sim/model/scenario.ts'
 import type { SimMs } from '../sim/model/types.ts'
 
 /** A replayed round, ready for export. */
-export interface Round {
+export interface ExportRound {
   header: Header
   mission: Mission
   facts: readonly Fact[]
@@ -15,7 +15,7 @@ export interface Round {
 }
 
 /** Export options. `key` restricts the export to one object, which is written as if it were the only one. */
-export interface Choice {
+export interface ExportOptions {
   key: string | null
   /** The BCP 47 locale of the spreadsheet that will open a CSV file. Defaults to English. */
   locale?: string
@@ -25,43 +25,43 @@ export interface Choice {
  * The output as lazily generated chunks, so that a long round is never held as one string, or the reason why the round
  * cannot be exported in this format.
  */
-type Written = { ok: true; parts: Iterable<string> } | { ok: false; error: string }
+type ExportResult = { ok: true; chunks: Iterable<string> } | { ok: false; error: string }
 
 /** An export format. Each is registered in `formats`. Its output contains no control characters except line endings. */
-export interface Format {
+export interface ExportFormat {
   /** A short description for the command-line help. */
   title: string
   /** Whether the format supports `ExportOptions.key`. */
-  byKey: boolean
-  write(round: Round, choice: Choice): Written
+  supportsKey: boolean
+  write(round: ExportRound, options: ExportOptions): ExportResult
 }
 
 /** External tools expect times in nanoseconds. */
 export const NS_PER_MS = 1_000_000
 
 /** The target chunk size, in characters. Smaller chunks are slow to write, and larger ones waste memory. */
-const PART_CHARS = 65_536
+const CHUNK_CHARS = 65_536
 
 /** Terminates each line with `end` and batches the lines into chunks. */
-export function* partsOf(lines: Iterable<string>, end = '\n'): Generator<string, void, void> {
-  let part = ''
+export function* toChunks(lines: Iterable<string>, end = '\n'): Generator<string, void, void> {
+  let chunk = ''
   for (const line of lines) {
-    part += line + end
-    if (part.length < PART_CHARS) continue
-    yield part
-    part = ''
+    chunk += line + end
+    if (chunk.length < CHUNK_CHARS) continue
+    yield chunk
+    chunk = ''
   }
-  if (part !== '') yield part
+  if (chunk !== '') yield chunk
 }
 
 /** Yields the items of a JSON array, one per line and separated by commas, followed by the line `close`. */
 export function* arrayLines(items: Iterable<string>, close: string): Generator<string, void, void> {
-  let before: string | null = null
+  let previous: string | null = null
   for (const item of items) {
-    if (before !== null) yield `${before},`
-    before = item
+    if (previous !== null) yield `${previous},`
+    previous = item
   }
-  if (before !== null) yield before
+  if (previous !== null) yield previous
   yield close
 }
 
@@ -69,14 +69,14 @@ export function* arrayLines(items: Iterable<string>, close: string): Generator<s
  * Like `JSON.stringify`, but also escapes DEL, C1 controls and Unicode line separators. Terminals interpret some of
  * them.
  */
-export function plainJson(value: unknown): string {
+export function safeJson(value: unknown): string {
   return JSON.stringify(value).replace(
     /[\u007f-\u009f\u2028\u2029]/g,
-    found => `\\u${found.charCodeAt(0).toString(16).padStart(4, '0')}`,
+    char => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`,
   )
 }
 
 /** Replaces control characters and line breaks with spaces, for line-oriented formats. */
-export function onOneLine(text: string): string {
+export function toSingleLine(text: string): string {
   return text.replace(/[\p{Cc}\u2028\u2029]+/gu, ' ')
 }

@@ -1,6 +1,6 @@
 import type { History, Operation } from '../consistency/history.ts'
-import { endOf } from '../invariants/replication/calls.ts'
-import type { OpenCalls } from '../invariants/replication/calls.ts'
+import { completionOf } from '../invariants/replication/calls.ts'
+import type { PendingCalls } from '../invariants/replication/calls.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { HistorySpec } from '../sim/model/scenario.ts'
 import type { RequestId, MissionTypes } from '../sim/model/types.ts'
@@ -13,14 +13,14 @@ import { callEventOf } from './calls.ts'
  */
 export function historyOf(facts: Iterable<Fact>, spec: HistorySpec<MissionTypes>): History {
   const operations: Operation[] = []
-  const places = new Map<RequestId, number>()
-  const open: OpenCalls = {}
+  const indexByRequest = new Map<RequestId, number>()
+  const open: PendingCalls = {}
   for (const fact of facts) {
     const event = callEventOf(open, fact)
     if (event?.kind === 'called') {
       const { invocation } = event
       const { f, key, arg } = spec.call(invocation.operation)
-      places.set(invocation.request, operations.length)
+      indexByRequest.set(invocation.request, operations.length)
       operations.push({
         id: operations.length,
         client: invocation.customer,
@@ -35,11 +35,11 @@ export function historyOf(facts: Iterable<Fact>, spec: HistorySpec<MissionTypes>
       })
     } else if (event !== null) {
       const { invocation, fact } = event
-      const place = places.get(invocation.request) ?? -1
-      const operation = operations[place]
-      const { status, result } = endOf(spec, event)
+      const index = indexByRequest.get(invocation.request) ?? -1
+      const operation = operations[index]
+      const { status, result } = completionOf(spec, event)
       if (operation === undefined || status === 'info') continue
-      operations[place] = {
+      operations[index] = {
         ...operation,
         status,
         ret: fact.n,

@@ -3,11 +3,11 @@
 
 import { csv } from './csv.ts'
 import { elle } from './elle.ts'
-import type { Format } from './format.ts'
+import type { ExportFormat } from './format.ts'
 import { jepsen } from './jepsen.ts'
 import { facts, json } from './json.ts'
 import { shiviz } from './shiviz.ts'
 
 /** All export formats, by the name that `--format` takes. */
-export const formats = { jepsen, elle, shiviz, json, facts, csv } as const satisfies Record<string, Format>
+export const formats = { jepsen, elle, shiviz, json, facts, csv } as const satisfies Record<string, ExportFormat>
 export type FormatName = keyof typeof formats

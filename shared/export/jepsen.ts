@@ -2,12 +2,12 @@ import { sameJson } from '../consistency/json.ts'
 import { models } from '../consistency/models/index.ts'
 import type { HistorySpec } from '../sim/model/scenario.ts'
 import type { Json, MissionTypes } from '../sim/model/types.ts'
-import { asksIn } from './calls.ts'
-import { edn, ednFields, keyword } from './edn.ts'
+import { invocationsIn } from './calls.ts'
+import { toEdn, ednFields, keyword } from './edn.ts'
 import { ednLines } from './edn-history.ts'
-import type { EdnAnswer, EdnCall, EdnReading } from './edn-history.ts'
-import { partsOf } from './format.ts'
-import type { Choice, Format, Round } from './format.ts'
+import type { EdnCompletion, EdnCall, JepsenMapping } from './edn-history.ts'
+import { toChunks } from './format.ts'
+import type { ExportOptions, ExportFormat, ExportRound } from './format.ts'
 
 /**
  * Exports Jepsen EDN with the names and values that Knossos's models expect. If there are several objects, values are
@@ -17,29 +17,29 @@ import type { Choice, Format, Round } from './format.ts'
  * as `:null`, and each register's initial value is written first. Knossos also ignores a failed compare-and-set, so one
  * that failed incorrectly can be detected only in `history/1`.
  */
-export const jepsen: Format = {
+export const jepsen: ExportFormat = {
   title: "Jepsen's history in EDN, for Knossos",
-  byKey: true,
-  write(round, choice) {
+  supportsKey: true,
+  write(round, options) {
     const { history } = round.mission
     if (history !== undefined) {
       const keys = keysOf(round, history)
-      if (choice.key !== null && !keys.includes(choice.key))
-        return { ok: false, error: `Nobody asked for ${JSON.stringify(choice.key)}; ${describeKeys(keys)}.` }
-      const reading = objectReading(history, keys, choice)
-      return reading === null
+      if (options.key !== null && !keys.includes(options.key))
+        return { ok: false, error: `Nobody asked for ${JSON.stringify(options.key)}; ${describeKeys(keys)}.` }
+      const mapping = modelMapping(history, keys, options)
+      return mapping === null
         ? {
             ok: false,
             error: `Jepsen's checkers know no ${history.model} that begins with ${JSON.stringify(history.init)}.`,
           }
-        : { ok: true, parts: partsOf(ednLines(round, reading)) }
+        : { ok: true, chunks: toChunks(ednLines(round, mapping)) }
     }
-    if (choice.key !== null)
+    if (options.key !== null)
       return {
         ok: false,
         error: `The customers of ${round.mission.id} act on no object, so there is no key to choose.`,
       }
-    return { ok: true, parts: partsOf(ednLines(round, plainReading)) }
+    return { ok: true, chunks: toChunks(ednLines(round, rawMapping)) }
   },
 }
 
@@ -47,13 +47,13 @@ export const jepsen: Format = {
  * The mapping for a mission without a history model. It exports the mission's own operations and replies with their
  * fields.
  */
-const plainReading: EdnReading = {
-  setUp: [],
+const rawMapping: JepsenMapping = {
+  setup: [],
   call({ operation: { kind, ...fields } }) {
     return { f: keyword(kind), value: ednFields(fields) }
   },
-  answer(_invocation, { reply: { kind, ...fields } }) {
-    return { type: 'ok', value: ednFields(fields), more: { reply: keyword(kind) } }
+  completion(_invocation, { reply: { kind, ...fields } }) {
+    return { type: 'ok', value: ednFields(fields), extraFields: { reply: keyword(kind) } }
   },
 }
 
@@ -61,32 +61,35 @@ const plainReading: EdnReading = {
  * Returns the mapping for a mission with a history model, or null if no Jepsen operations can establish its initial
  * state.
  */
-function objectReading(
+function modelMapping(
   spec: HistorySpec<MissionTypes>,
   keys: readonly (string | null)[],
-  { key: chosen }: Choice,
-): EdnReading | null {
-  const start = startOf(spec)
-  if (start === null) return null
-  const valueOf = (key: string | null, value: string): string =>
-    key === null || chosen !== null ? value : `[${edn(key)} ${value}]`
+  { key: selectedKey }: ExportOptions,
+): JepsenMapping | null {
+  const setupCalls = setupOperations(spec)
+  if (setupCalls === null) return null
+  const withKey = (key: string | null, value: string): string =>
+    key === null || selectedKey !== null ? value : `[${toEdn(key)} ${value}]`
   return {
-    setUp: keys
-      .filter(key => chosen === null || key === chosen)
-      .flatMap(key => start.map(({ f, value }) => ({ f: keyword(f), value: valueOf(key, value) }))),
+    setup: keys
+      .filter(key => selectedKey === null || key === selectedKey)
+      .flatMap(key => setupCalls.map(({ f, value }) => ({ f: keyword(f), value: withKey(key, value) }))),
     call({ operation }): EdnCall | null {
       const { f, key, arg } = spec.call(operation)
-      if (chosen !== null && key !== chosen) return null
-      const jepsenOp = namedOf(f, arg)
-      return { f: keyword(jepsenOp.f), value: valueOf(key, jepsenOp.value) }
+      if (selectedKey !== null && key !== selectedKey) return null
+      const jepsenOp = toJepsenOp(f, arg)
+      return { f: keyword(jepsenOp.f), value: withKey(key, jepsenOp.value) }
     },
-    answer({ operation }, { reply }): EdnAnswer {
+    completion({ operation }, { reply }): EdnCompletion {
       const { f, key, arg } = spec.call(operation)
       const { status, result } = spec.response(operation, reply)
-      const type = status === 'ok' ? typeOf(f, result) : status
-      const jepsenOp = namedOf(f, arg)
+      const type = status === 'ok' ? completionType(f, result) : status
+      const jepsenOp = toJepsenOp(f, arg)
       return type === 'ok'
-        ? { type, value: valueOf(key, jepsenOp.answers && result !== undefined ? dataOf(result) : jepsenOp.value) }
+        ? {
+            type,
+            value: withKey(key, jepsenOp.returnsValue && result !== undefined ? formatValue(result) : jepsenOp.value),
+          }
         : { type }
     },
   }
@@ -96,23 +99,23 @@ function objectReading(
  * Translates an operation to the name and value that Jepsen's models expect. `returnsValue` is true if it is invoked
  * with nil and its completion carries the value.
  */
-function namedOf(f: string, arg: Json): { f: string; value: string; answers: boolean } {
+function toJepsenOp(f: string, arg: Json): { f: string; value: string; returnsValue: boolean } {
   switch (f) {
     case 'read':
     case 'get':
     case 'dequeue':
-      return { f, value: UNKNOWN, answers: true }
+      return { f, value: UNKNOWN, returnsValue: true }
     case 'increment':
-      return { f: 'add', value: edn(arg ?? 1), answers: false }
+      return { f: 'add', value: toEdn(arg ?? 1), returnsValue: false }
     case 'decrement':
-      return { f: 'add', value: edn(-Number(arg ?? 1)), answers: false }
+      return { f: 'add', value: toEdn(-Number(arg ?? 1)), returnsValue: false }
     case 'acquire':
     case 'release':
-      return { f, value: UNKNOWN, answers: false }
+      return { f, value: UNKNOWN, returnsValue: false }
     case 'cas':
-      return { f, value: `[${(arg as readonly Json[]).map(dataOf).join(' ')}]`, answers: false }
+      return { f, value: `[${(arg as readonly Json[]).map(formatValue).join(' ')}]`, returnsValue: false }
     default:
-      return { f, value: dataOf(arg), answers: false }
+      return { f, value: formatValue(arg), returnsValue: false }
   }
 }
 
@@ -120,14 +123,14 @@ function namedOf(f: string, arg: Json): { f: string; value: string; answers: boo
 const UNKNOWN = 'nil'
 
 /** Formats a stored value. Null becomes `:null`, because nil means unknown. */
-const dataOf = (value: Json): string => (value === null ? ':null' : edn(value))
+const formatValue = (value: Json): string => (value === null ? ':null' : toEdn(value))
 
 /**
  * Returns the completion type of an operation that received a response. In Jepsen, `:ok` means that the operation took
  * effect, so a compare-and-set that did not match and a dequeue from an empty queue are `fail`. If their result is
  * unspecified, they are `info`.
  */
-function typeOf(f: string, result: Json | undefined): EdnAnswer['type'] {
+function completionType(f: string, result: Json | undefined): EdnCompletion['type'] {
   if (f === 'cas') return result === true ? 'ok' : result === false ? 'fail' : 'info'
   if (f === 'dequeue') return result === undefined ? 'info' : result === null ? 'fail' : 'ok'
   return 'ok'
@@ -137,39 +140,39 @@ function typeOf(f: string, result: Json | undefined): EdnAnswer['type'] {
  * Returns the operations that establish the initial state, because Jepsen's checkers assume the model's default. Values
  * are EDN text. Returns null if there are no such operations for this model.
  */
-function startOf({ model, init }: HistorySpec<MissionTypes>): { f: string; value: string }[] | null {
-  if (model === 'register' || model === 'cas-register') return [{ f: 'write', value: dataOf(init) }]
+function setupOperations({ model, init }: HistorySpec<MissionTypes>): { f: string; value: string }[] | null {
+  if (model === 'register' || model === 'cas-register') return [{ f: 'write', value: formatValue(init) }]
   if (sameJson(init, models[model]?.defaultInit)) return []
   switch (model) {
     case 'kv':
-      return [{ f: 'put', value: edn(init) }]
+      return [{ f: 'put', value: toEdn(init) }]
     case 'counter':
-      return [{ f: 'add', value: edn(init) }]
+      return [{ f: 'add', value: toEdn(init) }]
     case 'mutex':
       return [{ f: 'acquire', value: UNKNOWN }]
     case 'queue':
-      return (init as readonly Json[]).map(value => ({ f: 'enqueue', value: edn(value) }))
+      return (init as readonly Json[]).map(value => ({ f: 'enqueue', value: toEdn(value) }))
     default:
       return null
   }
 }
 
 /** Returns the keys of all objects that clients accessed. An unnamed object has the key null. */
-function keysOf({ facts }: Round, spec: HistorySpec<MissionTypes>): (string | null)[] {
+function keysOf({ facts }: ExportRound, spec: HistorySpec<MissionTypes>): (string | null)[] {
   const keys = new Set<string | null>()
-  for (const { operation } of asksIn(facts)) keys.add(spec.call(operation).key)
+  for (const { operation } of invocationsIn(facts)) keys.add(spec.call(operation).key)
   return [...keys]
 }
 
 /** Maximum number of keys listed in an error message. */
-const KEYS_NAMED_MAX = 20
+const KEYS_LISTED_MAX = 20
 
 function describeKeys(keys: readonly (string | null)[]): string {
   const named = keys.filter(key => key !== null)
   if (named.length === 0) return 'there are no keys in this round'
-  const more = named.length - KEYS_NAMED_MAX
+  const more = named.length - KEYS_LISTED_MAX
   return `there is ${named
-    .slice(0, KEYS_NAMED_MAX)
+    .slice(0, KEYS_LISTED_MAX)
     .map(key => JSON.stringify(key))
     .join(', ')}${more > 0 ? ` and ${more} more` : ''}`
 }

@@ -2,15 +2,15 @@ import type { Operation } from '../consistency/history.ts'
 import { HISTORY_FORMAT } from '../consistency/read/history-json.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import { faultEventOf } from './fault-events.ts'
-import { arrayLines, NS_PER_MS, partsOf, plainJson } from './format.ts'
-import type { Format, Round } from './format.ts'
+import { arrayLines, NS_PER_MS, toChunks, safeJson } from './format.ts'
+import type { ExportFormat, ExportRound } from './format.ts'
 import { historyOf } from './history.ts'
 
 /** The value of the `format` member in an export of facts. */
 
 const FACTS_FORMAT = 'netsplit-facts/1'
 
-const sourceOf = ({ header, endMs, damage }: Round): object => ({
+const sourceOf = ({ header, endMs, damage }: ExportRound): object => ({
   program: 'netsplit',
   mission: header.scenario,
   missionVersion: header.scenarioVersion,
@@ -23,8 +23,8 @@ const sourceOf = ({ header, endMs, damage }: Round): object => ({
 })
 
 /** Formats an operation for `history/1`, in which omitted fields mean no key, no argument and any result. */
-function operationText({ id, client, f, key, arg, status, call, ret, result, atMs }: Operation): string {
-  return plainJson({
+function formatOperation({ id, client, f, key, arg, status, call, ret, result, atMs }: Operation): string {
+  return safeJson({
     id,
     client,
     f,
@@ -40,65 +40,68 @@ function operationText({ id, client, f, key, arg, status, call, ret, result, atM
   })
 }
 
-function* faultTexts(facts: readonly Fact[]): Generator<string, void, void> {
+function* formatFaults(facts: readonly Fact[]): Generator<string, void, void> {
   for (const fact of facts) {
     const event = faultEventOf(fact)
     if (event === null) continue
     const value = event.fact.kind === 'fault-started' ? event.fact.params : null
-    yield plainJson({ at: fact.n, node: 'nemesis', f: event.f, value, time: fact.atMs * NS_PER_MS })
+    yield safeJson({ at: fact.n, node: 'nemesis', f: event.f, value, time: fact.atMs * NS_PER_MS })
   }
 }
 
-function* historyLines(round: Round, spec: NonNullable<Round['mission']['history']>): Generator<string, void, void> {
+function* historyLines(
+  round: ExportRound,
+  spec: NonNullable<ExportRound['mission']['history']>,
+): Generator<string, void, void> {
   const { model, operations } = historyOf(round.facts, spec)
   yield '{'
-  yield `"format":${plainJson(HISTORY_FORMAT)},`
-  yield `"id":${plainJson(`${round.header.scenario}-${round.header.seed}-${round.header.cluster}-${round.header.round}`)},`
-  yield `"source":${plainJson(sourceOf(round))},`
-  yield `"model":${plainJson(model)},`
+  yield `"format":${safeJson(HISTORY_FORMAT)},`
+  yield `"id":${safeJson(`${round.header.scenario}-${round.header.seed}-${round.header.cluster}-${round.header.round}`)},`
+  yield `"source":${safeJson(sourceOf(round))},`
+  yield `"model":${safeJson(model)},`
   yield '"expected":{},'
   yield '"faults":['
-  yield* arrayLines(faultTexts(round.facts), '],')
+  yield* arrayLines(formatFaults(round.facts), '],')
   yield '"ops":['
-  yield* arrayLines(textsOf(operations, operationText), ']')
+  yield* arrayLines(formatEach(operations, formatOperation), ']')
   yield '}'
 }
 
-function* factLines(round: Round): Generator<string, void, void> {
+function* factLines(round: ExportRound): Generator<string, void, void> {
   yield '{'
-  yield `"format":${plainJson(FACTS_FORMAT)},`
-  yield `"source":${plainJson(sourceOf(round))},`
-  yield `"nodes":${plainJson(round.header.nodes)},`
-  yield `"settings":${plainJson(round.header.settings)},`
+  yield `"format":${safeJson(FACTS_FORMAT)},`
+  yield `"source":${safeJson(sourceOf(round))},`
+  yield `"nodes":${safeJson(round.header.nodes)},`
+  yield `"settings":${safeJson(round.header.settings)},`
   yield '"facts":['
-  yield* arrayLines(textsOf(round.facts, plainJson), ']')
+  yield* arrayLines(formatEach(round.facts, safeJson), ']')
   yield '}'
 }
 
 /** Formats items lazily, so that a long round's output is never in memory all at once. */
-function* textsOf<T>(items: readonly T[], text: (item: T) => string): Generator<string, void, void> {
-  for (const item of items) yield text(item)
+function* formatEach<T>(items: readonly T[], format: (item: T) => string): Generator<string, void, void> {
+  for (const item of items) yield format(item)
 }
 
 /**
  * Exports all facts as one `netsplit-facts/1` JSON object, with one fact per line. It is separate from `json` so that
  * the facts of a mission with a history model can also be exported.
  */
-export const facts: Format = {
+export const facts: ExportFormat = {
   title: 'every fact, one a line of one JSON object (netsplit-facts/1)',
-  byKey: false,
-  write: round => ({ ok: true, parts: partsOf(factLines(round)) }),
+  supportsKey: false,
+  write: round => ({ ok: true, chunks: toChunks(factLines(round)) }),
 }
 
 /** Exports `history/1` if the mission has a history model, and otherwise the facts. The `format` member says which. */
-export const json: Format = {
+export const json: ExportFormat = {
   title:
     "what the customers did, as `check` reads it (history/1); where a mission's customers act on no object, its facts",
-  byKey: false,
-  write: (round, choice) => {
+  supportsKey: false,
+  write: (round, options) => {
     const { history } = round.mission
     return history === undefined
-      ? facts.write(round, choice)
-      : { ok: true, parts: partsOf(historyLines(round, history)) }
+      ? facts.write(round, options)
+      : { ok: true, chunks: toChunks(historyLines(round, history)) }
   },
 }

@@ -1,7 +1,7 @@
 import { describeFact } from '../describe/facts.ts'
-import { clockText } from '../i18n/format.ts'
-import { onOneLine, partsOf, plainJson } from './format.ts'
-import type { Format, Round } from './format.ts'
+import { formatClock } from '../i18n/format.ts'
+import { toSingleLine, toChunks, safeJson } from './format.ts'
+import type { ExportFormat, ExportRound } from './format.ts'
 import { VectorClocks } from '../analysis/causality/vector-clocks.ts'
 
 /**
@@ -13,26 +13,28 @@ import { VectorClocks } from '../analysis/causality/vector-clocks.ts'
  * carries from one node's reply to its next request appears as an arrow between the two nodes. Facts without a node,
  * such as message losses and faults, are omitted and create no dependencies.
  */
-export const shiviz: Format = {
+export const shiviz: ExportFormat = {
   title: 'a log with vector clocks, for ShiViz',
-  byKey: false,
-  write: round => ({ ok: true, parts: partsOf(shivizLines(round)) }),
+  supportsKey: false,
+  write: round => ({ ok: true, chunks: toChunks(shivizLines(round)) }),
 }
 
 /** ShiViz's default regular expression for parsing a log. */
 export const SHIVIZ_PARSER = String.raw`(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`
 
-function* shivizLines({ facts, mission, header }: Round): Generator<string, void, void> {
+function* shivizLines({ facts, mission, header }: ExportRound): Generator<string, void, void> {
   const clocks = new VectorClocks(facts, header.nodes)
   yield SHIVIZ_PARSER
   yield ''
   for (const fact of facts) {
     if (fact.node === null) continue
     // Replace braces, which ShiViz could mistake for a vector clock.
-    const description = onOneLine(describeFact(fact, mission)).replaceAll('{', '(').replaceAll('}', ')')
-    const clock = clocks.of(fact.n)
-    const known = header.nodes.flatMap((node, seat) => ((clock[seat] ?? 0) === 0 ? [] : [[node, clock[seat]] as const]))
-    yield `${clockText(fact.atMs, 'mm:ss.ttt')} ${description} Fact ${fact.n}.`
-    yield `${fact.node} ${plainJson(Object.fromEntries(known))}`
+    const description = toSingleLine(describeFact(fact, mission)).replaceAll('{', '(').replaceAll('}', ')')
+    const clock = clocks.clockOf(fact.n)
+    const entries = header.nodes.flatMap((node, seat) =>
+      (clock[seat] ?? 0) === 0 ? [] : [[node, clock[seat]] as const],
+    )
+    yield `${formatClock(fact.atMs, 'mm:ss.ttt')} ${description} Fact ${fact.n}.`
+    yield `${fact.node} ${safeJson(Object.fromEntries(entries))}`
   }
 }

@@ -9,41 +9,41 @@ import type {
   FaultContext,
 } from '../sim/model/fault.ts'
 import type { Json, NodeId } from '../sim/model/types.ts'
-import { registry } from './index.ts'
+import { faultRegistry } from './index.ts'
 
 /** A fault as it appears in a `fault-started` or `fault-turned` fact, or in a list of active faults. */
-export interface Named {
+export interface FaultRef {
   type: string
   params: Json
 }
 
-const one = ({ type }: Named): FaultRegistry[string] | undefined =>
-  Object.hasOwn(registry, type) ? registry[type] : undefined
+const definitionOf = ({ type }: FaultRef): FaultRegistry[string] | undefined =>
+  Object.hasOwn(faultRegistry, type) ? faultRegistry[type] : undefined
 
 /**
  * Returns the fault's effect on one direction of a link in the given phase, or null if it has none or its type is
  * unknown.
  */
-export function linkEffectOf(fault: Named, from: NodeId, to: NodeId, turn: FaultContext): LinkEffect | null {
-  return one(fault)?.link?.(fault.params as FaultParams, from, to, turn) ?? null
+export function linkEffectOf(fault: FaultRef, from: NodeId, to: NodeId, context: FaultContext): LinkEffect | null {
+  return definitionOf(fault)?.link?.(fault.params as FaultParams, from, to, context) ?? null
 }
 
 /** Returns the fault's effect on a node in the given phase, or null. */
-export function nodeEffectOf(fault: Named, node: NodeId, turn: FaultContext): NodeEffect | null {
-  return one(fault)?.node?.(fault.params as FaultParams, node, turn) ?? null
+export function nodeEffectOf(fault: FaultRef, node: NodeId, context: FaultContext): NodeEffect | null {
+  return definitionOf(fault)?.node?.(fault.params as FaultParams, node, context) ?? null
 }
 
 /** Returns the fault's effect on a node's clock in the given phase, or null. */
-export function clockEffectOf(fault: Named, node: NodeId, turn: FaultContext): ClockEffect | null {
-  return one(fault)?.clock?.(fault.params as FaultParams, node, turn) ?? null
+export function clockEffectOf(fault: FaultRef, node: NodeId, context: FaultContext): ClockEffect | null {
+  return definitionOf(fault)?.clock?.(fault.params as FaultParams, node, context) ?? null
 }
 
 /** Returns whether the fault keeps the node down, by a crash or a power failure. */
-export function keepsDown(fault: Named, node: NodeId, turn: FaultContext): boolean {
-  const power = nodeEffectOf(fault, node, turn)?.power
+export function isNodeDownBy(fault: FaultRef, node: NodeId, context: FaultContext): boolean {
+  const power = nodeEffectOf(fault, node, context)?.power
   return power === 'crash' || power === 'power-cut'
 }
 
 /** Returns whether the effect blocks all delivery over a link while it lasts. */
-export const closes = (effect: LinkEffect | null): boolean =>
+export const blocksLink = (effect: LinkEffect | null): boolean =>
   effect !== null && (effect.partitioned === true || effect.hold === true || (effect.lossPpm ?? 0) >= 1_000_000)

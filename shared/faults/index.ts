@@ -52,4 +52,4 @@ export type FaultId = keyof typeof faults
  *
  * @alias
  */
-export const registry: FaultRegistry = faults
+export const faultRegistry: FaultRegistry = faults

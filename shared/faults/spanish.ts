@@ -5,7 +5,7 @@ import { spanish } from './words/es.ts'
 import type { FaultText } from './words/fault-words.ts'
 
 /** Returns the field with its label, unit and option names translated. The accepted values do not change. */
-function fieldIn(field: FaultField, label: string, { options, units }: FaultText): FaultField {
+function translateField(field: FaultField, label: string, { options, units }: FaultText): FaultField {
   switch (field.type) {
     case 'integer':
       return { ...field, label, unit: units?.[field.unit] ?? field.unit }
@@ -18,21 +18,23 @@ function fieldIn(field: FaultField, label: string, { options, units }: FaultText
 }
 
 /** Returns the fault with its text translated. */
-function faultIn(fault: Fault, t: FaultText): Fault {
-  const { validator: invalid } = fault
+function translateFault(fault: Fault, t: FaultText): Fault {
+  const { validator } = fault
   return {
     ...fault,
     title: t.title,
-    compositionHelp: t.composes,
+    compositionHelp: t.compositionHelp,
     sentence: params => t.sentence(params),
     fields: Object.fromEntries(
-      Object.entries(fault.fields).map(([name, field]) => [name, fieldIn(field, t.fields[name] ?? name, t)]),
+      Object.entries(fault.fields).map(([name, field]) => [name, translateField(field, t.fields[name] ?? name, t)]),
     ),
-    presets: fault.presets.map((preset, at) => {
-      const [title = preset.title, unled = preset.leaderlessTitle] = [t.presets[at] ?? []].flat()
-      return { ...preset, title, ...(unled === undefined ? {} : { leaderlessTitle: unled }) }
+    presets: fault.presets.map((preset, index) => {
+      const [title = preset.title, leaderlessTitle = preset.leaderlessTitle] = [t.presets[index] ?? []].flat()
+      return { ...preset, title, ...(leaderlessTitle === undefined ? {} : { leaderlessTitle }) }
     }),
-    ...(invalid === undefined || t.invalid === undefined ? {} : { validator: { ...invalid, sentences: t.invalid } }),
+    ...(validator === undefined || t.invalid === undefined
+      ? {}
+      : { validator: { ...validator, sentences: t.invalid } }),
   }
 }
 
@@ -40,6 +42,6 @@ function faultIn(fault: Fault, t: FaultText): Fault {
  * All faults with Spanish text, in the order of the fault palette. Their behaviour and their recorded form do not
  * change.
  */
-export const inSpanish: FaultRegistry = Object.fromEntries(
-  Object.entries(faults).map(([type, fault]) => [type, faultIn(fault, spanish[type as FaultId])]),
+export const spanishFaults: FaultRegistry = Object.fromEntries(
+  Object.entries(faults).map(([type, fault]) => [type, translateFault(fault, spanish[type as FaultId])]),
 )

@@ -10,27 +10,27 @@ import type { Mission } from '../sim/model/scenario.ts'
 import type { SimMs } from '../sim/model/types.ts'
 
 /** A 0-based index into the inputs of a recording. */
-export type InputNo = number
+export type InputIndex = number
 
 /** One difference between a fork and the original run. */
-export type Change =
+export type ForkChange =
   /** Removes the fault that this input started. If the fault is already active, it ends at the fork time. */
-  | { kind: 'drop-fault'; input: InputNo }
+  | { kind: 'drop-fault'; input: InputIndex }
   | { kind: 'add-fault'; fault: Extract<Input, { kind: 'fault' }> }
   /** Removes a student's action. No bot performs it instead. */
-  | { kind: 'withdraw'; input: InputNo }
-  | { kind: 'decide'; input: InputNo; action: RecordedAction }
+  | { kind: 'withdraw'; input: InputIndex }
+  | { kind: 'decide'; input: InputIndex; action: RecordedAction }
   /** From the fork time on, a bot plays the seat with a misconception, or with the correct rules if that is null. */
-  | { kind: 'play'; seat: number; belief: string | null }
+  | { kind: 'play'; seat: number; misconception: string | null }
 
 /** The time of a fork and its changes. All inputs at or after `atMs` are re-evaluated. */
 export interface ForkPlan {
   atMs: SimMs
-  changes: readonly Change[]
+  changes: readonly ForkChange[]
 }
 
 /** Validates a fork of a recording. Returns an error message, or null if it is valid. */
-export function wrongFork(
+export function validateFork(
   mission: Mission,
   recording: Recording,
   endMs: SimMs,
@@ -40,28 +40,28 @@ export function wrongFork(
     return `A fork is at a whole number of ms from 0 to ${endMs}, not at ${atMs}.`
   const inputs = inputsOf(recording)
   for (const change of changes) {
-    const wrong = wrongChange(mission, recording, inputs, atMs, change)
-    if (wrong !== null) return wrong
+    const error = validateChange(mission, recording, inputs, atMs, change)
+    if (error !== null) return error
   }
   return null
 }
 
-function wrongChange(
+function validateChange(
   mission: Mission,
   { header: { nodes } }: Recording,
   inputs: readonly Input[],
   atMs: SimMs,
-  change: Change,
+  change: ForkChange,
 ): string | null {
   switch (change.kind) {
     case 'drop-fault':
       return inputs[change.input]?.kind === 'fault' ? null : `Input ${change.input} began no fault.`
     case 'add-fault': {
-      const { id, type, params, durationMs, atMs: beginsMs } = change.fault
+      const { id, type, params, durationMs, atMs: startMs } = change.fault
       const fault = (faults as FaultRegistry)[type]
-      if (beginsMs < atMs) return `The new fault begins at ${beginsMs} ms, before the fork at ${atMs} ms.`
+      if (startMs < atMs) return `The new fault begins at ${startMs} ms, before the fork at ${atMs} ms.`
       if (fault === undefined) return `There is no fault ${type}.`
-      if (inputs.some(one => one.kind === 'fault' && one.id === id)) return `There is a fault ${id} already.`
+      if (inputs.some(input => input.kind === 'fault' && input.id === id)) return `There is a fault ${id} already.`
       const refusal = validateFaultStart(fault, params, durationMs, nodes, mission)
       return refusal === null ? null : describeFaultRefusal(refusal, faults)
     }
@@ -74,6 +74,6 @@ function wrongChange(
     case 'play':
       if (change.seat < 0 || change.seat >= nodes.length)
         return `There is no seat ${change.seat} in a cluster of ${nodes.length}.`
-      return change.belief === null ? null : validateMisconception(mission, change.belief)
+      return change.misconception === null ? null : validateMisconception(mission, change.misconception)
   }
 }

@@ -6,41 +6,45 @@
 import { drawBetween } from '../sim/engine/random.ts'
 import type { Seed, SimMs } from '../sim/model/types.ts'
 import type { ForkPlan } from './change.ts'
-import { broughtTo, runFork } from './run.ts'
-import type { Origin } from './run.ts'
+import { prepareOrigin, runFork } from './run.ts'
+import type { ForkOrigin } from './run.ts'
 
 /** Returns the seed of future `n` (1-based) of the round with this seed. */
-export const luckOf = (seed: Seed, n: number): Seed => drawBetween(seed, 'future', n, 0, 0, 0x7fff_ffff)
+export const futureSeed = (seed: Seed, n: number): Seed => drawBetween(seed, 'future', n, 0, 0, 0x7fff_ffff)
 
 /** Runs future `n` of a fork and returns the violated invariants, including those violated before the fork. */
-export function brokenIn(origin: Origin, plan: ForkPlan, n: number): string[] {
-  return runFork({ ...origin, facts: null }, plan, { luck: luckOf(origin.header.seed, n), undigested: true }).broken
+export function runFuture(origin: ForkOrigin, plan: ForkPlan, n: number): string[] {
+  return runFork({ ...origin, facts: null }, plan, { forkSeed: futureSeed(origin.header.seed, n), skipDigest: true })
+    .violated
 }
 
 /** Simulates the history up to the fork once, and returns a function that runs future `n` from there. */
-export function futuresOf(origin: Origin, plan: ForkPlan): (n: number) => string[] {
-  const near = broughtTo(origin, plan.atMs)
-  return n => brokenIn(near, plan, n)
+export function createFutureRunner(origin: ForkOrigin, plan: ForkPlan): (n: number) => string[] {
+  const prepared = prepareOrigin(origin, plan.atMs)
+  return n => runFuture(prepared, plan, n)
 }
 
 /** Counts over `total` futures: how many violated any invariant, and how many violated each one. */
-export interface Shares {
-  of: number
-  any: number
+export interface FutureCounts {
+  total: number
+  violating: number
   byInvariant: { readonly [invariant: string]: number }
 }
 
-export const NO_SHARES: Shares = { of: 0, any: 0, byInvariant: {} }
+export const NO_FUTURES: FutureCounts = { total: 0, violating: 0, byInvariant: {} }
 
 /** Returns the counts with one more future added. `violated` lists the relevant invariants that it violated. */
-export function counted({ of, any, byInvariant }: Shares, broken: readonly string[]): Shares {
+export function countFuture(
+  { total, violating, byInvariant }: FutureCounts,
+  violated: readonly string[],
+): FutureCounts {
   return {
-    of: of + 1,
-    any: any + (broken.length > 0 ? 1 : 0),
+    total: total + 1,
+    violating: violating + (violated.length > 0 ? 1 : 0),
     byInvariant: Object.fromEntries(
-      [...new Set([...Object.keys(byInvariant), ...broken])].map(invariant => [
+      [...new Set([...Object.keys(byInvariant), ...violated])].map(invariant => [
         invariant,
-        (byInvariant[invariant] ?? 0) + (broken.includes(invariant) ? 1 : 0),
+        (byInvariant[invariant] ?? 0) + (violated.includes(invariant) ? 1 : 0),
       ]),
     ),
   }

@@ -7,8 +7,8 @@
 import { faults } from '../faults/index.ts'
 import { TEXT_LENGTH_MAX, inputsOf } from '../recording/format.ts'
 import type { Entry, Header, Recording } from '../recording/format.ts'
-import { runThrough } from '../recording/run-steps.ts'
-import type { Checkpoint, Replayed } from '../recording/replay.ts'
+import { runToCompletion } from '../recording/run-steps.ts'
+import type { Checkpoint, ReplayResult } from '../recording/replay.ts'
 import { assert } from '../sim/model/assert.ts'
 import type { Seed, SimMs } from '../sim/model/types.ts'
 import type { Fact } from '../sim/model/facts.ts'
@@ -19,8 +19,8 @@ import { cloneJson } from '../sim/model/json.ts'
 import { resumeSimulation } from '../sim/simulation.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import type { World } from '../sim/model/world.ts'
-import type { Change, ForkPlan, InputNo } from './change.ts'
-import { Watch } from './watch.ts'
+import type { ForkChange, ForkPlan, InputIndex } from './change.ts'
+import { DivergenceDetector } from './watch.ts'
 
 /**
  * The original run from which forks are made.
@@ -28,24 +28,30 @@ import { Watch } from './watch.ts'
  * - `facts`: the original history. If it is null, every student's node counts as diverged at the fork time.
  * - `preparedWorld`: the precomputed world at the fork time, for running many forks from there. Each fork clones it.
  */
-export interface Origin {
+export interface ForkOrigin {
   mission: Mission
   header: Header
   inputs: readonly Input[]
   checkpoint: Checkpoint
   endMs: SimMs
   facts: readonly Fact[] | null
-  ready?: World
+  preparedWorld?: World
 }
 
 /** The parts of a replayed round that a fork needs. If `facts` is null, every student's node counts as diverged. */
-export type PlayedRound = Pick<Replayed, 'recording' | 'checkpoints' | 'endMs'> & { facts: Replayed['facts'] | null }
+export type PlayedRound = Pick<ReplayResult, 'recording' | 'checkpoints' | 'endMs'> & {
+  facts: ReplayResult['facts'] | null
+}
 
 /** Returns the origin for forks at `atMs`, with the latest checkpoint that precedes them. */
-export function originOf(mission: Mission, { recording, checkpoints, endMs, facts }: PlayedRound, atMs: SimMs): Origin {
+export function forkOriginOf(
+  mission: Mission,
+  { recording, checkpoints, endMs, facts }: PlayedRound,
+  atMs: SimMs,
+): ForkOrigin {
   const inputs = inputsOf(recording)
-  const from = pastOf(inputs, atMs)
-  const checkpoint = checkpoints.findLast(one => one.atMs <= atMs && one.inputs <= from)
+  const from = countInputsBefore(inputs, atMs)
+  const checkpoint = checkpoints.findLast(candidate => candidate.atMs <= atMs && candidate.inputs <= from)
   assert(checkpoint !== undefined, 'a replay that was played has a checkpoint at 0')
   return { mission, header: recording.header, inputs, checkpoint, endMs, facts }
 }
@@ -54,35 +60,35 @@ export function originOf(mission: Mission, { recording, checkpoints, endMs, fact
  * A student's decision that the fork did not apply. `replaced`: a change gave the seat to a bot. `withdrawn`: a change
  * removed the decision. `refused`: the simulation rejected it, for the reason in `why`.
  */
-interface Dropped {
-  input: InputNo
+interface DroppedDecision {
+  input: InputIndex
   cause: 'replaced' | 'withdrawn' | 'refused'
   why: Refusal | null
 }
-export interface Forked {
+export interface ForkResult {
   /** All inputs of the fork, including the shared history. Together with the header they form a recording. */
   inputs: Input[]
-  dropped: Dropped[]
+  dropped: DroppedDecision[]
   /** The seats that a correct bot took over from a student, and when. */
   takenOver: { seat: number; atMs: SimMs }[]
   /** The number of students' decisions after the fork time that were applied. */
   appliedCount: number
   /** The invariants violated by the end of the run, including those violated before the fork time. */
-  broken: string[]
+  violated: string[]
 }
 
 /** `forkSeed` is a new seed for all random choices after the fork time. `skipDigest` makes the run faster. */
 export interface ForkOptions {
   sink?: (fact: Fact) => void
-  luck?: Seed
-  undigested?: true
+  forkSeed?: Seed
+  skipDigest?: true
   /** Retargets a fault at the moment when it starts. */
-  aim?: (fault: FaultInput) => FaultInput
+  retarget?: (fault: FaultInput) => FaultInput
 }
 export type FaultInput = Extract<Input, { kind: 'fault' }>
 
 /** Returns a fork as a recording, which replays like any other. */
-export const recordingOf = ({ header, endMs }: Origin, { inputs }: Forked): Recording => ({
+export const forkToRecording = ({ header, endMs }: ForkOrigin, { inputs }: ForkResult): Recording => ({
   header,
   entries: [...inputs.map(input => ({ t: 'input' as const, input })), { t: 'watermark', toMs: endMs }],
 })
@@ -91,8 +97,8 @@ export const recordingOf = ({ header, endMs }: Origin, { inputs }: Forked): Reco
  * Returns a replayed fork as a recording to save. Its header marks it as a fork, and its last entry is the digest that
  * a replay must reproduce. `description` lists the changes.
  */
-export function savedFork(
-  { recording, facts, digest, endMs }: Replayed,
+export function toSavedFork(
+  { recording, facts, digest, endMs }: ReplayResult,
   fromMs: SimMs,
   description: string,
 ): Recording {
@@ -105,15 +111,15 @@ export function savedFork(
 }
 
 /** An input that has not been submitted yet. `index` is its index in the recording, or null if the fork added it. */
-interface Coming {
+interface PendingInput {
   input: Input
-  no: InputNo | null
+  index: InputIndex | null
   isChanged?: boolean
 }
 
 const isAct = (input: Input): input is Extract<Input, { kind: 'act' }> => input.kind === 'act'
 /** Returns the ids of the message and the client request that a decision responds to. */
-const answeredBy = ({ action }: Extract<Input, { kind: 'act' }>): string[] =>
+const subjectIdsOf = ({ action }: Extract<Input, { kind: 'act' }>): string[] =>
   [action.letter, action.request].filter(id => id !== undefined)
 
 /**
@@ -121,27 +127,32 @@ const answeredBy = ({ action }: Extract<Input, { kind: 'act' }>): string[] =>
  * Facts after the fork go to `options.sink`. The plan must have passed `validateFork`. Propagates `AssertionFailed`
  * from the simulation.
  */
-export function* forkSteps(origin: Origin, plan: ForkPlan, options: ForkOptions = {}): Generator<SimMs, Forked, void> {
+export function* forkSteps(
+  origin: ForkOrigin,
+  plan: ForkPlan,
+  options: ForkOptions = {},
+): Generator<SimMs, ForkResult, void> {
   const run = new ForkRun(origin, plan, options)
   while (run.step()) yield run.nowMs
-  return { ...run.forked, broken: brokenIn(run.world) }
+  return { ...run.result, violated: violatedInvariants(run.world) }
 }
 
 /** Runs `forkSteps` to completion. */
-export function runFork(...given: Parameters<typeof forkSteps>): Forked {
-  return runThrough(forkSteps(...given))
+export function runFork(...args: Parameters<typeof forkSteps>): ForkResult {
+  return runToCompletion(forkSteps(...args))
 }
 
 const SLICE_MS = 1_000
 
 /** Returns the number of inputs before `atMs`. Inputs at exactly the fork time are not part of the shared history. */
-const pastOf = (inputs: readonly Input[], atMs: SimMs): number => inputs.findLastIndex(input => input.atMs < atMs) + 1
+const countInputsBefore = (inputs: readonly Input[], atMs: SimMs): number =>
+  inputs.findLastIndex(input => input.atMs < atMs) + 1
 /** Returns the ids of the violated invariants. */
-const brokenIn = ({ violations: broken }: World): string[] =>
-  Object.keys(broken).filter(invariant => (broken[invariant]?.length ?? 0) > 0)
+const violatedInvariants = ({ violations }: World): string[] =>
+  Object.keys(violations).filter(invariant => (violations[invariant]?.length ?? 0) > 0)
 
 /** Resumes from the checkpoint, submits the inputs before index `until`, and advances to `atMs`. */
-function simAt({ mission, inputs, checkpoint }: Origin, until: InputNo, atMs: SimMs): Simulation {
+function simAt({ mission, inputs, checkpoint }: ForkOrigin, until: InputIndex, atMs: SimMs): Simulation {
   const sim = resumeSimulation({ mission, faults }, JSON.parse(checkpoint.world) as World)
   for (const input of inputs.slice(checkpoint.inputs, until)) sim.submit(input)
   sim.runUntil(Math.max(atMs, sim.world.nowMs))
@@ -152,62 +163,62 @@ function simAt({ mission, inputs, checkpoint }: Origin, until: InputNo, atMs: Si
  * Returns the simulation just before an input was applied, so that the caller can test which alternative actions it
  * would reject. The input must come after the origin's checkpoint.
  */
-export function foundBy(origin: Origin, no: InputNo): Simulation {
-  const input = origin.inputs[no]
-  assert(input !== undefined, `the recording has input ${no}`)
-  return simAt(origin, no, input.atMs)
+export function simulationBeforeInput(origin: ForkOrigin, index: InputIndex): Simulation {
+  const input = origin.inputs[index]
+  assert(input !== undefined, `the recording has input ${index}`)
+  return simAt(origin, index, input.atMs)
 }
 
 /** Returns the world at the fork time, after the shared history and before any re-evaluated input. */
-function worldAt(origin: Origin, atMs: SimMs): World {
-  if (origin.ready === undefined) return simAt(origin, pastOf(origin.inputs, atMs), atMs).world
-  assert(origin.ready.nowMs === atMs, 'the fork is made where its world was brought to')
-  return cloneJson(origin.ready)
+function worldAt(origin: ForkOrigin, atMs: SimMs): World {
+  if (origin.preparedWorld === undefined) return simAt(origin, countInputsBefore(origin.inputs, atMs), atMs).world
+  assert(origin.preparedWorld.nowMs === atMs, 'the fork is made where its world was brought to')
+  return cloneJson(origin.preparedWorld)
 }
 
 /** Returns the origin with the world at `atMs` precomputed, so that many forks can start there cheaply. */
-export function broughtTo(origin: Origin, atMs: SimMs): Origin {
-  return { ...origin, ready: worldAt(origin, atMs) }
+export function prepareOrigin(origin: ForkOrigin, atMs: SimMs): ForkOrigin {
+  return { ...origin, preparedWorld: worldAt(origin, atMs) }
 }
 
 class ForkRun {
-  readonly forked: Omit<Forked, 'broken'>
+  readonly result: Omit<ForkResult, 'violated'>
   readonly #sim: Simulation
   readonly #endMs: SimMs
-  readonly #aim: ForkOptions['aim']
-  readonly #coming: Coming[]
+  readonly #retarget: ForkOptions['retarget']
+  readonly #pending: PendingInput[]
   readonly #recorded: readonly Input[]
   /**
    * The seats that a change gave to a bot. `#diverged` holds the seats that have diverged, and `#detectors` the
    * students' seats that still match the original.
    */
   readonly #replaced = new Set<number>()
-  readonly #parted = new Set<number>()
-  readonly #watches = new Map<number, Watch>()
-  readonly #withdrawn = new Set<InputNo>()
+  readonly #diverged = new Set<number>()
+  readonly #detectors = new Map<number, DivergenceDetector>()
+  readonly #withdrawn = new Set<InputIndex>()
 
-  constructor(origin: Origin, { atMs, changes }: ForkPlan, { sink, luck, undigested, aim }: ForkOptions) {
+  constructor(origin: ForkOrigin, { atMs, changes }: ForkPlan, { sink, forkSeed, skipDigest, retarget }: ForkOptions) {
     const { mission, inputs, endMs, facts } = origin
-    const from = pastOf(inputs, atMs)
+    const from = countInputsBefore(inputs, atMs)
     this.#recorded = inputs
     this.#endMs = endMs
-    this.#aim = aim
-    this.forked = { inputs: inputs.slice(0, from), dropped: [], takenOver: [], appliedCount: 0 }
+    this.#retarget = retarget
+    this.result = { inputs: inputs.slice(0, from), dropped: [], takenOver: [], appliedCount: 0 }
     const sim = (this.#sim = resumeSimulation(
       {
         mission,
         faults,
-        ...(undigested === undefined ? {} : { skipDigest: undigested }),
+        ...(skipDigest === undefined ? {} : { skipDigest }),
         sink: fact => {
           sink?.(fact)
           const seat = fact.node === null ? -1 : sim.ids.indexOf(fact.node)
-          this.#watches.get(seat)?.see(fact)
+          this.#detectors.get(seat)?.observe(fact)
         },
       },
       worldAt(origin, atMs),
     ))
-    this.#coming = comingOf(inputs, from, changes)
-    this.#begin(changes, atMs, facts, luck)
+    this.#pending = pendingInputsOf(inputs, from, changes)
+    this.#begin(changes, atMs, facts, forkSeed)
   }
 
   get nowMs(): SimMs {
@@ -218,42 +229,42 @@ class ForkRun {
   }
 
   /** Submits the inputs for the changes at the fork time, and starts watching the students' seats for divergence. */
-  #begin(changes: readonly Change[], atMs: SimMs, facts: readonly Fact[] | null, luck: Seed | undefined): void {
+  #begin(changes: readonly ForkChange[], atMs: SimMs, facts: readonly Fact[] | null, forkSeed: Seed | undefined): void {
     const { world, ids } = this.#sim
-    if (luck !== undefined) this.#put({ kind: 'luck', atMs, seed: luck })
+    if (forkSeed !== undefined) this.#submit({ kind: 'luck', atMs, seed: forkSeed })
     for (const change of changes) {
       if (change.kind === 'withdraw') this.#withdrawn.add(change.input)
       if (change.kind === 'drop-fault') {
         const fault = this.#recorded[change.input]
         if (fault?.kind === 'fault' && world.faults.some(({ id }) => id === fault.id))
-          this.#put({ kind: 'heal', atMs, id: fault.id })
+          this.#submit({ kind: 'heal', atMs, id: fault.id })
       }
       if (change.kind === 'play') {
         this.#replaced.add(change.seat)
-        this.#put({ kind: 'seat', atMs, seat: change.seat, playedBy: 'bot', belief: change.belief })
+        this.#submit({ kind: 'seat', atMs, seat: change.seat, playedBy: 'bot', belief: change.misconception })
       }
     }
     const students = new Set(
-      this.#coming.flatMap(({ input }) => (input.kind === 'seat' && input.playedBy === 'student' ? [input.seat] : [])),
+      this.#pending.flatMap(({ input }) => (input.kind === 'seat' && input.playedBy === 'student' ? [input.seat] : [])),
     )
     for (const [seat, node] of world.nodes.entries()) {
       if (this.#replaced.has(seat) || (node.playedBy !== 'student' && !students.has(seat))) continue
       if (facts === null) this.#takeOver(seat)
-      else this.#watches.set(seat, new Watch(facts, ids[seat] ?? '', world.factCount))
+      else this.#detectors.set(seat, new DivergenceDetector(facts, ids[seat] ?? '', world.factCount))
     }
   }
 
   /** Advances to the next input or slice boundary. Returns false once the run has ended. */
   step(): boolean {
     const { world } = this.#sim
-    if (world.ended || (this.#coming.length === 0 && world.nowMs >= this.#endMs)) return false
-    const next = this.#coming[0]
+    if (world.ended || (this.#pending.length === 0 && world.nowMs >= this.#endMs)) return false
+    const next = this.#pending[0]
     const untilMs = Math.min(next?.input.atMs ?? this.#endMs, world.nowMs - (world.nowMs % SLICE_MS) + SLICE_MS)
     this.#run(untilMs)
     // Inputs with the same time are submitted consecutively, in their original order.
     if (next !== undefined && next.input.atMs <= world.nowMs) {
-      this.#coming.shift()
-      this.#take(next)
+      this.#pending.shift()
+      this.#applyPending(next)
     }
     return true
   }
@@ -261,91 +272,91 @@ class ForkRun {
   /** Advances to `untilMs`. While any seat is watched, it checks for divergence after each event. */
   #run(untilMs: SimMs): void {
     const { world } = this.#sim
-    while (this.#watches.size > 0 && !world.ended) {
+    while (this.#detectors.size > 0 && !world.ended) {
       const nextMs = this.#sim.nextAtMs() ?? Infinity
       if (nextMs > untilMs) break
       this.#sim.runUntil(nextMs)
-      this.#look()
+      this.#checkDivergence()
     }
     this.#sim.runUntil(Math.max(untilMs, world.nowMs))
-    this.#look()
+    this.#checkDivergence()
   }
 
-  #look(): void {
-    for (const [seat, watch] of this.#watches) {
-      if (!watch.hasParted(this.nowMs)) continue
-      this.#watches.delete(seat)
+  #checkDivergence(): void {
+    for (const [seat, detector] of this.#detectors) {
+      if (!detector.hasDiverged(this.nowMs)) continue
+      this.#detectors.delete(seat)
       this.#takeOver(seat)
     }
   }
 
   /** Gives a seat to a correct bot, which leaves alone the messages and requests that the student handles later. */
   #takeOver(seat: number): void {
-    this.#parted.add(seat)
-    if (this.#sim.world.nodes[seat]?.playedBy === 'student') this.forked.takenOver.push({ seat, atMs: this.nowMs })
-    const leaves = this.#recorded.flatMap((input, no) =>
-      isAct(input) && input.seat === seat && (input.atMs >= this.nowMs || this.#withdrawn.has(no))
-        ? answeredBy(input)
+    this.#diverged.add(seat)
+    if (this.#sim.world.nodes[seat]?.playedBy === 'student') this.result.takenOver.push({ seat, atMs: this.nowMs })
+    const reservedIds = this.#recorded.flatMap((input, index) =>
+      isAct(input) && input.seat === seat && (input.atMs >= this.nowMs || this.#withdrawn.has(index))
+        ? subjectIdsOf(input)
         : [],
     )
-    this.#put({ kind: 'seat', atMs: this.nowMs, seat, playedBy: 'bot', leaves: [...new Set(leaves)] })
+    this.#submit({ kind: 'seat', atMs: this.nowMs, seat, playedBy: 'bot', leaves: [...new Set(reservedIds)] })
   }
 
-  #take({ input, no, isChanged = false }: Coming): void {
-    if (no !== null && this.#withdrawn.has(no)) return this.#drop(no, 'withdrawn', null)
+  #applyPending({ input, index, isChanged = false }: PendingInput): void {
+    if (index !== null && this.#withdrawn.has(index)) return this.#drop(index, 'withdrawn', null)
     switch (input.kind) {
       case 'act': {
-        if (no !== null && this.#replaced.has(input.seat)) return this.#drop(no, 'replaced', null)
-        const why = isChanged || this.#parted.has(input.seat) ? this.#sim.refusalOf(input.seat, input.action) : null
-        if (no !== null && why !== null) return this.#drop(no, 'refused', why)
-        this.forked.appliedCount++
-        return this.#put(input)
+        if (index !== null && this.#replaced.has(input.seat)) return this.#drop(index, 'replaced', null)
+        const why = isChanged || this.#diverged.has(input.seat) ? this.#sim.refusalOf(input.seat, input.action) : null
+        if (index !== null && why !== null) return this.#drop(index, 'refused', why)
+        this.result.appliedCount++
+        return this.#submit(input)
       }
       // Ignore seat changes once a bot has taken over: a returning student would find a different history.
       case 'seat':
-        return this.#replaced.has(input.seat) || this.#parted.has(input.seat) ? undefined : this.#put(input)
+        return this.#replaced.has(input.seat) || this.#diverged.has(input.seat) ? undefined : this.#submit(input)
       case 'fault':
         return this.#sim.world.faults.some(({ id }) => id === input.id)
           ? undefined
-          : this.#put(this.#aim?.(input) ?? input)
+          : this.#submit(this.#retarget?.(input) ?? input)
       default:
-        return this.#put(input)
+        return this.#submit(input)
     }
   }
 
-  #drop(input: InputNo, cause: Dropped['cause'], why: Dropped['why']): void {
-    this.forked.dropped.push({ input, cause, why })
+  #drop(input: InputIndex, cause: DroppedDecision['cause'], why: DroppedDecision['why']): void {
+    this.result.dropped.push({ input, cause, why })
   }
 
-  #put(input: Input): void {
-    this.forked.inputs.push(input)
+  #submit(input: Input): void {
+    this.result.inputs.push(input)
     this.#sim.submit(input)
   }
 }
 
 /** Returns the inputs after the fork in time order: the recorded ones with the changes applied, and the new faults. */
-function comingOf(recorded: readonly Input[], from: InputNo, changes: readonly Change[]): Coming[] {
-  const gone = new Set(changes.flatMap(change => (change.kind === 'drop-fault' ? [change.input] : [])))
-  const goneIds = new Set(
-    [...gone].flatMap(no => {
-      const input = recorded[no]
+function pendingInputsOf(recorded: readonly Input[], from: InputIndex, changes: readonly ForkChange[]): PendingInput[] {
+  const droppedIndexes = new Set(changes.flatMap(change => (change.kind === 'drop-fault' ? [change.input] : [])))
+  const droppedFaultIds = new Set(
+    [...droppedIndexes].flatMap(index => {
+      const input = recorded[index]
       return input?.kind === 'fault' ? [input.id] : []
     }),
   )
   const decided = new Map(
     changes.flatMap(change => (change.kind === 'decide' ? [[change.input, change.action] as const] : [])),
   )
-  const old = recorded.flatMap((input, no): Coming[] => {
-    if (no < from || gone.has(no) || (input.kind === 'heal' && goneIds.has(input.id))) return []
-    const action = decided.get(no)
+  const retained = recorded.flatMap((input, index): PendingInput[] => {
+    if (index < from || droppedIndexes.has(index) || (input.kind === 'heal' && droppedFaultIds.has(input.id))) return []
+    const action = decided.get(index)
     return [
       input.kind === 'act' && action !== undefined
-        ? { input: { ...input, action }, no, isChanged: true }
-        : { input, no },
+        ? { input: { ...input, action }, index, isChanged: true }
+        : { input, index },
     ]
   })
-  const added = changes.flatMap((change): Coming[] =>
-    change.kind === 'add-fault' ? [{ input: change.fault, no: null }] : [],
+  const added = changes.flatMap((change): PendingInput[] =>
+    change.kind === 'add-fault' ? [{ input: change.fault, index: null }] : [],
   )
-  return [...added, ...old].toSorted((a, b) => a.input.atMs - b.input.atMs)
+  return [...added, ...retained].toSorted((a, b) => a.input.atMs - b.input.atMs)
 }

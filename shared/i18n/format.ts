@@ -2,20 +2,20 @@
 // defined once, and intentional variants are named styles.
 
 /** Joins names as in a sentence: `A`, `A and B`, `A, B and C`. */
-export const and = (names: readonly string[], last: 'and' | 'or' | 'y' = 'and'): string =>
-  names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} ${last} ${names[names.length - 1]}`
+export const formatList = (names: readonly string[], conjunction: 'and' | 'or' | 'y' = 'and'): string =>
+  names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} ${conjunction} ${names[names.length - 1]}`
 
 /** Capitalises the first letter. */
-export const capital = (text: string): string => `${text.slice(0, 1).toUpperCase()}${text.slice(1)}`
+export const capitalize = (text: string): string => `${text.slice(0, 1).toUpperCase()}${text.slice(1)}`
 
 /** Prevents line breaks at spaces and hyphens, e.g. in the name `c2-7` or a number with its unit. */
-export const unbroken = (text: string): string => text.replaceAll(' ', '\u00a0').replaceAll('-', '-\u2060')
+export const nonBreaking = (text: string): string => text.replaceAll(' ', '\u00a0').replaceAll('-', '-\u2060')
 
 /** Formats such as `1:10`, `01:10`, `01:10.3` and `01:10.345`, respectively. */
 export type ClockStyle = 'm:ss' | 'mm:ss' | 'mm:ss.t' | 'mm:ss.ttt'
 
 /** Formats a time within a round. Rounds down, so that a time is never shown before it is reached. */
-export function clockText(ms: number, style: ClockStyle = 'mm:ss.t'): string {
+export function formatClock(ms: number, style: ClockStyle = 'mm:ss.t'): string {
   const wholeMs = Math.max(0, Math.floor(ms))
   const digits = (value: number, width: number): string => String(value).padStart(width, '0')
   const [minutes = '', , decimals = ''] = style.split(/[:.]/)
@@ -24,7 +24,7 @@ export function clockText(ms: number, style: ClockStyle = 'mm:ss.t'): string {
 }
 
 /** Formats a duration as `1:11`. Rounds up, so that a countdown shows `0:00` only when it is over. */
-export const lengthText = (ms: number): string => clockText(Math.ceil(ms / 1_000) * 1_000, 'm:ss')
+export const formatDuration = (ms: number): string => formatClock(Math.ceil(ms / 1_000) * 1_000, 'm:ss')
 
 /**
  * The precision of a number of seconds.
@@ -39,15 +39,15 @@ export const lengthText = (ms: number): string => clockText(Math.ceil(ms / 1_000
 export type SecondsStyle = 'short' | 'tenths' | 'whole' | 'left' | 'running' | 'hundredths' | 'exact'
 
 /** Formats milliseconds as a number of seconds, without the unit. `decimalMark` is a comma in Spanish. */
-export function inSeconds(ms: number, style: SecondsStyle = 'short', point: '.' | ',' = '.'): string {
-  return secondsIn(ms, style).replace('.', point)
+export function formatSeconds(ms: number, style: SecondsStyle = 'short', decimalMark: '.' | ',' = '.'): string {
+  return roundSeconds(ms, style).replace('.', decimalMark)
 }
 
 /** Formats milliseconds as seconds with the unit: `2.5 s`. */
-export const secondsText = (ms: number, style?: SecondsStyle, point?: '.' | ','): string =>
-  `${inSeconds(ms, style, point)} s`
+export const formatSecondsWithUnit = (ms: number, style?: SecondsStyle, decimalMark?: '.' | ','): string =>
+  `${formatSeconds(ms, style, decimalMark)} s`
 
-function secondsIn(ms: number, style: SecondsStyle): string {
+function roundSeconds(ms: number, style: SecondsStyle): string {
   switch (style) {
     case 'short':
       return String(Math.round(ms / 100) / 10)
@@ -58,7 +58,7 @@ function secondsIn(ms: number, style: SecondsStyle): string {
     case 'left':
       return String(Math.max(0, Math.ceil(ms / 1_000)))
     case 'running':
-      return secondsIn(Math.max(0, ms), ms < 10_000 ? 'tenths' : 'whole')
+      return roundSeconds(Math.max(0, ms), ms < 10_000 ? 'tenths' : 'whole')
     case 'hundredths':
       return String(Math.round(ms / 10) / 100)
     case 'exact':
@@ -67,11 +67,11 @@ function secondsIn(ms: number, style: SecondsStyle): string {
 }
 
 /** Formats a fraction from 0 to 1 as a percentage without the sign: `95.1`. With `down`, only 1 is shown as 100. */
-export function inPercent(share: number, decimals = 1, round: 'nearest' | 'down' = 'nearest'): string {
+export function formatPercent(share: number, decimals = 1, round: 'nearest' | 'down' = 'nearest'): string {
   const unit = 10 ** decimals
   return (round === 'down' ? Math.floor(share * 100 * unit) / unit : share * 100).toFixed(decimals)
 }
 
 /** Formats progress towards a threshold: `2 of 3`. Above it, returns only the count, since `4 of 3` looks wrong. */
-export const ofNeeded = (count: number, needed: number, of: 'of' | 'de' = 'of'): string =>
+export const formatProgress = (count: number, needed: number, of: 'of' | 'de' = 'of'): string =>
   count > needed ? String(count) : `${count} ${of} ${needed}`

@@ -20,7 +20,7 @@ export interface LabSettings {
 }
 
 /** The settings used in the lesson. */
-export const LESSON: LabSettings = {
+export const LESSON_SETTINGS: LabSettings = {
   intervalS: 0.2,
   slowShare: 0.2,
   extraS: [0.2, 0.8],
@@ -40,7 +40,7 @@ export const LAB_LIMITS = {
 } as const
 
 /** Returns an error message for the first invalid setting, or null if all are valid. */
-export function wrongLab(settings: LabSettings): string | null {
+export function validateLabSettings(settings: LabSettings): string | null {
   for (const name of ['intervalS', 'slowShare', 'timeoutS', 'pollS', 'nodes'] as const) {
     const value = settings[name]
     const [min, max] = LAB_LIMITS[name]
@@ -72,7 +72,7 @@ const EXTRA = hashText('lab extra')
 const PHASE = hashText('lab phase')
 
 /** Returns a function that yields the successive gaps between a node's heartbeats, in whole microseconds. */
-export function gapsOf(settings: LabSettings, seed: Seed, node: number): () => number {
+export function createGapGenerator(settings: LabSettings, seed: Seed, node: number): () => number {
   const interval = micros(settings.intervalS)
   const min = micros(settings.extraS[0])
   const width = micros(settings.extraS[1]) - min
@@ -95,7 +95,7 @@ const phaseOf = (settings: LabSettings, seed: Seed): number =>
  * heartbeats, so the false suspicion rate never rises with the timeout. Detection time is averaged exactly over all
  * possible crash times. Takes O(heartbeats × timeouts).
  */
-export function labCurve(
+export function measureTimeouts(
   settings: LabSettings,
   timeoutsS: readonly number[],
   seeds: number,
@@ -103,43 +103,44 @@ export function labCurve(
   firstSeed: Seed = 1,
 ): LabPoint[] {
   const poll = micros(settings.pollS)
-  const lasts = micros(seconds)
+  const duration = micros(seconds)
   const timeouts = timeoutsS.map(micros)
   const suspected = timeouts.map(() => 0)
-  const waits = timeouts.map(() => 0)
+  const detectionSums = timeouts.map(() => 0)
   let polls = 0
-  let whole = 0
+  let totalTime = 0
   for (let seed = firstSeed; seed < firstSeed + seeds; seed++) {
     const phase = phaseOf(settings, seed)
-    const pollsTo = (at: number): number => Math.floor((at - phase) / poll)
+    const pollsTo = (start: number): number => Math.floor((start - phase) / poll)
     for (let node = 0; node < settings.nodes; node++) {
-      const next = gapsOf(settings, seed, node)
-      for (let at = 0; at < lasts;) {
+      const next = createGapGenerator(settings, seed, node)
+      for (let start = 0; start < duration;) {
         const gap = next()
-        const until = at + gap
-        const seen = pollsTo(until)
-        whole += gap
-        polls += seen - pollsTo(at)
-        for (let one = 0; one < timeouts.length; one++) {
-          const timeout = timeouts[one] ?? 0
-          const before = pollsTo(at + timeout)
-          if (gap > timeout) suspected[one] = (suspected[one] ?? 0) + seen - before
+        const until = start + gap
+        const pollsByEnd = pollsTo(until)
+        totalTime += gap
+        polls += pollsByEnd - pollsTo(start)
+        for (let index = 0; index < timeouts.length; index++) {
+          const timeout = timeouts[index] ?? 0
+          const before = pollsTo(start + timeout)
+          if (gap > timeout) suspected[index] = (suspected[index] ?? 0) + pollsByEnd - before
           // A crash at offset a into the gap is detected at the first poll after the timeout, with a delay of max(0,
           // detectedAt - a). Integrate that delay over the gap.
-          const noticed = phase + (before + 1) * poll - at
-          const open = Math.min(gap, noticed)
-          waits[one] = (waits[one] ?? 0) + (noticed * open - (open * open) / 2) / MICRO
+          const detectedAt = phase + (before + 1) * poll - start
+          const undetectedSpan = Math.min(gap, detectedAt)
+          detectionSums[index] =
+            (detectionSums[index] ?? 0) + (detectedAt * undetectedSpan - (undetectedSpan * undetectedSpan) / 2) / MICRO
         }
-        at = until
+        start = until
       }
     }
   }
-  return timeoutsS.map((timeoutS, one) => ({
+  return timeoutsS.map((timeoutS, index) => ({
     timeoutS,
     polls,
-    suspectedPolls: suspected[one] ?? 0,
-    suspectedShare: polls === 0 ? 0 : (suspected[one] ?? 0) / polls,
-    detectionS: (waits[one] ?? 0) / whole,
+    suspectedPolls: suspected[index] ?? 0,
+    suspectedShare: polls === 0 ? 0 : (suspected[index] ?? 0) / polls,
+    detectionS: (detectionSums[index] ?? 0) / totalTime,
   }))
 }
 
@@ -148,33 +149,33 @@ export function labCurve(
  * timeout, so the long-run rate is the mean excess divided by the mean gap (the renewal-reward theorem). The lesson's
  * settings give 1/45.
  */
-export function expectedShare({ intervalS, slowShare, extraS: [min, max], timeoutS }: LabSettings): number {
-  const beyond = (gapS: number): number => Math.max(0, gapS - timeoutS)
+export function expectedSuspicionRate({ intervalS, slowShare, extraS: [min, max], timeoutS }: LabSettings): number {
+  const excess = (gapS: number): number => Math.max(0, gapS - timeoutS)
   const rest = timeoutS - intervalS
   // A late heartbeat's mean excess is the mean of max(0, extra - rest), with the extra delay uniformly distributed.
   const from = Math.min(max, Math.max(min, rest))
-  const late = max === min ? beyond(intervalS + min) : ((max - rest) ** 2 - (from - rest) ** 2) / (2 * (max - min))
+  const late = max === min ? excess(intervalS + min) : ((max - rest) ** 2 - (from - rest) ** 2) / (2 * (max - min))
   const mean = intervalS + (slowShare * (min + max)) / 2
-  return ((1 - slowShare) * beyond(intervalS) + slowShare * Math.max(0, late)) / mean
+  return ((1 - slowShare) * excess(intervalS) + slowShare * Math.max(0, late)) / mean
 }
 
 /** The timeline of one node in one run: its heartbeats and the intervals in which it would be suspected. */
 export interface LabStrip {
-  beatsS: number[]
+  heartbeatsS: number[]
   suspectedS: { fromS: number; toS: number }[]
 }
 
 /** Returns each node's timeline for the first `seconds` of a run, for the strip chart. */
 export function labStrips(settings: LabSettings, seed: Seed, seconds: number): LabStrip[] {
   return Array.from({ length: settings.nodes }, (_, node) => {
-    const next = gapsOf(settings, seed, node)
-    const strip: LabStrip = { beatsS: [0], suspectedS: [] }
-    for (let at = 0; at < seconds;) {
-      const until = at + next() / MICRO
-      if (until - at > settings.timeoutS && at + settings.timeoutS < seconds)
-        strip.suspectedS.push({ fromS: at + settings.timeoutS, toS: Math.min(seconds, until) })
-      if (until <= seconds) strip.beatsS.push(until)
-      at = until
+    const next = createGapGenerator(settings, seed, node)
+    const strip: LabStrip = { heartbeatsS: [0], suspectedS: [] }
+    for (let start = 0; start < seconds;) {
+      const until = start + next() / MICRO
+      if (until - start > settings.timeoutS && start + settings.timeoutS < seconds)
+        strip.suspectedS.push({ fromS: start + settings.timeoutS, toS: Math.min(seconds, until) })
+      if (until <= seconds) strip.heartbeatsS.push(until)
+      start = until
     }
     return strip
   })

@@ -19,9 +19,9 @@ export const inReach = <S extends MissionTypes>(truth: GlobalState<S>, of: NodeI
   )
 
 /** Settles a bet whose answers are no and yes: in this order yes has the key Y. */
-export const yesIf = (holds: boolean, was: string): { answerIndex: number; actual: string } => ({
+export const yesIf = (holds: boolean, actual: string): { answerIndex: number; actual: string } => ({
   answerIndex: holds ? 1 : 0,
-  actual: was,
+  actual,
 })
 
 /** The node at a seat that a bet names. */

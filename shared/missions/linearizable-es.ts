@@ -1,4 +1,4 @@
-import { inSeconds } from '../i18n/format.ts'
+import { formatSeconds } from '../i18n/format.ts'
 import type { InvariantText } from '../sim/model/claim.ts'
 import type { Json } from '../sim/model/types.ts'
 
@@ -17,7 +17,7 @@ const did = ({ client, f, arg, result, status, atMs: [call, ret] }: Did): string
       : status === 'ok'
         ? `leyó ${result === null ? 'nada' : JSON.stringify(result)}`
         : 'leía'
-  return `el cliente ${client + 1} ${what} (del segundo ${inSeconds(Number(call), 'whole')} ${ret === null ? 'en adelante' : `al ${inSeconds(Number(ret), 'whole')}`})`
+  return `el cliente ${client + 1} ${what} (del segundo ${formatSeconds(Number(call), 'whole')} ${ret === null ? 'en adelante' : `al ${formatSeconds(Number(ret), 'whole')}`})`
 }
 
 /** The claim `linearizable` in Spanish, for missions whose objects are registers. */

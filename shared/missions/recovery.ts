@@ -51,7 +51,7 @@ export function whileAsked(metric: Metric, { onlyKnown = false } = {}): Metric {
 export const recovery = (
   title: string,
   serves: (reply: MissionTypes['reply']) => boolean,
-  shares: NonNullable<Metric['percentileBounds']>,
+  percentileBounds: NonNullable<Metric['percentileBounds']>,
 ): Metric => ({
   title,
   unit: 'ms',
@@ -70,5 +70,5 @@ export const recovery = (
     return nowMs - calmMs > PATIENCE_MS ? nowMs - calmMs : null
   },
   objective: { atMost: 60_000 },
-  percentileBounds: shares,
+  percentileBounds,
 })

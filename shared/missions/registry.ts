@@ -20,13 +20,13 @@ export interface MissionEntry {
 }
 
 /** A mission's own types are known inside its folder only. Its Spanish words must be those that it asks for. */
-const mission = <Words>(
-  load: () => Promise<{ mission: unknown; missionIn(words: Words): unknown }>,
+const register = <Words>(
+  load: () => Promise<{ register: unknown; missionIn(words: Words): unknown }>,
   words: () => Promise<{ spanish: Words }>,
   place: Place,
 ): MissionEntry => ({
   place,
-  en: async () => (await load()).mission as Mission,
+  en: async () => (await load()).register as Mission,
   async es() {
     const [{ missionIn }, { spanish }] = await Promise.all([load(), words()])
     return missionIn(spanish) as Mission
@@ -37,58 +37,58 @@ const mission = <Words>(
  * All missions, each loaded when it is asked for: a student's page takes the one that it plays, in its own language.
  * A mission is one folder and one line here.
  */
-export const missions: { readonly [id: string]: MissionEntry } = {
-  heartbeat: mission(
+export const missionRegistry: { readonly [id: string]: MissionEntry } = {
+  heartbeat: register(
     () => import('./heartbeat/index.ts'),
     () => import('./heartbeat/words/es.ts'),
     heartbeat,
   ),
-  'logical-clocks': mission(
+  'logical-clocks': register(
     () => import('./logical-clocks/index.ts'),
     () => import('./logical-clocks/words/es.ts'),
     logicalClocks,
   ),
-  'quorum-store': mission(
+  'quorum-store': register(
     () => import('./quorum-store/index.ts'),
     () => import('./quorum-store/words/es.ts'),
     quorumStore,
   ),
-  election: mission(
+  election: register(
     () => import('./election/index.ts'),
     () => import('./election/words/es.ts'),
     election,
   ),
-  cap: mission(
+  cap: register(
     () => import('./cap/index.ts'),
     () => import('./cap/words/es.ts'),
     cap,
   ),
-  sharding: mission(
+  sharding: register(
     () => import('./sharding/index.ts'),
     () => import('./sharding/words/es.ts'),
     sharding,
   ),
-  lease: mission(
+  lease: register(
     () => import('./lease/index.ts'),
     () => import('./lease/words/es.ts'),
     lease,
   ),
-  'exactly-once': mission(
+  'exactly-once': register(
     () => import('./exactly-once/index.ts'),
     () => import('./exactly-once/words/es.ts'),
     exactlyOnce,
   ),
-  'latency-budget': mission(
+  'latency-budget': register(
     () => import('./latency-budget/index.ts'),
     () => import('./latency-budget/words/es.ts'),
     latencyBudget,
   ),
-  'replicated-log': mission(
+  'replicated-log': register(
     () => import('./replicated-log/index.ts'),
     () => import('./replicated-log/words/es.ts'),
     replicatedLog,
   ),
-  paxos: mission(
+  paxos: register(
     () => import('./paxos/index.ts'),
     () => import('./paxos/words/es.ts'),
     paxos,
@@ -96,6 +96,6 @@ export const missions: { readonly [id: string]: MissionEntry } = {
 }
 
 /** All missions as stops of the course, in the order of their classes. */
-export const stops: readonly Stop[] = Object.entries(missions)
+export const courseStops: readonly Stop[] = Object.entries(missionRegistry)
   .map(([id, { place }]) => ({ id, ...place }))
   .toSorted((one, other) => one.classNumber - other.classNumber)

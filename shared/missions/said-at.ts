@@ -1,4 +1,4 @@
-import { secondsText } from '../i18n/format.ts'
+import { formatSecondsWithUnit } from '../i18n/format.ts'
 import { fail } from '../sim/model/assert.ts'
 import type { TimedText } from '../sim/model/shown/screen.ts'
 import type { Mission } from '../sim/model/scenario.ts'
@@ -11,7 +11,7 @@ import type { Level } from '../sim/model/types.ts'
 export function saidAt(text: TimedText, { id, timings }: Pick<Mission, 'id' | 'timings'>, level: Level): string {
   if (typeof text === 'string') return text
   const durations = timings(level)
-  return text(name => secondsText(durations[name] ?? fail(`${id} has no duration named ${name}`)))
+  return text(name => formatSecondsWithUnit(durations[name] ?? fail(`${id} has no duration named ${name}`)))
 }
 
 /** The rules of a mission's card as they read at a level. */

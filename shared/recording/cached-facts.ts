@@ -3,18 +3,18 @@
 // resumed from it.
 
 import { z } from 'zod'
-import { unpackedAll } from './compact-facts.ts'
+import { unpackFacts } from './compact-facts.ts'
 import type { PackedFact } from './compact-facts.ts'
-import { endOf } from './format.ts'
+import { recordingEndMs } from './format.ts'
 import type { Header, Recording } from './format.ts'
-import { Digests, REPLAY_FACTS_MAX, versionOf } from './replay.ts'
-import type { Replayed } from './replay.ts'
+import { DigestVerifier, REPLAY_FACTS_MAX, compareVersion } from './replay.ts'
+import type { ReplayResult } from './replay.ts'
 import { FactsDigest } from '../sim/engine/digest.ts'
 import { FACT_KINDS } from '../sim/model/facts.ts'
 import type { Fact, FactOf } from '../sim/model/facts.ts'
 
 const causes = z.array(z.int().min(0))
-const fact = z.looseObject({
+const factSchema = z.looseObject({
   n: z.int().min(0),
   atMs: z.int().min(0),
   kind: z.string(),
@@ -28,43 +28,43 @@ const kinds: ReadonlySet<string> = new Set(FACT_KINDS)
  * Parses cached facts. Returns null if they are malformed, out of order, of a kind that this version does not know, or
  * name a node that is not in `header`.
  */
-export function readFacts(text: string, header: Header): Fact[] | null {
+export function parseCachedFacts(text: string, header: Header): Fact[] | null {
   let value: unknown
   try {
     value = JSON.parse(text)
   } catch {
     return null
   }
-  const read = z.array(fact).max(REPLAY_FACTS_MAX).safeParse(value)
-  if (!read.success) return null
+  const parsed = z.array(factSchema).max(REPLAY_FACTS_MAX).safeParse(value)
+  if (!parsed.success) return null
   let lastMs = 0
-  for (const [index, one] of read.data.entries()) {
-    const earlier = [...one.before, ...one.because].every(cause => cause < index)
+  for (const [index, fact] of parsed.data.entries()) {
+    const causesPrecede = [...fact.before, ...fact.because].every(cause => cause < index)
     if (
-      one.n !== index ||
-      one.atMs < lastMs ||
-      !earlier ||
-      !kinds.has(one.kind) ||
-      (one.node !== null && !header.nodes.includes(one.node))
+      fact.n !== index ||
+      fact.atMs < lastMs ||
+      !causesPrecede ||
+      !kinds.has(fact.kind) ||
+      (fact.node !== null && !header.nodes.includes(fact.node))
     )
       return null
-    lastMs = one.atMs
+    lastMs = fact.atMs
   }
   // Kind-specific fields are not validated, because this program wrote them. Older versions stored whole disks instead
   // of changes; unpacking accepts both.
-  return unpackedAll(read.data as unknown as PackedFact[])
+  return unpackFacts(parsed.data as unknown as PackedFact[])
 }
 
 /**
  * Builds a replay result from cached facts, without running the simulation. The digests are recomputed and compared
  * with the recording's. The result has no checkpoints, so node state is unavailable.
  */
-export function fromCache(recording: Recording, damage: string | null, facts: readonly Fact[]): Replayed {
-  const digests = new Digests(recording.entries)
+export function replayFromCache(recording: Recording, damage: string | null, facts: readonly Fact[]): ReplayResult {
+  const digests = new DigestVerifier(recording.entries)
   const running = new FactsDigest()
-  for (const one of facts) {
-    running.observe(one)
-    digests.see(one.n, () => running.hex)
+  for (const fact of facts) {
+    running.observe(fact)
+    digests.check(fact.n, () => running.hex)
   }
   const end = recording.entries.findLast(entry => entry.t === 'closed')
   if (end?.t === 'closed') digests.compare(end.facts, end.digest === running.hex && end.facts === facts.length)
@@ -72,15 +72,15 @@ export function fromCache(recording: Recording, damage: string | null, facts: re
     recording,
     facts,
     damage,
-    violations: facts.filter((one): one is FactOf<'breached'> => one.kind === 'breached'),
+    violations: facts.filter((fact): fact is FactOf<'breached'> => fact.kind === 'breached'),
     checkpoints: [],
     fromCache: true,
     digest: running.hex,
     digestOk: digests.divergedAt === null,
     digestsCompared: digests.compared,
     divergedAtFact: digests.divergedAt,
-    endMs: Math.max(endOf(recording), facts[facts.length - 1]?.atMs ?? 0),
-    version: versionOf(recording.header),
+    endMs: Math.max(recordingEndMs(recording), facts[facts.length - 1]?.atMs ?? 0),
+    version: compareVersion(recording.header),
     closed: end !== undefined,
   }
 }

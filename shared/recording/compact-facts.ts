@@ -20,10 +20,10 @@ export class FactPacker {
   pack(fact: Fact): PackedFact {
     if (fact.kind !== 'stored') return fact
     const { disk, ...rest } = fact
-    const now = disk as Disk
+    const after = disk as Disk
     const before = this.#disks.get(fact.node) ?? {}
-    this.#disks.set(fact.node, now)
-    return { ...rest, change: diffDisk(before, now) }
+    this.#disks.set(fact.node, after)
+    return { ...rest, change: diffDisk(before, after) }
   }
 
   /** Restores the whole disk. Unchanged parts are shared with earlier facts. */
@@ -41,11 +41,11 @@ export class FactPacker {
 }
 
 /** Packs all facts of one cluster, which must be complete and in order. */
-export const packedAll = (facts: readonly Fact[]): PackedFact[] => {
+export const packFacts = (facts: readonly Fact[]): PackedFact[] => {
   const packer = new FactPacker()
   return facts.map(fact => packer.pack(fact))
 }
-export const unpackedAll = (facts: readonly PackedFact[]): Fact[] => {
+export const unpackFacts = (facts: readonly PackedFact[]): Fact[] => {
   const packer = new FactPacker()
   return facts.map(fact => packer.unpack(fact))
 }

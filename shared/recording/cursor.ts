@@ -1,13 +1,13 @@
 import { missionOf } from './replay.ts'
-import type { Replayed } from './replay.ts'
-import { Runner } from './seek.ts'
+import type { ReplayResult } from './replay.ts'
+import { Seeker } from './seek.ts'
 import type { Badge } from '../sim/model/shown/screen.ts'
 import type { Mission } from '../sim/model/scenario.ts'
 import type { Self, SimMs } from '../sim/model/types.ts'
 import type { World } from '../sim/model/world.ts'
 
 /** The true state of every node at one instant, indexed by seat. */
-export interface StateAt {
+export interface ClusterState {
   /** Empty, like `selves`, if the replay comes from cached facts. */
   badges: readonly Badge[]
   /** Each node's local state. Valid only until the next call to the cursor. */
@@ -21,25 +21,25 @@ export interface StateAt {
  * Random access to the state of a replayed round. Moving forward continues the simulation. Moving backward or far ahead
  * restarts from the nearest checkpoint, so a seek costs about a thousand facts at most.
  */
-export interface Cursor {
-  at(ms: SimMs): StateAt
+export interface ReplayCursor {
+  at(ms: SimMs): ClusterState
 }
 
 /**
  * Creates an independent cursor over `replayed`. Times outside the round are clamped. `badgeSource` supplies localised
  * badges and defaults to the recording's mission.
  */
-export function cursorOf(replayed: Replayed, badgeSource?: Pick<Mission, 'badge'>): Cursor {
-  if (replayed.fromCache) return cacheCursor(replayed)
+export function createCursor(replayed: ReplayResult, badgeSource?: Pick<Mission, 'badge'>): ReplayCursor {
+  if (replayed.fromCache) return createCacheCursor(replayed)
   const mission = missionOf(replayed.recording.header)
-  const runner = new Runner(replayed)
+  const seeker = new Seeker(replayed)
   let badges: Badge[] = []
   let badgesOfWorld: World | null = null
   let badgesFacts = -1
 
   return {
     at(ms) {
-      const sim = runner.to(ms)
+      const sim = seeker.seek(ms)
       const { world } = sim
       if (badgesOfWorld !== world || badgesFacts !== world.factCount) {
         badges = allBadges(badgeSource ?? mission, world)
@@ -57,22 +57,22 @@ export function cursorOf(replayed: Replayed, badgeSource?: Pick<Mission, 'badge'
 }
 
 /** Creates a cursor over cached facts, which show who played each seat and which nodes were up, but not node state. */
-function cacheCursor(replayed: Replayed): Cursor {
+function createCacheCursor(replayed: ReplayResult): ReplayCursor {
   const { nodes, settings } = replayed.recording.header
   const changes = replayed.facts.filter(
     fact => fact.kind === 'seat-changed' || fact.kind === 'crashed' || fact.kind === 'restarted',
   )
   return {
     at(ms) {
-      const students = nodes.map((_, seat) => settings.playedBy[seat] === 'student')
+      const isStudent = nodes.map((_, seat) => settings.playedBy[seat] === 'student')
       const up = nodes.map(() => true)
       for (const fact of changes) {
         if (fact.atMs > ms) break
         const seat = fact.node === null ? -1 : nodes.indexOf(fact.node)
-        if (fact.kind === 'seat-changed') students[seat] = fact.playedBy === 'student'
+        if (fact.kind === 'seat-changed') isStudent[seat] = fact.playedBy === 'student'
         else up[seat] = fact.kind === 'restarted'
       }
-      return { badges: [], selves: [], students, up }
+      return { badges: [], selves: [], students: isStudent, up }
     },
   }
 }

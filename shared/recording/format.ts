@@ -59,7 +59,7 @@ export function encodeRecording(recording: Recording): string {
 }
 
 /** `damage` describes the first bad line, if there is one. The entries before that line are intact. */
-export type Decoded = { ok: true; recording: Recording; damage: string | null } | { ok: false; error: string }
+export type DecodeResult = { ok: true; recording: Recording; damage: string | null } | { ok: false; error: string }
 
 function decodeLine(line: string): unknown {
   const comma = line.indexOf(',')
@@ -78,27 +78,27 @@ function decodeLine(line: string): unknown {
  */
 export function decodeRecording(
   text: string,
-  isHeader: (value: unknown) => string | null,
-  isEntry: (value: unknown) => string | null,
-): Decoded {
+  validateHeader: (value: unknown) => string | null,
+  validateEntry: (value: unknown) => string | null,
+): DecodeResult {
   // Email and version control on Windows may convert line endings, so checksums do not cover them.
   const lines = text.split(/\r?\n/)
   const head = decodeLine(lines[0] ?? '')
   if (head === undefined)
     return { ok: false, error: 'Line 1 is damaged or this is no recording: expected a header with its checksum.' }
-  const wrong = isHeader(head)
-  if (wrong !== null) return { ok: false, error: `Line 1: ${wrong}` }
+  const headerError = validateHeader(head)
+  if (headerError !== null) return { ok: false, error: `Line 1: ${headerError}` }
   const entries: Entry[] = []
   let damage: string | null =
     lines[lines.length - 1] === '' ? null : `Line ${lines.length} has no end: the file is cut off.`
-  for (let at = 1; at < lines.length; at++) {
-    const line = lines[at] as string
-    if (line === '' && at === lines.length - 1) break
+  for (let index = 1; index < lines.length; index++) {
+    const line = lines[index] as string
+    if (line === '' && index === lines.length - 1) break
     const entry = decodeLine(line)
-    const bad = entry === undefined ? 'its checksum does not fit' : isEntry(entry)
-    if (bad !== null) {
-      const unread = lines.slice(at + 1).filter(one => one !== '').length
-      damage = `Line ${at + 1} is damaged (${bad}). Entries before it that are whole: ${entries.length}. Lines after it that were not read: ${unread}.`
+    const entryError = entry === undefined ? 'its checksum does not fit' : validateEntry(entry)
+    if (entryError !== null) {
+      const unread = lines.slice(index + 1).filter(rest => rest !== '').length
+      damage = `Line ${index + 1} is damaged (${entryError}). Entries before it that are whole: ${entries.length}. Lines after it that were not read: ${unread}.`
       break
     }
     entries.push(entry as Entry)
@@ -111,7 +111,7 @@ export const inputsOf = ({ entries }: Pick<Recording, 'entries'>): Input[] =>
   entries.flatMap(entry => (entry.t === 'input' ? [entry.input] : []))
 
 /** Returns the planned length of the round, including extensions. The round may have ended earlier. */
-export const lengthOf = ({ header, entries }: Recording): SimMs =>
+export const plannedDurationMs = ({ header, entries }: Recording): SimMs =>
   inputsOf({ entries }).reduce(
     (ms, input) => (input.kind === 'extend' ? Math.max(ms, input.toMs) : ms),
     header.settings.durationMs,
@@ -121,11 +121,11 @@ export const lengthOf = ({ header, entries }: Recording): SimMs =>
  * Returns the time of the `end` input or, if there is none, the latest time in any entry. The `end` input takes
  * precedence because watermarks are written ahead of time and may lie beyond it.
  */
-export function endOf(recording: Pick<Recording, 'entries'>): SimMs {
+export function recordingEndMs(recording: Pick<Recording, 'entries'>): SimMs {
   let end = 0
   for (const entry of recording.entries) {
     if (entry.t === 'input' && entry.input.kind === 'end') return entry.input.atMs
-    const at =
+    const atMs =
       entry.t === 'input'
         ? entry.input.atMs
         : entry.t === 'watermark'
@@ -133,7 +133,7 @@ export function endOf(recording: Pick<Recording, 'entries'>): SimMs {
           : entry.t === 'closed'
             ? entry.atMs
             : 0
-    if (at > end) end = at
+    if (atMs > end) end = atMs
   }
   return end
 }

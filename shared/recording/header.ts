@@ -7,34 +7,34 @@ import { RECORDING_FORMAT } from './format.ts'
 import type { Header } from './format.ts'
 
 /** Builds the settings of a round. Clock offsets are drawn from the seed, within the mission's clock error bound. */
-export function settingsFor(
+export function createSettings(
   mission: Mission,
   seed: Seed,
   nodes: number,
   durationMs: number,
   level: Level,
   playedBy: readonly PlayedBy[],
-  beliefs: Settings['beliefs'] = {},
-  chosen?: Settings['chosen'],
+  misconceptions: Settings['beliefs'] = {},
+  parameters?: Settings['chosen'],
 ): Settings {
-  const errorMs = clockErrorMs(initialTimings(mission, level, nodes, chosen))
+  const errorMs = clockErrorMs(initialTimings(mission, level, nodes, parameters))
   return {
     nodes,
     level,
     durationMs,
-    beliefs,
+    beliefs: misconceptions,
     playedBy,
     customers: true,
     syncMs: 30,
     latency: mission.latency,
-    ...(chosen === undefined ? {} : { chosen }),
+    ...(parameters === undefined ? {} : { chosen: parameters }),
     clockOffsetsMs: Array.from({ length: nodes }, (_, seat) =>
       drawBetween(seed, 'clock offset', seat, 0, -errorMs, errorMs),
     ),
   }
 }
 
-export function headerOf(mission: Mission, seed: Seed, settings: Settings, cluster: string, round: number): Header {
+export function createHeader(mission: Mission, seed: Seed, settings: Settings, cluster: string, round: number): Header {
   return {
     format: RECORDING_FORMAT,
     simVersion: SIM_VERSION,

@@ -7,21 +7,21 @@ import type { PlanStep } from '../sim/model/plan.ts'
 import { startSimulation } from '../sim/simulation.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import { faults } from '../faults/index.ts'
-import { monkeySteps } from '../chaos/random-plan.ts'
+import { randomStepsForRound } from '../chaos/random-plan.ts'
 import { RunningPlan } from '../chaos/plan-runner.ts'
 import { watchLeaders } from '../chaos/leaders.ts'
-import { runPlanned } from '../chaos/run-plan.ts'
+import { runPlanUntil } from '../chaos/run-plan.ts'
 import { FACTS_PER_DIGEST } from './format.ts'
-import type { ChaosPlan } from '../chaos/plan.ts'
+import type { FaultPlan } from '../chaos/plan.ts'
 import type { Entry, Recording } from './format.ts'
-import { headerOf, settingsFor } from './header.ts'
+import { createHeader, createSettings } from './header.ts'
 import { missionSteps } from '../chaos/mission-plan.ts'
 import { findPosition } from '../sim/model/shown/position.ts'
 
 /**
  * Options for a round that only bots play, without a server. Used by the command line, contract tests and benchmarks.
  */
-export interface RoundPlan {
+export interface HeadlessOptions {
   seed: Seed
   nodes: number
   /** Simulated length in ms. */
@@ -32,30 +32,30 @@ export interface RoundPlan {
    * The fault plan. `default` repeats the mission's own plan. The random plan injects faults during the first three
    * fifths of the round, so that liveness can be checked afterwards. A custom plan comes from `parsePlan`.
    */
-  chaos: 'none' | 'default' | 'monkey' | ChaosPlan
+  chaos: 'none' | 'default' | 'monkey' | FaultPlan
   level?: Level
   /** A start position of the mission. Its fault plan then becomes the `default`. */
   position?: string
   /** Cluster-wide parameters that differ from their defaults. */
-  chosen?: Settings['chosen']
+  parameters?: Settings['chosen']
 }
 
 /** Returns the seed and settings that folds over the round's facts need for their initial state. */
-export const startOf = ({
+export const roundStartOf = ({
   seed,
   nodes,
   level = 'L2',
-  chosen,
-}: Pick<RoundPlan, 'seed' | 'nodes' | 'level' | 'chosen'>): RoundStart => ({
+  parameters,
+}: Pick<HeadlessOptions, 'seed' | 'nodes' | 'level' | 'parameters'>): RoundStart => ({
   seed,
-  settings: { nodes, level, ...(chosen === undefined ? {} : { chosen }) },
+  settings: { nodes, level, ...(parameters === undefined ? {} : { chosen: parameters }) },
 })
 
 /**
  * Returns `plan` with a start position and that position's node count. The position is the plan's own, or else the one
  * that its misconception needs in order to show. Returns `plan` unchanged if there is neither.
  */
-export function whereItShows(mission: Mission, plan: RoundPlan): RoundPlan {
+export function withStartPosition(mission: Mission, plan: HeadlessOptions): HeadlessOptions {
   const position = plan.position ?? mission.misconceptions[plan.rules]?.position
   return position === undefined
     ? plan
@@ -66,13 +66,17 @@ export function whereItShows(mission: Mission, plan: RoundPlan): RoundPlan {
  * Returns the settings of a round that only bots play. A misconception applies either to all seats or to one seat drawn
  * from the seed.
  */
-export function botSettings(mission: Mission, plan: RoundPlan): Settings {
-  const { seed, nodes, position, chosen } = plan
-  const belief = mission.misconceptions[plan.rules]
+export function botSettings(mission: Mission, plan: HeadlessOptions): Settings {
+  const { seed, nodes, position, parameters } = plan
+  const misconception = mission.misconceptions[plan.rules]
   const holder = drawBetween(seed, 'who believes it', 0, 0, 0, nodes - 1)
   const seats =
-    belief === undefined ? [] : belief.heldBy === 'all' ? Array.from({ length: nodes }, (_, seat) => seat) : [holder]
-  const settings = settingsFor(
+    misconception === undefined
+      ? []
+      : misconception.heldBy === 'all'
+        ? Array.from({ length: nodes }, (_, seat) => seat)
+        : [holder]
+  const settings = createSettings(
     mission,
     seed,
     nodes,
@@ -81,17 +85,21 @@ export function botSettings(mission: Mission, plan: RoundPlan): Settings {
     Array.from({ length: nodes }, () => 'bot' as const),
     Object.fromEntries(seats.map(seat => [String(seat), plan.rules])),
   )
-  return { ...settings, ...(position === undefined ? {} : { position }), ...(chosen === undefined ? {} : { chosen }) }
+  return {
+    ...settings,
+    ...(position === undefined ? {} : { position }),
+    ...(parameters === undefined ? {} : { chosen: parameters }),
+  }
 }
 
 /** Resolves the `chaos` option to the steps of a fault plan. */
-export function stepsOf(
+export function faultStepsOf(
   mission: Mission,
-  { chaos, seed, nodes, durationMs, position }: RoundPlan,
+  { chaos, seed, nodes, durationMs, position }: HeadlessOptions,
 ): readonly PlanStep[] {
   if (chaos === 'none') return []
   if (chaos === 'default') return missionSteps(mission, seed, durationMs, position)
-  return chaos === 'monkey' ? monkeySteps(mission, seed, nodes, durationMs) : chaos.steps
+  return chaos === 'monkey' ? randomStepsForRound(mission, seed, nodes, durationMs) : chaos.steps
 }
 
 /**
@@ -100,7 +108,7 @@ export function stepsOf(
  */
 export function playRound(
   mission: Mission,
-  plan: RoundPlan,
+  plan: HeadlessOptions,
   sink: (fact: Fact) => void,
 ): { sim: Simulation; inputs: Input[]; settings: Settings } {
   const settings = botSettings(mission, plan)
@@ -118,21 +126,21 @@ export function playRound(
     settings,
   )
   const inputs: Input[] = []
-  const running = new RunningPlan(stepsOf(mission, plan), {
+  const running = new RunningPlan(faultStepsOf(mission, plan), {
     seed: typeof plan.chaos === 'string' ? null : plan.chaos.seed,
   })
   const submit = (input: Input): void => {
     inputs.push(input)
     sim.submit(input)
-    running.took(input)
+    running.markApplied(input)
   }
-  runPlanned(sim, leaders, running, plan.durationMs, submit)
+  runPlanUntil(sim, leaders, running, plan.durationMs, submit)
   submit({ kind: 'end', atMs: plan.durationMs })
   return { sim, inputs, settings }
 }
 
 /** Runs a round and returns its recording, including digests. */
-export function recordRound(mission: Mission, plan: RoundPlan, sink: (fact: Fact) => void = () => {}): Recording {
+export function recordRound(mission: Mission, plan: HeadlessOptions, sink: (fact: Fact) => void = () => {}): Recording {
   const { inputs, settings } = playRound(mission, plan, sink)
   return recordInputs(mission, plan.seed, settings, inputs)
 }
@@ -164,5 +172,5 @@ export function recordInputs(
     sim.submit(input)
   }
   entries.push({ t: 'closed', atMs: sim.world.nowMs, facts: sim.world.factCount, digest: sim.digest() })
-  return { header: headerOf(mission, seed, settings, cluster, 1), entries }
+  return { header: createHeader(mission, seed, settings, cluster, 1), entries }
 }

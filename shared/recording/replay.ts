@@ -3,14 +3,14 @@
 // `seek.ts` uses for random access.
 
 import { faults } from '../faults/index.ts'
-import { decodeRecording, endOf, RECORDING_CHARS_MAX, lengthOf } from './format.ts'
+import { decodeRecording, recordingEndMs, RECORDING_CHARS_MAX, plannedDurationMs } from './format.ts'
 import type { Entry, Header, Recording } from './format.ts'
-import { entryCheck, wrongHeader } from './validate.ts'
+import { createEntryValidator, validateHeader } from './validate.ts'
 import { scenarios } from '../missions/index.ts'
 import { assert, AssertionFailed } from '../sim/model/assert.ts'
 import type { Fact, FactOf } from '../sim/model/facts.ts'
 import type { Mission } from '../sim/model/scenario.ts'
-import { runThrough } from './run-steps.ts'
+import { runToCompletion } from './run-steps.ts'
 import { SIM_VERSION, startSimulation } from '../sim/simulation.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import type { FactNo, SimMs } from '../sim/model/types.ts'
@@ -28,7 +28,7 @@ const CHECKPOINTS_CHARS_MAX = 256_000_000
 const SLICE_MS = 1_000
 
 /** The result of replaying a recording. */
-export interface Replayed {
+export interface ReplayResult {
   recording: Recording
   facts: readonly Fact[]
   violations: readonly FactOf<'breached'>[]
@@ -63,12 +63,14 @@ export interface Checkpoint {
 }
 
 /** A parsed recording, or a sentence that explains why the text is not one. */
-export type ReadRecording = { ok: true; recording: Recording; damage: string | null } | { ok: false; error: string }
+export type ParseRecordingResult =
+  | { ok: true; recording: Recording; damage: string | null }
+  | { ok: false; error: string }
 
 /**
  * Parses and validates a recording. If it is damaged, returns the entries before the damage and a description of it.
  */
-export function readRecording(text: string): ReadRecording {
+export function parseRecording(text: string): ParseRecordingResult {
   if (text.length > RECORDING_CHARS_MAX)
     return {
       ok: false,
@@ -78,9 +80,9 @@ export function readRecording(text: string): ReadRecording {
   return decodeRecording(
     text,
     value => {
-      const wrong = wrongHeader(value)
-      if (wrong === null) check = entryCheck(value as Header)
-      return wrong
+      const error = validateHeader(value)
+      if (error === null) check = createEntryValidator(value as Header)
+      return error
     },
     value => check(value),
   )
@@ -96,42 +98,44 @@ export function missionOf(header: Pick<Header, 'scenario'>): Mission {
 /** The simulation and mission versions of a recording and of this program. */
 export interface Versions {
   recorded: { simulation: number; mission: number }
-  here: { simulation: number; mission: number }
+  current: { simulation: number; mission: number }
 }
 
 export function versionsOf(header: Pick<Header, 'simVersion' | 'scenario' | 'scenarioVersion'>): Versions {
   return {
     recorded: { simulation: header.simVersion, mission: header.scenarioVersion },
-    here: { simulation: SIM_VERSION, mission: missionOf(header).version },
+    current: { simulation: SIM_VERSION, mission: missionOf(header).version },
   }
 }
 
 /** Returns `same` if this program has the simulation and mission versions that made the recording. */
-export function versionOf(header: Header): Replayed['version'] {
-  const { recorded, here } = versionsOf(header)
-  return recorded.simulation === here.simulation && recorded.mission === here.mission ? 'same' : 'other'
+export function compareVersion(header: Header): ReplayResult['version'] {
+  const { recorded, current } = versionsOf(header)
+  return recorded.simulation === current.simulation && recorded.mission === current.mission ? 'same' : 'other'
 }
 
 /** Parses a recording that must replay exactly. Returns null if it is invalid, damaged or from another version. */
-export function playableIn(text: string): Recording | null {
-  const read = readRecording(text)
-  return read.ok && read.damage === null && versionOf(read.recording.header) === 'same' ? read.recording : null
+export function parseReplayable(text: string): Recording | null {
+  const parsed = parseRecording(text)
+  return parsed.ok && parsed.damage === null && compareVersion(parsed.recording.header) === 'same'
+    ? parsed.recording
+    : null
 }
 
 /**
  * Returns true if matching digests cover every fact. The replay is then exact, regardless of which version made the
  * recording.
  */
-export function isVouched({
+export function isVerified({
   digestOk,
   digestsCompared,
   closed,
-}: Pick<Replayed, 'digestOk' | 'digestsCompared' | 'closed'>): boolean {
+}: Pick<ReplayResult, 'digestOk' | 'digestsCompared' | 'closed'>): boolean {
   return digestOk && digestsCompared > 0 && closed
 }
 
 /** Compares the facts of a run with the digests of its recording. */
-export class Digests {
+export class DigestVerifier {
   readonly expected = new Map<FactNo, string>()
   last: FactNo = -1
   compared = 0
@@ -147,7 +151,7 @@ export class Digests {
   }
 
   /** Compares the recorded digest for `fact`, if there is one. Call it immediately after each fact. */
-  see(fact: FactNo, digestNow: () => string): void {
+  check(fact: FactNo, digestNow: () => string): void {
     const digest = this.expected.get(fact)
     if (digest !== undefined) this.compare(fact, digest === digestNow())
   }
@@ -163,14 +167,17 @@ export class Digests {
  * Replays a recording incrementally, so that a page stays responsive. Each `next()` runs at most one second of
  * simulated time and yields the progress, from 0 to 1. A failed assertion stops the replay and is reported as `damage`.
  */
-export function* replaySteps(recording: Recording, damage: string | null = null): Generator<number, Replayed, void> {
+export function* replaySteps(
+  recording: Recording,
+  damage: string | null = null,
+): Generator<number, ReplayResult, void> {
   const { header, entries } = recording
   const facts: Fact[] = []
   const violations: FactOf<'breached'>[] = []
   let checkpoints: Checkpoint[] = []
-  const digests = new Digests(entries)
+  const digests = new DigestVerifier(entries)
   const mission = missionOf(header)
-  const recordedMs = endOf(recording)
+  const recordedMs = recordingEndMs(recording)
   const sim: Simulation = startSimulation(
     {
       mission,
@@ -180,7 +187,7 @@ export function* replaySteps(recording: Recording, damage: string | null = null)
         if (facts.length >= REPLAY_FACTS_MAX) throw new AssertionFailed(`it has more than ${REPLAY_FACTS_MAX} facts`)
         facts.push(fact)
         if (fact.kind === 'breached') violations.push(fact)
-        digests.see(fact.n, () => sim.digest())
+        digests.check(fact.n, () => sim.digest())
       },
     },
     header.seed,
@@ -189,7 +196,7 @@ export function* replaySteps(recording: Recording, damage: string | null = null)
   let closed = false
   let inputs = 0
   let checkpointFacts = 0
-  let factsApart = FACTS_PER_CHECKPOINT
+  let checkpointInterval = FACTS_PER_CHECKPOINT
   const saveCheckpoint = (): void => {
     checkpointFacts = facts.length
     checkpoints.push({ atMs: sim.world.nowMs, inputs, world: JSON.stringify(sim.world) })
@@ -197,15 +204,15 @@ export function* replaySteps(recording: Recording, damage: string | null = null)
       checkpoints.length > 2 &&
       checkpoints.reduce((sum, { world }) => sum + world.length, 0) > CHECKPOINTS_CHARS_MAX
     ) {
-      checkpoints = checkpoints.filter((_, at) => at % 2 === 0)
-      factsApart *= 2
+      checkpoints = checkpoints.filter((_, index) => index % 2 === 0)
+      checkpointInterval *= 2
     }
   }
   saveCheckpoint()
 
   function* runTo(atMs: SimMs): Generator<number, void, void> {
     while (sim.world.nowMs < atMs && !sim.world.ended) {
-      if (facts.length - checkpointFacts >= factsApart) saveCheckpoint()
+      if (facts.length - checkpointFacts >= checkpointInterval) saveCheckpoint()
       sim.runUntil(Math.min(atMs, sim.world.nowMs + SLICE_MS))
       yield recordedMs === 0 ? 1 : sim.world.nowMs / recordedMs
     }
@@ -234,7 +241,7 @@ export function* replaySteps(recording: Recording, damage: string | null = null)
     yield* runTo(recordedMs)
     sim.runUntil(Math.max(recordedMs, sim.world.nowMs))
     // A digest proves that the run reached its fact, even if the next input was lost. Continue up to the last digest.
-    const lengthMs = lengthOf(recording)
+    const lengthMs = plannedDurationMs(recording)
     for (
       let nextMs = sim.nextAtMs();
       nextMs !== null && facts.length <= digests.last && nextMs <= lengthMs;
@@ -261,12 +268,12 @@ export function* replaySteps(recording: Recording, damage: string | null = null)
     digestsCompared: digests.compared,
     divergedAtFact: digests.divergedAt,
     endMs: sim.world.nowMs,
-    version: versionOf(header),
+    version: compareVersion(header),
     fromCache: false,
   }
 }
 
 /** Replays a recording synchronously and compares every digest. `damage` is the value from `parseRecording`. */
-export function replay(recording: Recording, damage: string | null = null): Replayed {
-  return runThrough(replaySteps(recording, damage))
+export function replay(recording: Recording, damage: string | null = null): ReplayResult {
+  return runToCompletion(replaySteps(recording, damage))
 }

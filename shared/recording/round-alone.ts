@@ -4,10 +4,10 @@ import { nodeIds } from '../sim/create.ts'
 import type { PlanStep } from '../sim/model/plan.ts'
 import type { Mission } from '../sim/model/scenario.ts'
 import type { Level, PlayedBy, Seed, Settings } from '../sim/model/types.ts'
-import { settingsFor } from './header.ts'
+import { createSettings } from './header.ts'
 
 /** Options for a solo round, in which one student plays with bots. `minutes` is wall-clock time. */
-export interface AloneChoice {
+export interface SoloRoundOptions {
   level: Level
   nodes: number
   minutes: number
@@ -19,19 +19,19 @@ export interface AloneChoice {
 }
 
 /** Returns the settings of a solo round with the student at `seat`, and the mission's default fault plan for it. */
-export function roundAlone(
+export function setUpSoloRound(
   mission: Mission,
-  { level, nodes, minutes, seed, role, position }: AloneChoice,
+  { level, nodes, minutes, seed, role, position }: SoloRoundOptions,
   seat: number,
 ): { settings: Settings; steps: readonly PlanStep[] } {
   const ids = nodeIds(nodes)
   const durationMs = simulatedMs(mission, level, minutes)
-  const playedBy = ids.map((_, at): PlayedBy => (at === seat ? 'student' : 'bot'))
-  const turn = ids.findIndex((_, at) => role !== undefined && mission.cast?.(ids, at)['A'] === role)
+  const playedBy = ids.map((_, index): PlayedBy => (index === seat ? 'student' : 'bot'))
+  const specialSeat = ids.findIndex((_, index) => role !== undefined && mission.cast?.(ids, index)['A'] === role)
   return {
     settings: {
-      ...settingsFor(mission, seed, nodes, durationMs, level, playedBy),
-      ...(turn < 0 ? {} : { turn }),
+      ...createSettings(mission, seed, nodes, durationMs, level, playedBy),
+      ...(specialSeat < 0 ? {} : { turn: specialSeat }),
       ...(position === undefined ? {} : { position }),
     },
     steps: missionSteps(mission, seed, durationMs, position),

@@ -1,5 +1,5 @@
 /** Runs a generator to completion and returns its result. */
-export function runThrough<R>(steps: Generator<unknown, R, void>): R {
+export function runToCompletion<R>(steps: Generator<unknown, R, void>): R {
   for (;;) {
     const step = steps.next()
     if (step.done === true) return step.value

@@ -1,6 +1,6 @@
 import { missionOf } from './replay.ts'
-import type { Replayed } from './replay.ts'
-import { Runner } from './seek.ts'
+import type { ReplayResult } from './replay.ts'
+import { Seeker } from './seek.ts'
 import { RECENT_FACTS_MAX, SeatView } from '../seat/seat-view.ts'
 import type { SeatPage } from '../seat/seat-view.ts'
 import { adjustClock, clockAt, createClock } from '../sim/engine/clock.ts'
@@ -9,14 +9,14 @@ import { cloneJson } from '../sim/model/json.ts'
 import type { ClockMs, NodeId, Self, SimMs } from '../sim/model/types.ts'
 import type { NodeWorld } from '../sim/model/world.ts'
 import { visibleTo } from '../seat/visibility.ts'
-import type { Seen } from '../seat/visibility.ts'
+import type { VisibleFact } from '../seat/visibility.ts'
 import type { SelfSnapshot } from '../seat/messages.ts'
 
 /** A student page that is driven by simulated time. `setTime` sets the time of the messages that follow. */
 export interface TimedPage extends SeatPage {
-  at(ms: SimMs): void
+  setTime(ms: SimMs): void
   /** Replaces the page's whole state after a seek. */
-  anew(moment: Moment): void
+  reset(state: PageState): void
 }
 
 /**
@@ -24,24 +24,24 @@ export interface TimedPage extends SeatPage {
  * state when it arrived, because the request's text depends on that state. `clockMinMs` is a lower bound for the
  * displayed clock, which holds its value after the node's clock jumps back.
  */
-export interface Moment {
+export interface PageState {
   snapshot: SelfSnapshot
-  selfAt: ReadonlyMap<Seen, Self>
+  selfAt: ReadonlyMap<VisibleFact, Self>
   clockMinMs: ClockMs
 }
 
 /** A fact that the student saw, with its true simulated time. */
-interface Past {
-  seen: Seen
+interface TimedFact {
+  fact: VisibleFact
   atMs: SimMs
 }
 
 /** A seek replays this much time before its target, so that messages in flight appear on screen. */
 const LEAD_MS = 3_000
 /** A forward move longer than this is treated as a seek. */
-const LEAP_MS = 20_000
+const SEEK_THRESHOLD_MS = 20_000
 /** Number of finished requests that remain on screen. */
-const OUTCOMES_SHOWN = 6
+const VISIBLE_OUTCOMES = 6
 
 /**
  * Reproduces a student's screen at any time of a replayed round, by sending a page exactly the messages that the server
@@ -49,67 +49,71 @@ const OUTCOMES_SHOWN = 6
  * built from cached facts.
  */
 export class SeatReplay {
-  readonly #replayed: Replayed
+  readonly #replayed: ReplayResult
   readonly #seat: number
   readonly #node: NodeId
   /** Numbers of this node's facts, in ascending order. */
-  readonly #own: readonly number[]
-  readonly #runner: Runner
+  readonly #ownFacts: readonly number[]
+  readonly #seeker: Seeker
   #view: SeatView | null = null
   #atMs = 0
 
-  constructor(replayed: Replayed, seat: number) {
+  constructor(replayed: ReplayResult, seat: number) {
     const node = replayed.recording.header.nodes[seat]
     if (node === undefined) throw new RangeError(`there is no seat ${seat}`)
     this.#replayed = replayed
     this.#seat = seat
     this.#node = node
-    this.#own = replayed.facts.flatMap(fact => (fact.node === node ? [fact.n] : []))
-    this.#runner = new Runner(replayed, fact => this.#view?.take(fact))
+    this.#ownFacts = replayed.facts.flatMap(fact => (fact.node === node ? [fact.n] : []))
+    this.#seeker = new Seeker(replayed, fact => this.#view?.observe(fact))
   }
 
   /**
    * Moves `page` to time `ms`, either forward from its position or from a snapshot taken shortly before `ms`. Returns
    * whether a student or a bot plays each seat at that time.
    */
-  to(ms: SimMs, page: TimedPage): readonly NodeWorld['playedBy'][] {
+  seek(ms: SimMs, page: TimedPage): readonly NodeWorld['playedBy'][] {
     const atMs = Math.round(Math.max(0, Math.min(ms, this.#replayed.endMs)))
     const view =
-      this.#view === null || atMs < this.#atMs || atMs - this.#atMs > LEAP_MS
-        ? this.#anew(this.#stoodSince(atMs) - LEAD_MS, page)
+      this.#view === null || atMs < this.#atMs || atMs - this.#atMs > SEEK_THRESHOLD_MS
+        ? this.#reset(this.#pausedSince(atMs) - LEAD_MS, page)
         : this.#view
     for (const stepMs of this.#stepsUntil(atMs)) {
-      page.at(stepMs)
-      this.#runner.through(stepMs)
+      page.setTime(stepMs)
+      this.#seeker.advanceTo(stepMs)
       view.flush(page)
     }
-    page.at(atMs)
-    const { world } = this.#runner.through(atMs)
+    page.setTime(atMs)
+    const { world } = this.#seeker.advanceTo(atMs)
     this.#atMs = atMs
     return world.nodes.map(({ playedBy }) => playedBy)
   }
 
   /** Returns the start of the pause if the node is paused at `ms`, otherwise `ms`. */
-  #stoodSince(ms: SimMs): SimMs {
-    for (let at = this.#firstAfter(ms) - 1; at >= 0; at--) {
-      const fact = this.#replayed.facts[this.#own[at] as number] as Fact
+  #pausedSince(ms: SimMs): SimMs {
+    for (let index = this.#firstAfter(ms) - 1; index >= 0; index--) {
+      const fact = this.#replayed.facts[this.#ownFacts[index] as number] as Fact
       if (fact.kind === 'paused') return fact.atMs
       if (fact.kind === 'resumed' || fact.kind === 'crashed' || fact.kind === 'restarted') return ms
     }
     return ms
   }
 
-  #anew(fromMs: SimMs, page: TimedPage): SeatView {
+  #reset(fromMs: SimMs, page: TimedPage): SeatView {
     const { header } = this.#replayed.recording
-    const sim = fromMs < 0 ? this.#runner.rewind() : this.#runner.to(fromMs)
-    const { past, clockMinMs } = this.#until(fromMs)
-    const seen = past.map(one => one.seen)
-    const view = new SeatView({ header, mission: missionOf(header), sim }, this.#seat, seen)
-    page.at(Math.max(0, fromMs))
+    const sim = fromMs < 0 ? this.#seeker.rewind() : this.#seeker.seek(fromMs)
+    const { past, clockMinMs } = this.#historyUntil(fromMs)
+    const visible = past.map(entry => entry.fact)
+    const view = new SeatView({ header, mission: missionOf(header), sim }, this.#seat, visible)
+    page.setTime(Math.max(0, fromMs))
     // A snapshot has only the latest facts. Substitute all that a continuously connected student would have seen.
     view.sendSnapshot({
       send: (_type, body) =>
-        page.anew({ snapshot: { ...(body as SelfSnapshot), seen }, selfAt: this.#selvesOf(past), clockMinMs }),
+        page.reset({
+          snapshot: { ...(body as SelfSnapshot), visibleFacts: visible },
+          selfAt: this.#statesAtArrival(past),
+          clockMinMs,
+        }),
     })
     this.#view = view
     this.#atMs = fromMs
@@ -120,50 +124,50 @@ export class SeatReplay {
    * Returns the facts that the student's page held at `ms`: those since the node's last restart, and those in the
    * snapshot sent at that restart. Also returns the highest value that the clock showed before any jump.
    */
-  #until(ms: SimMs): { past: Past[]; clockMinMs: ClockMs } {
+  #historyUntil(ms: SimMs): { past: TimedFact[]; clockMinMs: ClockMs } {
     const {
       facts,
       recording: { header },
     } = this.#replayed
     const clock = createClock(header.settings.clockOffsetsMs[this.#seat] ?? 0)
-    const past: Past[] = []
+    const past: TimedFact[] = []
     let clockMinMs = 0
-    let stoodMs: SimMs | null = null
-    for (const n of this.#own) {
+    let stoppedAtMs: SimMs | null = null
+    for (const n of this.#ownFacts) {
       const fact = facts[n] as Fact
       if (fact.atMs > ms) break
-      if (fact.kind === 'paused' || fact.kind === 'crashed') stoodMs ??= fact.atMs
-      if (fact.kind === 'resumed' || fact.kind === 'restarted') stoodMs = null
+      if (fact.kind === 'paused' || fact.kind === 'crashed') stoppedAtMs ??= fact.atMs
+      if (fact.kind === 'resumed' || fact.kind === 'restarted') stoppedAtMs = null
       if (fact.kind === 'clock-bent') {
-        clockMinMs = Math.max(clockMinMs, clockAt(clock, stoodMs ?? fact.atMs))
+        clockMinMs = Math.max(clockMinMs, clockAt(clock, stoppedAtMs ?? fact.atMs))
         adjustClock(clock, fact.atMs, fact.byMs, fact.driftPpm)
       }
-      const seen = visibleTo(fact, { kind: 'student', node: this.#node, clock })
-      if (seen === null) continue
-      past.push({ seen, atMs: fact.atMs })
-      if (seen.kind !== 'restarted') continue
+      const visible = visibleTo(fact, { kind: 'student', node: this.#node, clock })
+      if (visible === null) continue
+      past.push({ fact: visible, atMs: fact.atMs })
+      if (visible.kind !== 'restarted') continue
       past.splice(0, past.length - RECENT_FACTS_MAX)
       // The restart sent a new snapshot, so the page rendered all these facts with the node's state at that time.
-      for (const one of past) one.atMs = fact.atMs
+      for (const entry of past) entry.atMs = fact.atMs
     }
     return { past, clockMinMs }
   }
 
   /** Returns the node's state at the arrival of each request that is open, or finished and still on screen. */
-  #selvesOf(past: readonly Past[]): Map<Seen, Self> {
-    const open = new Map<number, Past>()
-    const ended: Past[] = []
-    const selves = new Map<Seen, Self>()
-    const runner = new Runner(this.#replayed)
-    for (const one of past) {
-      if (one.seen.kind === 'requested') open.set(one.seen.request, one)
-      if (one.seen.kind !== 'replied' && one.seen.kind !== 'redirected' && one.seen.kind !== 'expired') continue
-      const request = open.get(one.seen.request)
+  #statesAtArrival(past: readonly TimedFact[]): Map<VisibleFact, Self> {
+    const open = new Map<number, TimedFact>()
+    const ended: TimedFact[] = []
+    const selves = new Map<VisibleFact, Self>()
+    const seeker = new Seeker(this.#replayed)
+    for (const entry of past) {
+      if (entry.fact.kind === 'requested') open.set(entry.fact.request, entry)
+      if (entry.fact.kind !== 'replied' && entry.fact.kind !== 'redirected' && entry.fact.kind !== 'expired') continue
+      const request = open.get(entry.fact.request)
       if (request !== undefined) ended.push(request)
-      open.delete(one.seen.request)
+      open.delete(entry.fact.request)
     }
-    const shown = [...ended.slice(-OUTCOMES_SHOWN), ...open.values()].toSorted((a, b) => a.atMs - b.atMs)
-    for (const { seen, atMs } of shown) selves.set(seen, cloneJson(runner.to(atMs).self(this.#seat)))
+    const onScreen = [...ended.slice(-VISIBLE_OUTCOMES), ...open.values()].toSorted((a, b) => a.atMs - b.atMs)
+    for (const { fact, atMs } of onScreen) selves.set(fact, cloneJson(seeker.seek(atMs).self(this.#seat)))
     return selves
   }
 
@@ -171,8 +175,8 @@ export class SeatReplay {
   #stepsUntil(ms: SimMs): SimMs[] {
     const { facts } = this.#replayed
     const times: SimMs[] = []
-    for (let at = this.#firstAfter(this.#atMs); at < this.#own.length; at++) {
-      const { atMs } = facts[this.#own[at] as number] as Fact
+    for (let index = this.#firstAfter(this.#atMs); index < this.#ownFacts.length; index++) {
+      const { atMs } = facts[this.#ownFacts[index] as number] as Fact
       if (atMs > ms) break
       if (times.at(-1) !== atMs) times.push(atMs)
     }
@@ -182,10 +186,10 @@ export class SeatReplay {
   /** Returns the index in `#ownFacts` of the first fact after `ms`. */
   #firstAfter(ms: SimMs): number {
     let low = 0
-    let high = this.#own.length
+    let high = this.#ownFacts.length
     while (low < high) {
       const middle = (low + high) >> 1
-      if ((this.#replayed.facts[this.#own[middle] as number] as Fact).atMs <= ms) low = middle + 1
+      if ((this.#replayed.facts[this.#ownFacts[middle] as number] as Fact).atMs <= ms) low = middle + 1
       else high = middle
     }
     return low

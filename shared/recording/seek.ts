@@ -1,7 +1,7 @@
 import { faults } from '../faults/index.ts'
 import { inputsOf } from './format.ts'
 import { missionOf } from './replay.ts'
-import type { Checkpoint, Replayed } from './replay.ts'
+import type { Checkpoint, ReplayResult } from './replay.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { Input } from '../sim/model/inputs.ts'
 import { resumeSimulation } from '../sim/simulation.ts'
@@ -9,7 +9,7 @@ import type { Simulation } from '../sim/simulation.ts'
 import type { SimMs } from '../sim/model/types.ts'
 import type { World } from '../sim/model/world.ts'
 
-interface Place {
+interface SeekPosition {
   sim: Simulation
   inputs: number
 }
@@ -19,35 +19,39 @@ interface Place {
  * past a checkpoint restarts from the nearest checkpoint, so a seek costs about a thousand facts at most. Does not work
  * for a replay built from cached facts.
  */
-export class Runner {
-  readonly #replayed: Replayed
+export class Seeker {
+  readonly #replayed: ReplayResult
   readonly #inputs: readonly Input[]
   readonly #sink: (fact: Fact) => void
-  #place: Place | null = null
+  #position: SeekPosition | null = null
   #isForwarding = false
 
   /** `sink` receives facts only during `advanceTo`. */
-  constructor(replayed: Replayed, sink: (fact: Fact) => void = () => undefined) {
+  constructor(replayed: ReplayResult, sink: (fact: Fact) => void = () => undefined) {
     this.#replayed = replayed
     this.#inputs = inputsOf(replayed.recording)
     this.#sink = sink
   }
 
   /** Seeks to `ms`, clamped to the round. The returned simulation is valid only until the next call. */
-  to(ms: SimMs): Simulation {
-    const atMs = this.#within(ms)
-    const checkpoint = latestAt(this.#replayed.checkpoints, atMs)
-    if (this.#place === null || this.#place.sim.world.nowMs > atMs || this.#place.sim.world.nowMs < checkpoint.atMs)
-      this.#place = this.#from(checkpoint)
-    return this.#on(this.#place, atMs)
+  seek(ms: SimMs): Simulation {
+    const atMs = this.#clamp(ms)
+    const checkpoint = findCheckpoint(this.#replayed.checkpoints, atMs)
+    if (
+      this.#position === null ||
+      this.#position.sim.world.nowMs > atMs ||
+      this.#position.sim.world.nowMs < checkpoint.atMs
+    )
+      this.#position = this.#restore(checkpoint)
+    return this.#advance(this.#position, atMs)
   }
 
   /** Advances from the current position to `ms` without skipping, and passes each fact to the sink. */
-  through(ms: SimMs): Simulation {
-    if (this.#place === null) this.rewind()
+  advanceTo(ms: SimMs): Simulation {
+    if (this.#position === null) this.rewind()
     this.#isForwarding = true
     try {
-      return this.#on(this.#place as Place, this.#within(ms))
+      return this.#advance(this.#position as SeekPosition, this.#clamp(ms))
     } finally {
       this.#isForwarding = false
     }
@@ -55,17 +59,17 @@ export class Runner {
 
   /** Resets the simulation to its initial state. */
   rewind(): Simulation {
-    this.#place = this.#from(latestAt(this.#replayed.checkpoints, 0))
-    return this.#place.sim
+    this.#position = this.#restore(findCheckpoint(this.#replayed.checkpoints, 0))
+    return this.#position.sim
   }
 
-  #within(ms: SimMs): SimMs {
+  #clamp(ms: SimMs): SimMs {
     return Math.round(Math.max(0, Math.min(ms, this.#replayed.endMs)))
   }
 
-  #from(checkpoint: Checkpoint): Place {
+  #restore(checkpoint: Checkpoint): SeekPosition {
     // Seeking verifies nothing, so skip computing the digest.
-    const parts = {
+    const deps = {
       mission: missionOf(this.#replayed.recording.header),
       faults,
       skipDigest: true as const,
@@ -73,18 +77,18 @@ export class Runner {
         if (this.#isForwarding) this.#sink(fact)
       },
     }
-    return { sim: resumeSimulation(parts, JSON.parse(checkpoint.world) as World), inputs: checkpoint.inputs }
+    return { sim: resumeSimulation(deps, JSON.parse(checkpoint.world) as World), inputs: checkpoint.inputs }
   }
 
-  #on(place: Place, atMs: SimMs): Simulation {
-    const { sim } = place
+  #advance(position: SeekPosition, atMs: SimMs): Simulation {
+    const { sim } = position
     for (
-      let next = this.#inputs[place.inputs];
+      let next = this.#inputs[position.inputs];
       next !== undefined && next.atMs <= atMs;
-      next = this.#inputs[place.inputs]
+      next = this.#inputs[position.inputs]
     ) {
       sim.submit(next)
-      place.inputs++
+      position.inputs++
     }
     sim.runUntil(Math.max(atMs, sim.world.nowMs))
     return sim
@@ -92,7 +96,7 @@ export class Runner {
 }
 
 /** Returns the last checkpoint at or before `atMs`. There is always one at time 0. */
-function latestAt(checkpoints: readonly Checkpoint[], atMs: SimMs): Checkpoint {
+function findCheckpoint(checkpoints: readonly Checkpoint[], atMs: SimMs): Checkpoint {
   let low = 0
   let high = checkpoints.length - 1
   while (low < high) {
@@ -100,7 +104,7 @@ function latestAt(checkpoints: readonly Checkpoint[], atMs: SimMs): Checkpoint {
     if ((checkpoints[middle]?.atMs ?? Infinity) <= atMs) low = middle
     else high = middle - 1
   }
-  const found = checkpoints[low]
-  if (found === undefined) throw new Error('a replay has a checkpoint at 0')
-  return found
+  const checkpoint = checkpoints[low]
+  if (checkpoint === undefined) throw new Error('a replay has a checkpoint at 0')
+  return checkpoint
 }

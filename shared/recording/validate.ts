@@ -3,7 +3,7 @@
 
 import { z } from 'zod'
 import { faults } from '../faults/index.ts'
-import { expectedBy, plainValues, planParts } from '../chaos/plan-schema.ts'
+import { decodeExpected, flatRecordSchema, planSchemas } from '../chaos/plan-schema.ts'
 import { formatExpectation } from '../describe/plan-errors.ts'
 import { RECORDING_FORMAT, TEXT_LENGTH_MAX } from './format.ts'
 import type { Header } from './format.ts'
@@ -19,7 +19,7 @@ import { betFields } from '../seat/bet-shape.ts'
 z.config({ jitless: true })
 
 /** Maximum number of messages and requests that a `seat` input can reserve for later inputs, as forks do. */
-const LEAVES_MAX = 20_000
+const RESERVED_IDS_MAX = 20_000
 const atMs = z.int().min(0).max(TIME_MS_MAX)
 const seat = z
   .int()
@@ -30,11 +30,11 @@ const seed = z.int().min(0).max(Number.MAX_SAFE_INTEGER)
 const level = z.enum(['L0', 'L1', 'L2', 'L3'])
 const playedBy = z.enum(['student', 'bot'])
 /** Fault parameters and action fields. */
-const values = plainValues(TEXT_LENGTH_MAX)
+const values = flatRecordSchema(TEXT_LENGTH_MAX)
 const digest = z.string().regex(/^[0-9a-f]{16}$/)
 
 const ms = z.int().min(0).max(TIME_MS_MAX)
-const travelMs = z.int().min(0).max(LATENCY_MS_MAX)
+const latencyMs = z.int().min(0).max(LATENCY_MS_MAX)
 const latency = z.discriminatedUnion('shape', [
   z.strictObject({ shape: z.literal('constant'), ms }),
   z.strictObject({ shape: z.literal('uniform'), leastMs: ms, mostMs: ms }),
@@ -42,8 +42,8 @@ const latency = z.discriminatedUnion('shape', [
   z.strictObject({
     shape: z.literal('tail'),
     of: z.enum(['normal', 'exponential', 'log-normal', 'pareto']),
-    medianMs: travelMs,
-    spreadMs: travelMs,
+    medianMs: latencyMs,
+    spreadMs: latencyMs,
   }),
 ])
 
@@ -102,8 +102,8 @@ const input = z.discriminatedUnion('kind', [
     seat,
     playedBy,
     reason: z.enum(SEAT_REASONS).exactOptional(),
-    belief: z.string().max(80).nullable().exactOptional(),
-    leaves: z.array(shortText).max(LEAVES_MAX).exactOptional(),
+    misconception: z.string().max(80).nullable().exactOptional(),
+    reservedIds: z.array(shortText).max(RESERVED_IDS_MAX).exactOptional(),
   }),
   z.strictObject({
     kind: z.literal('catch'),
@@ -118,8 +118,8 @@ const input = z.discriminatedUnion('kind', [
     kind: z.literal('plan'),
     atMs,
     id: shortText,
-    ...planParts,
-    instead: z.literal(true).exactOptional(),
+    ...planSchemas,
+    replacesRunning: z.literal(true).exactOptional(),
   }),
   z.strictObject({ kind: z.literal('bookmark'), atMs, text: shortText }),
   z.strictObject({
@@ -146,39 +146,39 @@ const entry = z.discriminatedUnion('t', [
 ])
 
 /** Formats the first validation issue with its path, e.g. `input.seat: expected number to be <=8`. */
-function firstWrong(error: z.ZodError): string {
+function formatFirstIssue(error: z.ZodError): string {
   const issue = error.issues[0]
   if (issue === undefined) return 'not of the expected shape'
   const where = issue.path.map(String).join('.')
-  const expected = expectedBy(issue.message)
+  const expected = decodeExpected(issue.message)
   if (expected !== null) return `${where} must ${formatExpectation(expected)}`
-  const what = issue.message
+  const detail = issue.message
     .replace(/^(Invalid input|Too big|Too small|Invalid string|Invalid option|Unrecognized key): ?/, '')
     .slice(0, 200)
-  return where === '' ? what : `${where}: ${what}`
+  return where === '' ? detail : `${where}: ${detail}`
 }
 
 /**
  * Returns an error message if `value` is not a valid header, or null. The mission must be known, but the versions may
  * differ from this program's.
  */
-export function wrongHeader(value: unknown): string | null {
+export function validateHeader(value: unknown): string | null {
   if (value !== null && typeof value === 'object' && 'format' in value && value.format !== RECORDING_FORMAT) {
     return `the format is ${JSON.stringify(value.format)?.slice(0, 60)}; this program reads ${RECORDING_FORMAT}.`
   }
   const parsed = header.safeParse(value)
-  if (!parsed.success) return `the header is wrong (${firstWrong(parsed.error)}).`
-  const { mission: id, seed, settings: given, nodes } = parsed.data
+  if (!parsed.success) return `the header is wrong (${formatFirstIssue(parsed.error)}).`
+  const { mission: id, seed, settings: headerSettings, nodes } = parsed.data
   const mission = Object.hasOwn(scenarios, id) ? scenarios[id] : undefined
   if (mission === undefined)
     return `there is no mission ${JSON.stringify(id)} here; there is ${Object.keys(scenarios).join(', ')}.`
-  const { latency: shape } = given
+  const { latency: shape } = headerSettings
   if ('leastMs' in shape && shape.leastMs > shape.mostMs) return 'the shortest latency is longer than the longest.'
-  const wrong = validateSettings(mission, seed, given satisfies Settings)
-  if (wrong !== null) return wrong
-  return nodes.join() === nodeIds(given.nodes).join()
+  const error = validateSettings(mission, seed, headerSettings satisfies Settings)
+  if (error !== null) return error
+  return nodes.join() === nodeIds(headerSettings.nodes).join()
     ? null
-    : `the nodes are ${nodes.join(', ')}; a cluster of ${given.nodes} has ${nodeIds(given.nodes).join(', ')}.`
+    : `the nodes are ${nodes.join(', ')}; a cluster of ${headerSettings.nodes} has ${nodeIds(headerSettings.nodes).join(', ')}.`
 }
 
 /**
@@ -186,45 +186,52 @@ export function wrongHeader(value: unknown): string | null {
  * seats and faults exist, that time never decreases, and that nothing follows the `closed` entry. The validator returns
  * an error message, or null for a valid entry.
  */
-export function entryCheck(of: Pick<Header, 'settings' | 'scenario'>): (value: unknown) => string | null {
-  const { nodes } = of.settings
-  const { misconceptions } = scenarios[of.scenario] ?? { misconceptions: {} }
+export function createEntryValidator(
+  context: Pick<Header, 'settings' | 'scenario'>,
+): (value: unknown) => string | null {
+  const { nodes } = context.settings
+  const { misconceptions } = scenarios[context.scenario] ?? { misconceptions: {} }
   // An action that was being persisted when the round ended follows the `end` input and has no effect.
   let inputMs = 0
   let endMs: number | null = null
   let fact = -1
   let closed = false
-  const wrongInput = (one: z.infer<typeof input>): string | null => {
-    if (one.atMs < inputMs) return `its time runs backwards, from ${inputMs} to ${one.atMs} ms`
-    if ('seat' in one && one.seat >= nodes) return `there is no seat ${one.seat} in a cluster of ${nodes}`
-    if (one.kind === 'fault' && !Object.hasOwn(faults, one.type))
-      return `there is no fault ${JSON.stringify(one.type)}; there is ${Object.keys(faults).join(', ')}`
-    if (one.kind === 'seat' && typeof one.belief === 'string' && !Object.hasOwn(misconceptions, one.belief))
-      return `the misconceptions of ${of.scenario} are ${Object.keys(misconceptions).join(', ')}; not ${JSON.stringify(one.belief)}`
-    if (one.kind === 'extend' && one.toMs <= of.settings.durationMs)
-      return `it must extend the round beyond ${of.settings.durationMs} ms, not to ${one.toMs} ms`
-    inputMs = one.atMs
+  const validateInput = (item: z.infer<typeof input>): string | null => {
+    if (item.atMs < inputMs) return `its time runs backwards, from ${inputMs} to ${item.atMs} ms`
+    if ('seat' in item && item.seat >= nodes) return `there is no seat ${item.seat} in a cluster of ${nodes}`
+    if (item.kind === 'fault' && !Object.hasOwn(faults, item.type))
+      return `there is no fault ${JSON.stringify(item.type)}; there is ${Object.keys(faults).join(', ')}`
+    if (
+      item.kind === 'seat' &&
+      typeof item.misconception === 'string' &&
+      !Object.hasOwn(misconceptions, item.misconception)
+    )
+      return `the misconceptions of ${context.scenario} are ${Object.keys(misconceptions).join(', ')}; not ${JSON.stringify(item.misconception)}`
+    if (item.kind === 'extend' && item.toMs <= context.settings.durationMs)
+      return `it must extend the round beyond ${context.settings.durationMs} ms, not to ${item.toMs} ms`
+    inputMs = item.atMs
     return null
   }
   return value => {
     const parsed = entry.safeParse(value)
-    if (!parsed.success) return firstWrong(parsed.error)
+    if (!parsed.success) return formatFirstIssue(parsed.error)
     if (closed) return 'it comes after the end'
-    const one = parsed.data
-    switch (one.t) {
+    const item = parsed.data
+    switch (item.t) {
       case 'input':
-        if (one.input.kind === 'end') endMs ??= one.input.atMs
-        return wrongInput(one.input)
+        if (item.input.kind === 'end') endMs ??= item.input.atMs
+        return validateInput(item.input)
       // A watermark may decrease: watermarks are written ahead of time, and single-stepping while paused writes a lower
       // one.
       case 'watermark':
         return null
       case 'digest':
-        if (one.fact <= fact) return `its digests run backwards, from fact ${fact} to ${one.fact}`
-        fact = one.fact
+        if (item.fact <= fact) return `its digests run backwards, from fact ${fact} to ${item.fact}`
+        fact = item.fact
         return null
       case 'closed':
-        if (one.atMs < (endMs ?? inputMs)) return `its time runs backwards, from ${endMs ?? inputMs} to ${one.atMs} ms`
+        if (item.atMs < (endMs ?? inputMs))
+          return `its time runs backwards, from ${endMs ?? inputMs} to ${item.atMs} ms`
         closed = true
         return null
     }

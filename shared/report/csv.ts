@@ -1,11 +1,11 @@
-import { csvParts } from '../export/csv-dialect.ts'
-import type { Cell, Dialect } from '../export/csv-dialect.ts'
-import { typedText } from '../export/typed-text.ts'
-import { clockText } from '../i18n/format.ts'
-import { metricGroups, seatLines } from './lines.ts'
-import type { Line } from './lines.ts'
-import { isStudents, namedSeats } from './names.ts'
-import type { Named } from './names.ts'
+import { csvChunks } from '../export/csv-dialect.ts'
+import type { Cell, CsvDialect } from '../export/csv-dialect.ts'
+import { escapeSpreadsheetText } from '../export/typed-text.ts'
+import { formatClock } from '../i18n/format.ts'
+import { metricGroups, seatMetricRows } from './lines.ts'
+import type { MetricRow } from './lines.ts'
+import { isStudentViewer, visibleSeats } from './names.ts'
+import type { NamedReport } from './names.ts'
 import type { MissionMetric } from './report.ts'
 import type { ReportText } from './words.ts'
 
@@ -22,38 +22,40 @@ export type ReportTable = (typeof REPORT_TABLES)[number]
 /** Returns one table as CSV chunks. Needs at least one report, all of the same mission. `title` is the mission's. */
 export function reportCsv(
   table: ReportTable,
-  all: readonly Named[],
+  namedReports: readonly NamedReport[],
   title: string,
   t: ReportText,
-  dialect: Dialect,
+  dialect: CsvDialect,
 ): Iterable<string> {
   const rows = {
-    clusters: () => clusterRows(all, title, t),
-    seats: () => seatRows(all, t),
-    breaches: () => violationRows(all, t, dialect),
+    clusters: () => clusterRows(namedReports, title, t),
+    seats: () => seatRows(namedReports, t),
+    breaches: () => violationRows(namedReports, t, dialect),
   }
-  return csvParts(rows[table](), dialect)
+  return csvChunks(rows[table](), dialect)
 }
 
 /** Not translated. */
 const UNITS = { ms: 'ms', percent: '%' } as const
-const withUnit = (label: string, unit: Line['unit']): string => (unit === 'count' ? label : `${label} [${UNITS[unit]}]`)
+const withUnit = (label: string, unit: MetricRow['unit']): string =>
+  unit === 'count' ? label : `${label} [${UNITS[unit]}]`
 /** Rounds to two decimals. */
-const plain = (value: number | null): number | null => (value === null ? null : Math.round(value * 100) / 100)
-const cells = (lines: readonly Line[]): (number | null)[] => lines.map(({ value }) => plain(value))
-const missionHead = ({ title, unit }: MissionMetric, t: ReportText): string[] => [
+const roundValue = (value: number | null): number | null => (value === null ? null : Math.round(value * 100) / 100)
+const cells = (lines: readonly MetricRow[]): (number | null)[] => lines.map(({ value }) => roundValue(value))
+const missionHeadings = ({ title, unit }: MissionMetric, t: ReportText): string[] => [
   withUnit(title, unit),
   `${title}: ${t.head.met}/${t.head.missed}`,
 ]
-const metWord = ({ met }: MissionMetric, { head }: ReportText): string | null =>
+const objectiveLabel = ({ met }: MissionMetric, { head }: ReportText): string | null =>
   met === null ? null : met ? head.met : head.missed
 
-function clusterRows(all: readonly Named[], title: string, t: ReportText): Row[] {
+function clusterRows(namedReports: readonly NamedReport[], title: string, t: ReportText): Row[] {
   const { head } = t
-  const reports = all.map(({ report }) => report)
+  const reports = namedReports.map(({ report }) => report)
   const first = reports[0]
   if (first === undefined) return []
-  const metricLines = (of: readonly Named['report'][]): Line[] => metricGroups(of, t).flatMap(group => group.lines)
+  const metricLines = (subset: readonly NamedReport['report'][]): MetricRow[] =>
+    metricGroups(subset, t).flatMap(group => group.lines)
   return [
     [
       head.cluster,
@@ -63,7 +65,7 @@ function clusterRows(all: readonly Named[], title: string, t: ReportText): Row[]
       t.seats.level,
       withUnit(head.length, 'ms'),
       ...metricLines([first]).map(({ label, unit }) => withUnit(label, unit)),
-      ...first.missionMetrics.flatMap(one => missionHead(one, t)),
+      ...first.missionMetrics.flatMap(item => missionHeadings(item, t)),
     ],
     ...reports.map(report => [
       report.cluster,
@@ -73,7 +75,7 @@ function clusterRows(all: readonly Named[], title: string, t: ReportText): Row[]
       report.level,
       report.endMs,
       ...cells(metricLines([report])),
-      ...report.missionMetrics.flatMap(one => [plain(one.value), metWord(one, t)]),
+      ...report.missionMetrics.flatMap(item => [roundValue(item.value), objectiveLabel(item, t)]),
     ]),
     ...(reports.length > 1
       ? [[t.wholeClass, title, first.round, null, first.level, null, ...cells(metricLines(reports))]]
@@ -81,8 +83,8 @@ function clusterRows(all: readonly Named[], title: string, t: ReportText): Row[]
   ]
 }
 
-function seatRows(all: readonly Named[], t: ReportText): Row[] {
-  const rows = all.flatMap(named => namedSeats(named).map(one => ({ report: named.report, ...one })))
+function seatRows(namedReports: readonly NamedReport[], t: ReportText): Row[] {
+  const rows = namedReports.flatMap(named => visibleSeats(named).map(item => ({ report: named.report, ...item })))
   const hasNames = rows.some(({ name }) => name !== null)
   const { head, seats } = t
   const first = rows[0]
@@ -95,23 +97,23 @@ function seatRows(all: readonly Named[], t: ReportText): Row[] {
       seats.playedBy,
       seats.level,
       seats.believed,
-      ...seatLines(first.seat, first.report, t).map(({ label, unit }) => withUnit(label, unit)),
+      ...seatMetricRows(first.seat, first.report, t).map(({ label, unit }) => withUnit(label, unit)),
     ],
     ...rows.map(({ report, seat, name }) => [
       report.cluster,
       seat.node,
-      ...(hasNames ? [name === null ? null : typedText(name)] : []),
+      ...(hasNames ? [name === null ? null : escapeSpreadsheetText(name)] : []),
       t.playedBy[seat.playedBy],
       seat.level,
-      seat.belief,
-      ...cells(seatLines(seat, report, t)),
+      seat.misconception,
+      ...cells(seatMetricRows(seat, report, t)),
     ]),
   ]
 }
 
-function violationRows(all: readonly Named[], t: ReportText, { point }: Dialect): Row[] {
+function violationRows(namedReports: readonly NamedReport[], t: ReportText, { decimalMark }: CsvDialect): Row[] {
   const { head } = t
-  const hasParts = !all.some(isStudents)
+  const listsInvolvedNodes = !namedReports.some(isStudentViewer)
   return [
     [
       head.cluster,
@@ -121,18 +123,18 @@ function violationRows(all: readonly Named[], t: ReportText, { point }: Dialect)
       head.severity,
       head.what,
       head.prevention,
-      ...(hasParts ? [head.part] : []),
+      ...(listsInvolvedNodes ? [head.part] : []),
     ],
-    ...all.flatMap(({ report }) =>
+    ...namedReports.flatMap(({ report }) =>
       report.violations.map(violation => [
         report.cluster,
-        clockText(violation.atMs).replace('.', point),
+        formatClock(violation.atMs).replace('.', decimalMark),
         violation.atMs,
         violation.invariant,
         t.severities[violation.severity],
         violation.sentence,
         violation.prevention,
-        ...(hasParts
+        ...(listsInvolvedNodes
           ? [
               report.seats
                 .filter(({ violations }) => violations.some(({ fact }) => fact === violation.fact))

@@ -1,17 +1,17 @@
 import { describeViolation } from '../describe/facts.ts'
 import type { FactDescriber } from '../describe/facts.ts'
-import { createMetricFolds, foldMissionMetrics, meets } from '../analysis/figures.ts'
+import { createMetricFolds, foldMissionMetrics, meetsObjective } from '../analysis/figures.ts'
 import { qualitySteps, summarizeQuality } from '../analysis/decisions/decision-quality.ts'
 import { versionsOf } from '../recording/replay.ts'
-import type { Replayed } from '../recording/replay.ts'
+import type { ReplayResult } from '../recording/replay.ts'
 import { watchEarned } from '../analysis/earned.ts'
-import { foldScore, inTimeShare, newScore, scoreOf } from '../analysis/score.ts'
-import { worstFirst } from '../analysis/worst-first.ts'
-import { watchTrials } from '../analysis/trials.ts'
+import { foldScore, computeOnTimeShare, newScore, scoreOf } from '../analysis/score.ts'
+import { sortWorstFirst } from '../analysis/worst-first.ts'
+import { watchCoverage } from '../analysis/trials.ts'
 import type { Mission } from '../sim/model/scenario.ts'
-import { runThrough } from '../recording/run-steps.ts'
-import { watchBurdens } from './burdens.ts'
-import { watchPower } from './power.ts'
+import { runToCompletion } from '../recording/run-steps.ts'
+import { watchLoad } from './burdens.ts'
+import { watchUptime } from './power.ts'
 import { REPORT_FORMAT } from './report.ts'
 import type { ReportedViolation, MissionMetric, Report, SeatReport } from './report.ts'
 import { watchRequests } from './requests.ts'
@@ -29,7 +29,7 @@ type ViolationFormatter = Pick<FactDescriber, 'describeViolation'>
  * from cached facts (`fromCache`) yields everything except decision quality, which needs the nodes' state.
  */
 export function* reportSteps(
-  replayed: Replayed,
+  replayed: ReplayResult,
   mission: Mission,
   formatter: ViolationFormatter = { describeViolation },
 ): Generator<void, Report, void> {
@@ -37,36 +37,43 @@ export function* reportSteps(
   const { header } = recording
   const { nodes, settings } = header
   const requests = watchRequests(nodes, mission)
-  const burdens = watchBurdens(nodes, mission)
-  const power = watchPower(nodes, mission)
+  const loadWatcher = watchLoad(nodes, mission)
+  const uptime = watchUptime(nodes, mission)
   const skew = watchSkew(nodes, settings.clockOffsetsMs)
   const seats = watchSeats(recording, facts)
   const score = newScore(nodes)
   const earned = watchEarned(mission, recording.header)
-  const trials = watchTrials(mission, recording.header)
+  const coverage = watchCoverage(mission, recording.header)
   const folds = createMetricFolds(mission, recording.header)
   for (const [at, fact] of facts.entries()) {
-    for (const watch of [requests, burdens, power, skew, seats]) watch.take(fact)
+    for (const watch of [requests, loadWatcher, uptime, skew, seats]) watch.onFact(fact)
     foldScore(score, fact, mission)
     earned.onFact(fact)
-    trials.take(fact)
+    coverage.onFact(fact)
     foldMissionMetrics(folds, fact)
     if (at % FACTS_PER_SLICE === 0) yield
   }
   const quality = fromCache ? [] : yield* qualitySteps(recording, mission, endMs)
   const requestMetrics = requests.result(endMs)
-  const burden = burdens.result(endMs)
-  const powers = power.result(endMs)
+  const loadMetrics = loadWatcher.result(endMs)
+  const uptimeMetrics = uptime.result(endMs)
   const clocks = skew.result(endMs)
-  const doings = seats.result(endMs)
-  const scored = scoreOf(score, trials.isSafetyTried())
-  const { missed, excused } = scored
+  const activity = seats.result(endMs)
+  const finalScore = scoreOf(score, coverage.isSafetyExercised())
+  const { missed, excused } = finalScore
   const missionMetrics = folds.map(({ id, metric, state }): MissionMetric => {
     const value = metric.value(state, endMs)
-    return { id, title: metric.title, unit: metric.unit, value, objective: metric.objective, met: meets(metric, value) }
+    return {
+      id,
+      title: metric.title,
+      unit: metric.unit,
+      value,
+      objective: metric.objective,
+      met: meetsObjective(metric, value),
+    }
   })
-  const without = folds.find(({ id }) => id === mission.leading?.leaderlessMetric)
-  const withoutMs = without?.metric.totals?.at(without.state, endMs)['withoutMs'] ?? null
+  const leaderlessFold = folds.find(({ id }) => id === mission.leading?.leaderlessMetric)
+  const leaderlessMs = leaderlessFold?.metric.totals?.at(leaderlessFold.state, endMs)['withoutMs'] ?? null
   return {
     format: REPORT_FORMAT,
     missionId: header.scenario,
@@ -77,25 +84,30 @@ export function* reportSteps(
     level: settings.level,
     endMs,
     closed: replayed.closed,
-    trusted: replayed.digestOk && replayed.damage === null,
+    isVerified: replayed.digestOk && replayed.damage === null,
     versions: versionsOf(header),
     factsOnly: fromCache,
     damage: replayed.damage,
     metrics: {
       clients:
         settings.customers && mission.workload.clientCount(settings.nodes, settings.level) > 0
-          ? { ...requestMetrics.all, missed, excused, inTimeShare: inTimeShare(scored.served, missed) }
+          ? { ...requestMetrics.cluster, missed, excused, onTimeShare: computeOnTimeShare(finalScore.served, missed) }
           : null,
       earned: earned.result(endMs),
-      score: scored,
-      ...burden.all,
-      ...powers.all,
-      ...(withoutMs === null ? {} : { leaderless: { ms: withoutMs, share: endMs === 0 ? 0 : withoutMs / endMs } }),
+      score: finalScore,
+      ...loadMetrics.cluster,
+      ...uptimeMetrics.cluster,
+      ...(leaderlessMs === null
+        ? {}
+        : { leaderless: { ms: leaderlessMs, share: endMs === 0 ? 0 : leaderlessMs / endMs } }),
       skewMs: clocks.skewMs,
     },
     missionMetrics,
-    promises: Object.keys(mission.invariants).map(invariant => ({ invariant, ...trials.standing(invariant, endMs) })),
-    violations: worstFirst(replayed.violations).map((violation): ReportedViolation => ({
+    invariants: Object.keys(mission.invariants).map(invariant => ({
+      invariant,
+      ...coverage.outcomeOf(invariant, endMs),
+    })),
+    violations: sortWorstFirst(replayed.violations).map((violation): ReportedViolation => ({
       fact: violation.n,
       atMs: violation.atMs,
       invariant: violation.claim,
@@ -105,21 +117,21 @@ export function* reportSteps(
       prevention: mission.invariants[violation.claim]?.prevention ?? '',
     })),
     seats: nodes.flatMap((node, seat): SeatReport[] => {
-      const did = doings[node]
-      const at = requestMetrics.at[node]
-      const load = burden.at[node]
-      const ran = powers.at[node]
-      const own = quality.find(one => one.seat === seat)
-      return did === undefined || at === undefined || load === undefined || ran === undefined
+      const seatActivity = activity[node]
+      const at = requestMetrics.byNode[node]
+      const load = loadMetrics.byNode[node]
+      const nodeUptime = uptimeMetrics.byNode[node]
+      const own = quality.find(candidate => candidate.seat === seat)
+      return seatActivity === undefined || at === undefined || load === undefined || nodeUptime === undefined
         ? []
         : [
             {
               node,
               seat,
-              ...did,
+              ...seatActivity,
               quality: own === undefined ? null : summarizeQuality(own),
               ...at,
-              ...ran,
+              ...nodeUptime,
               ...load,
               offsetMs: clocks.offsets[node] ?? 0,
             },
@@ -129,5 +141,5 @@ export function* reportSteps(
 }
 
 /** Builds the report synchronously. */
-export const reportOf = (replayed: Replayed, mission: Mission, formatter?: ViolationFormatter): Report =>
-  runThrough(reportSteps(replayed, mission, formatter))
+export const buildReport = (replayed: ReplayResult, mission: Mission, formatter?: ViolationFormatter): Report =>
+  runToCompletion(reportSteps(replayed, mission, formatter))

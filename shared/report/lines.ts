@@ -1,113 +1,127 @@
 import { ERROR_CAUSES } from '../analysis/load.ts'
-import { inTimePercent } from '../analysis/score.ts'
+import { toOnTimePercent } from '../analysis/score.ts'
 import type { Severity } from '../sim/model/facts.ts'
-import { classOf } from './class.ts'
+import { aggregateMetrics } from './class.ts'
 import type { Report, SeatReport } from './report.ts'
 import type { ReportText } from './words.ts'
-import { secondsText } from '../i18n/format.ts'
+import { formatSecondsWithUnit } from '../i18n/format.ts'
 
 /**
  * A labelled metric of a report. The report page, the command line and the CSV export are all built from these rows. An
  * `ms` value is an integer, and a `percent` value is from 0 to 100.
  */
-export interface Line {
+export interface MetricRow {
   key: string
   label: string
   value: number | null
   unit: 'ms' | 'percent' | 'count'
   /** Why there is no value. */
-  why: string | null
+  missingReason: string | null
 }
-export interface LineGroup {
+export interface MetricGroup {
   key: string
   title: string
-  lines: readonly Line[]
+  lines: readonly MetricRow[]
 }
 
 const SEVERITIES: readonly Severity[] = ['severe', 'liveness', 'minor']
 const percentOf = (share: number | null): number | null => (share === null ? null : share * 100)
 
 /** Sums the decision counts of all students. Returns null if no decisions could be evaluated. */
-export function qualityTogether(reports: readonly Report[]): { offered: number; agreed: number } | null {
+export function totalQuality(reports: readonly Report[]): { decisionCount: number; soundCount: number } | null {
   const summaries = reports.flatMap(({ seats }) => seats.flatMap(({ quality }) => (quality === null ? [] : [quality])))
   return summaries.length === 0
     ? null
     : {
-        offered: summaries.reduce((sum, one) => sum + one.offered, 0),
-        agreed: summaries.reduce((sum, one) => sum + one.agreed, 0),
+        decisionCount: summaries.reduce((sum, item) => sum + item.decisionCount, 0),
+        soundCount: summaries.reduce((sum, item) => sum + item.soundCount, 0),
       }
 }
 
 /** Returns the grouped metrics of one cluster or of several combined. Needs at least one report. */
-export function metricGroups(reports: readonly Report[], t: ReportText): LineGroup[] {
-  const { clients, earned, errors, upShare, runningShare, leaderless, behind, queue, missedBeats, skewMs } =
-    classOf(reports)
-  const quality = qualityTogether(reports)
+export function metricGroups(reports: readonly Report[], t: ReportText): MetricGroup[] {
+  const {
+    clients,
+    earned,
+    errors,
+    upShare,
+    runningShare,
+    leaderless,
+    replicationLag,
+    queue,
+    missedHeartbeats,
+    skewMs,
+  } = aggregateMetrics(reports)
+  const quality = totalQuality(reports)
   const { lines: names, why } = t
   const noLatencyReason = clients === null ? why.noClients : why.nobodyAnswered
-  const line = (
+  const metricRow = (
     key: keyof ReportText['lines'],
     value: number | null,
-    unit: Line['unit'] = 'count',
+    unit: MetricRow['unit'] = 'count',
     reason: string = why.noClients,
-  ): Line => ({ key, label: names[key], value, unit, why: value === null ? reason : null })
-  const group = (key: keyof ReportText['groups'], lines: readonly Line[]): LineGroup => ({
+  ): MetricRow => ({ key, label: names[key], value, unit, missingReason: value === null ? reason : null })
+  const group = (key: keyof ReportText['groups'], lines: readonly MetricRow[]): MetricGroup => ({
     key,
     title: t.groups[key],
     lines,
   })
-  const copies = (one: Line): Line => (behind === null ? one : { ...one, label: t.counted(one.label, behind.unit) })
-  const unjudged = reports.some(({ seats }) => seats.some(({ playedBy }) => playedBy !== 'bot'))
+  const withLagUnit = (item: MetricRow): MetricRow =>
+    replicationLag === null ? item : { ...item, label: t.counted(item.label, replicationLag.unit) }
+  const noQualityReason = reports.some(({ seats }) => seats.some(({ playedBy }) => playedBy !== 'bot'))
     ? why.factsOnly
     : why.noStudents
   return [
     group('customers', [
-      line('earned', earned.total),
-      line('asked', clients?.asked ?? null),
-      line('answered', clients?.answered ?? null),
-      line(
+      metricRow('earned', earned.total),
+      metricRow('asked', clients?.asked ?? null),
+      metricRow('answered', clients?.answered ?? null),
+      metricRow(
         'inTime',
-        inTimePercent(clients?.inTimeShare ?? null),
+        toOnTimePercent(clients?.onTimeShare ?? null),
         'percent',
         clients === null ? why.noClients : why.nobodyDone,
       ),
-      line('excused', clients?.excused ?? null),
-      line('open', clients?.open ?? null),
-      line('p50', clients?.latencyMs['50'] ?? null, 'ms', noLatencyReason),
-      line('p95', clients?.latencyMs['95'] ?? null, 'ms', noLatencyReason),
-      line('p99', clients?.latencyMs['99'] ?? null, 'ms', noLatencyReason),
-      line('p999', clients?.latencyMs['99.9'] ?? null, 'ms', noLatencyReason),
+      metricRow('excused', clients?.excused ?? null),
+      metricRow('open', clients?.open ?? null),
+      metricRow('p50', clients?.latencyMs['50'] ?? null, 'ms', noLatencyReason),
+      metricRow('p95', clients?.latencyMs['95'] ?? null, 'ms', noLatencyReason),
+      metricRow('p99', clients?.latencyMs['99'] ?? null, 'ms', noLatencyReason),
+      metricRow('p999', clients?.latencyMs['99.9'] ?? null, 'ms', noLatencyReason),
     ]),
     group(
       'errors',
-      ERROR_CAUSES.map(cause => line(cause, clients === null ? null : errors[cause])),
+      ERROR_CAUSES.map(cause => metricRow(cause, clients === null ? null : errors[cause])),
     ),
     group('nodes', [
-      line('up', percentOf(upShare), 'percent'),
-      line('running', percentOf(runningShare), 'percent'),
-      line('leaderless', leaderless?.ms ?? null, 'ms', why.noLeaders),
-      line('leaderlessShare', percentOf(leaderless?.share ?? null), 'percent', why.noLeaders),
+      metricRow('up', percentOf(upShare), 'percent'),
+      metricRow('running', percentOf(runningShare), 'percent'),
+      metricRow('leaderless', leaderless?.ms ?? null, 'ms', why.noLeaders),
+      metricRow('leaderlessShare', percentOf(leaderless?.share ?? null), 'percent', why.noLeaders),
     ]),
     group('load', [
-      line('queueMost', queue.max),
-      line('queueMean', queue.mean),
-      copies(line('behindMost', behind?.max ?? null, 'count', why.notReplicated)),
-      copies(line('behindMean', behind?.mean ?? null, 'count', why.notReplicated)),
-      line('missedBeats', missedBeats, 'count', why.noBeats),
-      line('skew', skewMs, 'ms'),
+      metricRow('queueMost', queue.max),
+      metricRow('queueMean', queue.mean),
+      withLagUnit(metricRow('behindMost', replicationLag?.max ?? null, 'count', why.notReplicated)),
+      withLagUnit(metricRow('behindMean', replicationLag?.mean ?? null, 'count', why.notReplicated)),
+      metricRow('missedBeats', missedHeartbeats, 'count', why.noHeartbeats),
+      metricRow('skew', skewMs, 'ms'),
     ]),
     group('decisions', [
-      line(
+      metricRow(
         'quality',
-        quality === null || quality.offered === 0 ? null : (100 * quality.agreed) / quality.offered,
+        quality === null || quality.decisionCount === 0 ? null : (100 * quality.soundCount) / quality.decisionCount,
         'percent',
-        quality === null ? unjudged : why.noDecisions,
+        quality === null ? noQualityReason : why.noDecisions,
       ),
-      line('decisions', quality?.offered ?? null, 'count', unjudged),
+      metricRow('decisions', quality?.decisionCount ?? null, 'count', noQualityReason),
       ...SEVERITIES.map(severity =>
-        line(
+        metricRow(
           severity,
-          reports.reduce((sum, { violations }) => sum + violations.filter(one => one.severity === severity).length, 0),
+          reports.reduce(
+            (sum, { violations }) => sum + violations.filter(item => item.severity === severity).length,
+            0,
+          ),
         ),
       ),
     ]),
@@ -115,53 +129,54 @@ export function metricGroups(reports: readonly Report[], t: ReportText): LineGro
 }
 
 /** Returns the numeric metrics of one seat of `report`. */
-export function seatLines(seat: SeatReport, report: Report, t: ReportText): Line[] {
+export function seatMetricRows(seat: SeatReport, report: Report, t: ReportText): MetricRow[] {
   const { seats: names, why } = t
-  const { quality, behind } = seat
+  const { quality, replicationLag } = seat
   const hasClients = report.metrics.clients !== null
-  const line = (
+  const metricRow = (
     key: keyof ReportText['seats'],
     value: number | null,
-    unit: Line['unit'] = 'count',
+    unit: MetricRow['unit'] = 'count',
     reason: string = why.noClients,
-  ): Line => ({ key, label: names[key], value, unit, why: value === null ? reason : null })
-  const unit = report.metrics.behind?.unit
-  const copies = (one: Line): Line => (unit === undefined ? one : { ...one, label: t.counted(one.label, unit) })
-  const unjudged = seat.playedBy === 'bot' ? why.noStudents : why.factsOnly
+  ): MetricRow => ({ key, label: names[key], value, unit, missingReason: value === null ? reason : null })
+  const unit = report.metrics.replicationLag?.unit
+  const withLagUnit = (item: MetricRow): MetricRow =>
+    unit === undefined ? item : { ...item, label: t.counted(item.label, unit) }
+  const noQualityReason = seat.playedBy === 'bot' ? why.noStudents : why.factsOnly
   const ifHasClients = (value: number): number | null => (hasClients ? value : null)
-  const unanswered = hasClients ? why.answeredNobody : why.noClients
+  const noLatencyReason = hasClients ? why.answeredNobody : why.noClients
   return [
-    line('decided', seat.decided),
-    line('byRule', seat.byRule),
-    line('refused', seat.refused),
-    line('judged', quality?.offered ?? null, 'count', unjudged),
-    line('agreed', quality?.agreed ?? null, 'count', unjudged),
-    line(
+    metricRow('decided', seat.manualActions),
+    metricRow('byRule', seat.ruleActions),
+    metricRow('refused', seat.refused),
+    metricRow('judged', quality?.decisionCount ?? null, 'count', noQualityReason),
+    metricRow('agreed', quality?.soundCount ?? null, 'count', noQualityReason),
+    metricRow(
       'quality',
-      quality === null || quality.offered === 0 ? null : (100 * quality.agreed) / quality.offered,
+      quality === null || quality.decisionCount === 0 ? null : (100 * quality.soundCount) / quality.decisionCount,
       'percent',
-      quality === null ? unjudged : why.noDecisions,
+      quality === null ? noQualityReason : why.noDecisions,
     ),
-    line('received', seat.messages.received),
-    line('handled', seat.messages.handled),
-    line('requests', ifHasClients(seat.requests.received)),
-    line('answered', ifHasClients(seat.requests.answered)),
-    line('turnedAway', ifHasClients(seat.requests.refused)),
-    line('sentOn', ifHasClients(seat.requests.sentOn)),
-    line('expired', ifHasClients(seat.requests.expired)),
-    line('unreachable', ifHasClients(seat.requests.unreachable)),
-    line('p50', seat.latencyMs['50'], 'ms', unanswered),
-    line('p95', seat.latencyMs['95'], 'ms', unanswered),
-    line('p99', seat.latencyMs['99'], 'ms', unanswered),
-    line('up', percentOf(seat.upShare), 'percent'),
-    line('running', percentOf(seat.runningShare), 'percent'),
-    line('queueMost', seat.queue.max),
-    line('queueMean', seat.queue.mean),
-    copies(line('behindMost', behind?.max ?? null, 'count', why.notReplicated)),
-    copies(line('behindMean', behind?.mean ?? null, 'count', why.notReplicated)),
-    line('missedBeats', seat.missedBeats, 'count', why.noBeats),
-    line('offset', seat.offsetMs, 'ms'),
-    line('breaches', seat.violations.length),
+    metricRow('received', seat.messages.received),
+    metricRow('handled', seat.messages.handled),
+    metricRow('requests', ifHasClients(seat.requests.received)),
+    metricRow('answered', ifHasClients(seat.requests.answered)),
+    metricRow('turnedAway', ifHasClients(seat.requests.refused)),
+    metricRow('sentOn', ifHasClients(seat.requests.sentOn)),
+    metricRow('expired', ifHasClients(seat.requests.expired)),
+    metricRow('unreachable', ifHasClients(seat.requests.unreachable)),
+    metricRow('p50', seat.latencyMs['50'], 'ms', noLatencyReason),
+    metricRow('p95', seat.latencyMs['95'], 'ms', noLatencyReason),
+    metricRow('p99', seat.latencyMs['99'], 'ms', noLatencyReason),
+    metricRow('up', percentOf(seat.upShare), 'percent'),
+    metricRow('running', percentOf(seat.runningShare), 'percent'),
+    metricRow('queueMost', seat.queue.max),
+    metricRow('queueMean', seat.queue.mean),
+    withLagUnit(metricRow('behindMost', replicationLag?.max ?? null, 'count', why.notReplicated)),
+    withLagUnit(metricRow('behindMean', replicationLag?.mean ?? null, 'count', why.notReplicated)),
+    metricRow('missedBeats', seat.missedHeartbeats, 'count', why.noHeartbeats),
+    metricRow('offset', seat.offsetMs, 'ms'),
+    metricRow('breaches', seat.violations.length),
   ]
 }
 
@@ -169,9 +184,9 @@ export function seatLines(seat: SeatReport, report: Report, t: ReportText): Line
  * Formats a value, e.g. `587 ms`, `15.4 s`, `95.1%`, `2` or `0.28`. Never rounds up to 100%. Returns null for a missing
  * value.
  */
-export function valueText({ value, unit }: Pick<Line, 'value' | 'unit'>): string | null {
+export function formatMetricValue({ value, unit }: Pick<MetricRow, 'value' | 'unit'>): string | null {
   if (value === null) return null
-  if (unit === 'ms') return Math.abs(value) < 1_000 ? `${Math.round(value)} ms` : secondsText(value, 'tenths')
+  if (unit === 'ms') return Math.abs(value) < 1_000 ? `${Math.round(value)} ms` : formatSecondsWithUnit(value, 'tenths')
   if (unit === 'percent')
     return `${Number.isInteger(value) ? value : Math.min(value < 100 ? 99.9 : value, value).toFixed(1)}%`
   return Number.isInteger(value) ? String(value) : value.toFixed(2)

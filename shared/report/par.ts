@@ -1,13 +1,13 @@
-import { missionOf, playableIn, replaySteps } from '../recording/replay.ts'
-import { runThrough } from '../recording/run-steps.ts'
-import { watchCourse } from '../analysis/earned.ts'
+import { missionOf, parseReplayable, replaySteps } from '../recording/replay.ts'
+import { runToCompletion } from '../recording/run-steps.ts'
+import { watchScoreTimeline } from '../analysis/earned.ts'
 import type { Earned } from '../analysis/earned.ts'
-import { luckOf } from '../fork/futures.ts'
-import { broughtTo, originOf, runFork } from '../fork/run.ts'
-import type { Origin } from '../fork/run.ts'
+import { futureSeed } from '../fork/futures.ts'
+import { prepareOrigin, forkOriginOf, runFork } from '../fork/run.ts'
+import type { ForkOrigin } from '../fork/run.ts'
 import { nearestRank } from './watch.ts'
-import { leadersAtFaults, withSwapped } from '../fork/same-aim.ts'
-import { foremost, watchLeaders } from '../chaos/leaders.ts'
+import { leadersAtFaults, swapNodes } from '../fork/same-aim.ts'
+import { leaderOrLockHolder, watchLeaders } from '../chaos/leaders.ts'
 import { clusterInfoOf, createWorld } from '../sim/create.ts'
 import type { Recording } from '../recording/format.ts'
 import type { Mission } from '../sim/model/scenario.ts'
@@ -23,65 +23,65 @@ export const PAR_ROUNDS = 100
 /** The percentage of runs that score between `low` and `high`. Differences within that range are due to chance. */
 const MIDDLE_PERCENT = 80
 
-export interface Range {
+export interface ScoreRange {
   /** The median. */
   total: number
   low: number
   high: number
 }
-export interface Par extends Range {
+export interface Par extends ScoreRange {
   rounds: number
   /** The score range of each seat. */
-  seats: readonly Range[]
+  seats: readonly ScoreRange[]
   /** The median at each sample of `watchScoreTimeline`. */
-  course: readonly number[]
+  timeline: readonly number[]
 }
 
-type ParRound = Earned & { course?: readonly number[] }
+type ParRound = Earned & { timeline?: readonly number[] }
 
 /**
  * Returns the bots' starting state. Correct play includes fixing unsafe parameters, such as R = W = 1, and tuning those
  * that the mission leaves to be improved.
  */
-function startOfPar(origin: Origin): Origin {
+function startOfPar(origin: ForkOrigin): ForkOrigin {
   const { mission, header } = origin
   const { parTimings } = mission
   if (parTimings !== undefined) {
     const tuned: Mission = { ...mission, timings: level => ({ ...mission.timings(level), ...parTimings(level) }) }
-    return { ...origin, ready: createWorld(tuned, header.seed, header.settings) }
+    return { ...origin, preparedWorld: createWorld(tuned, header.seed, header.settings) }
   }
   return mission.isSafeWith?.(clusterInfoOf(mission, header)) === false
-    ? { ...origin, ready: createWorld(mission, header.seed, { ...header.settings, chosen: {} }) }
-    : broughtTo(origin, 0)
+    ? { ...origin, preparedWorld: createWorld(mission, header.seed, { ...header.settings, chosen: {} }) }
+    : prepareOrigin(origin, 0)
 }
 
 /**
  * Returns a function that plays run `n`, counting from 1, and returns its score. `origin` is the start of the round.
  */
-export function parRounds(origin: Origin): (n: number) => ParRound {
+export function parRounds(origin: ForkOrigin): (n: number) => ParRound {
   const { nodes, seed, settings } = origin.header
   // Nodes of a start position have different initial states, so faults are not redirected.
-  const led = leadersAtFaults(origin.mission, settings.position === undefined ? (origin.facts ?? []) : [])
-  const near = { ...startOfPar(origin), facts: null }
-  const plan = { atMs: 0, changes: nodes.map((_, seat) => ({ kind: 'play' as const, seat, belief: null })) }
+  const leadersByFault = leadersAtFaults(origin.mission, settings.position === undefined ? (origin.facts ?? []) : [])
+  const forkOrigin = { ...startOfPar(origin), facts: null }
+  const plan = { atMs: 0, changes: nodes.map((_, seat) => ({ kind: 'play' as const, seat, misconception: null })) }
   return n => {
-    const earned = watchCourse(origin.mission, origin.header, origin.endMs)
+    const earned = watchScoreTimeline(origin.mission, origin.header, origin.endMs)
     const leaders = watchLeaders(origin.mission)
-    runFork(near, plan, {
-      luck: luckOf(seed, n),
-      undigested: true,
+    runFork(forkOrigin, plan, {
+      forkSeed: futureSeed(seed, n),
+      skipDigest: true,
       sink: fact => {
-        earned.take(fact)
+        earned.onFact(fact)
         leaders.onFact(fact)
       },
-      aim: fault => withSwapped(fault, led.get(fault.id), foremost(leaders)),
+      retarget: fault => swapNodes(fault, leadersByFault.get(fault.id), leaderOrLockHolder(leaders)),
     })
     return earned.result()
   }
 }
 
 /** Plays all runs, one per `next()`. */
-export function* parSteps(origin: Origin): Generator<void, Par | null, void> {
+export function* parSteps(origin: ForkOrigin): Generator<void, Par | null, void> {
   const round = parRounds(origin)
   const earned: ParRound[] = []
   for (let n = 1; n <= PAR_ROUNDS; n++) {
@@ -93,14 +93,18 @@ export function* parSteps(origin: Origin): Generator<void, Par | null, void> {
 
 /** Replays a recording made by this version, and then plays all runs. */
 export function* parStepsOf(mission: Mission, recording: Recording): Generator<unknown, Par | null, void> {
-  return yield* parSteps(originOf(mission, yield* replaySteps(recording), 0))
+  return yield* parSteps(forkOriginOf(mission, yield* replaySteps(recording), 0))
 }
 
 /** Returns the median and the middle range of the results. */
-function rangeOf(results: readonly number[]): Range {
-  const inOrder = results.toSorted((a, b) => a - b)
-  const at = (percent: number): number => nearestRank(inOrder, percent) ?? 0
-  return { total: at(50), low: at((100 - MIDDLE_PERCENT) / 2), high: at((100 + MIDDLE_PERCENT) / 2) }
+function rangeOf(results: readonly number[]): ScoreRange {
+  const sorted = results.toSorted((a, b) => a - b)
+  const percentile = (percent: number): number => nearestRank(sorted, percent) ?? 0
+  return {
+    total: percentile(50),
+    low: percentile((100 - MIDDLE_PERCENT) / 2),
+    high: percentile((100 + MIDDLE_PERCENT) / 2),
+  }
 }
 
 /** Aggregates the runs. Returns null if there are none. */
@@ -111,8 +115,10 @@ export function parOf(rounds: readonly ParRound[]): Par | null {
     : {
         ...rangeOf(rounds.map(({ total }) => total)),
         rounds: rounds.length,
-        course: (rounds[0]?.course ?? []).map((_, step) => rangeOf(rounds.map(one => one.course?.[step] ?? 0)).total),
-        seats: seats.map((_, seat) => rangeOf(rounds.map(one => one.seats[seat] ?? 0))),
+        timeline: (rounds[0]?.timeline ?? []).map(
+          (_, step) => rangeOf(rounds.map(round => round.timeline?.[step] ?? 0)).total,
+        ),
+        seats: seats.map((_, seat) => rangeOf(rounds.map(round => round.seats[seat] ?? 0))),
       }
 }
 
@@ -121,6 +127,6 @@ export function parOf(rounds: readonly ParRound[]): Par | null {
  * version.
  */
 export function parOfText(text: string): Par | null {
-  const recording = playableIn(text)
-  return recording === null ? null : runThrough(parStepsOf(missionOf(recording.header), recording))
+  const recording = parseReplayable(text)
+  return recording === null ? null : runToCompletion(parStepsOf(missionOf(recording.header), recording))
 }

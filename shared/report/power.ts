@@ -2,65 +2,69 @@ import { watchLeaders } from '../chaos/leaders.ts'
 import type { Mission } from '../sim/model/scenario.ts'
 import type { NodeId, SimMs } from '../sim/model/types.ts'
 import type { ClusterMetrics, SeatReport } from './report.ts'
-import { OverTime } from './watch.ts'
-import type { Watch } from './watch.ts'
+import { TimeWeightedGauge } from './watch.ts'
+import type { ReportFold } from './watch.ts'
 
-interface Powers {
-  all: Pick<ClusterMetrics, 'upShare' | 'runningShare' | 'leaderless'>
-  at: { [node: NodeId]: Pick<SeatReport, 'upShare' | 'runningShare'> }
+interface UptimeMetrics {
+  cluster: Pick<ClusterMetrics, 'upShare' | 'runningShare' | 'leaderless'>
+  byNode: { [node: NodeId]: Pick<SeatReport, 'upShare' | 'runningShare'> }
 }
 
 /** Measures how long nodes were crashed or paused and, if the mission has leaders, how long no leader was running. */
-export function watchPower(nodes: readonly NodeId[], mission: Pick<Mission, 'leading'>): Watch<Powers> {
-  const power = new Map(
-    nodes.map(id => [id, { up: true, paused: false, upMs: new OverTime(), runningMs: new OverTime() }]),
+export function watchUptime(nodes: readonly NodeId[], mission: Pick<Mission, 'leading'>): ReportFold<UptimeMetrics> {
+  const states = new Map(
+    nodes.map(id => [
+      id,
+      { up: true, paused: false, upMs: new TimeWeightedGauge(), runningMs: new TimeWeightedGauge() },
+    ]),
   )
-  for (const one of power.values()) {
-    one.upMs.set(1, 0)
-    one.runningMs.set(1, 0)
+  for (const state of states.values()) {
+    state.upMs.set(1, 0)
+    state.runningMs.set(1, 0)
   }
   const leaders = watchLeaders(mission)
-  const leaderless = new OverTime()
+  const leaderless = new TimeWeightedGauge()
   leaderless.set(1, 0)
-  const runs = (node: NodeId): boolean => {
-    const one = power.get(node)
-    return one?.up === true && !one.paused
+  const isRunning = (node: NodeId): boolean => {
+    const state = states.get(node)
+    return state?.up === true && !state.paused
   }
-  const share = (ms: number, of: number): number => (of === 0 ? 1 : ms / of)
+  const share = (ms: number, operand: number): number => (operand === 0 ? 1 : ms / operand)
   return {
-    take(fact) {
-      const one = fact.node === null ? undefined : power.get(fact.node)
-      if (one !== undefined) {
+    onFact(fact) {
+      const state = fact.node === null ? undefined : states.get(fact.node)
+      if (state !== undefined) {
         // A crash also ends a pause.
         if (fact.kind === 'crashed') {
-          one.up = false
-          one.paused = false
+          state.up = false
+          state.paused = false
         }
-        if (fact.kind === 'restarted') one.up = true
-        if (fact.kind === 'paused') one.paused = true
-        if (fact.kind === 'resumed') one.paused = false
-        one.upMs.set(one.up ? 1 : 0, fact.atMs)
-        one.runningMs.set(one.up && !one.paused ? 1 : 0, fact.atMs)
+        if (fact.kind === 'restarted') state.up = true
+        if (fact.kind === 'paused') state.paused = true
+        if (fact.kind === 'resumed') state.paused = false
+        state.upMs.set(state.up ? 1 : 0, fact.atMs)
+        state.runningMs.set(state.up && !state.paused ? 1 : 0, fact.atMs)
       }
       leaders.onFact(fact)
-      leaderless.set(leaders.now().some(runs) ? 0 : 1, fact.atMs)
+      leaderless.set(leaders.current().some(isRunning) ? 0 : 1, fact.atMs)
     },
     result(endMs: SimMs) {
-      const all = [...power.values()]
-      const noneMs = leaderless.areaUntil(endMs)
-      const sum = (of: (one: (typeof all)[number]) => OverTime): number =>
+      const all = [...states.values()]
+      const leaderlessMs = leaderless.areaUntil(endMs)
+      const meanShare = (operand: (state: (typeof all)[number]) => TimeWeightedGauge): number =>
         share(
-          all.reduce((ms, one) => ms + of(one).areaUntil(endMs), 0),
+          all.reduce((ms, state) => ms + operand(state).areaUntil(endMs), 0),
           all.length * endMs,
         )
       return {
-        all: {
-          upShare: sum(({ upMs }) => upMs),
-          runningShare: sum(({ runningMs }) => runningMs),
-          leaderless: mission.leading === undefined ? null : { ms: noneMs, share: endMs === 0 ? 0 : noneMs / endMs },
+        cluster: {
+          upShare: meanShare(({ upMs }) => upMs),
+          runningShare: meanShare(({ runningMs }) => runningMs),
+          leaderless:
+            mission.leading === undefined ? null : { ms: leaderlessMs, share: endMs === 0 ? 0 : leaderlessMs / endMs },
         },
-        at: Object.fromEntries(
-          [...power].map(([node, { upMs, runningMs }]) => [
+        byNode: Object.fromEntries(
+          [...states].map(([node, { upMs, runningMs }]) => [
             node,
             { upShare: share(upMs.areaUntil(endMs), endMs), runningShare: share(runningMs.areaUntil(endMs), endMs) },
           ]),

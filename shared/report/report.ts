@@ -2,7 +2,7 @@ import type { Earned } from '../analysis/earned.ts'
 import type { ErrorCause, PERCENTILES } from '../analysis/load.ts'
 import type { Versions } from '../recording/replay.ts'
 import type { Score } from '../analysis/score.ts'
-import type { Standing } from '../analysis/trials.ts'
+import type { InvariantOutcome } from '../analysis/trials.ts'
 import type { Severity } from '../sim/model/facts.ts'
 import type { Metric } from '../sim/model/figure.ts'
 import type { FactNo, Level, NodeId, PlayedBy, SimMs } from '../sim/model/types.ts'
@@ -26,7 +26,7 @@ export interface Report {
   /** Whether the round was played to its end. */
   closed: boolean
   /** Whether the facts match the recording's digests. */
-  trusted: boolean
+  isVerified: boolean
   /** The versions of the simulation and mission that recorded the round, and those that computed this report. */
   versions: Versions
   /** Whether the report is based on cached facts, so that decisions could not be evaluated. */
@@ -36,7 +36,7 @@ export interface Report {
   metrics: ClusterMetrics
   missionMetrics: readonly MissionMetric[]
   /** The outcome of each invariant. */
-  promises: readonly ({ invariant: string } & Standing)[]
+  invariants: readonly ({ invariant: string } & InvariantOutcome)[]
   /** Most severe first. */
   violations: readonly ReportedViolation[]
   seats: readonly SeatReport[]
@@ -46,7 +46,7 @@ export interface Report {
 export type Latencies = { readonly [P in `${(typeof PERCENTILES)[number]}`]: number | null }
 
 /** A maximum and a time-weighted mean. */
-export interface Spread {
+export interface MaxAndMean {
   max: number
   mean: number
 }
@@ -63,11 +63,11 @@ export interface ClusterMetrics {
   /** Time without a leader, from the mission's own metric if it has one. Null if the mission has no leaders. */
   leaderless: { ms: number; share: number } | null
   /** How far replicas were behind the most advanced one. Null if nothing is replicated. */
-  behind: (Spread & { unit: string }) | null
+  replicationLag: (MaxAndMean & { unit: string }) | null
   /** Messages and requests waiting at a node, over all nodes. */
-  queue: Spread
+  queue: MaxAndMean
   /** The longest run of consecutive lost heartbeats to one node. Null if the mission has no heartbeats. */
-  missedBeats: number | null
+  missedHeartbeats: number | null
   /** The largest difference between two clocks at any time. */
   skewMs: number
 }
@@ -86,11 +86,11 @@ export interface RequestMetrics {
   /** Still pending when the round ended. */
   open: number
   /** `answered / (answered + missed)`, as in the score. Null if both are 0. */
-  inTimeShare: number | null
+  onTimeShare: number | null
   /** Exact percentiles, by nearest rank. */
   latencyMs: Latencies
   /** The latency of each reply, ascending. */
-  tookMs: readonly number[]
+  sortedLatenciesMs: readonly number[]
 }
 
 export interface MissionMetric {
@@ -123,11 +123,11 @@ export interface SeatReport {
   /** The help level at the end. */
   level: Level
   /** The misconception that the node's rules follow at the end, if any. */
-  belief: string | null
+  misconception: string | null
   /** The number of actions that the student took by hand. */
-  decided: number
+  manualActions: number
   /** The number of actions that rules took: all of a bot's, and those that the help level automates. */
-  byRule: number
+  ruleActions: number
   /** The number of actions that the simulation rejected. */
   refused: number
   /** Null if no student played the seat, or if the report is based on cached facts. */
@@ -149,11 +149,11 @@ export interface SeatReport {
   latencyMs: Latencies
   upShare: number
   runningShare: number
-  queue: Spread
-  behind: Spread | null
-  missedBeats: number | null
+  queue: MaxAndMean
+  replicationLag: MaxAndMean | null
+  missedHeartbeats: number | null
   /** The largest offset of its clock from true time, with its sign. */
   offsetMs: number
   /** Violations whose witness includes something that this node did, with those facts. */
-  violations: readonly { fact: FactNo; did: readonly FactNo[] }[]
+  violations: readonly { fact: FactNo; ownFacts: readonly FactNo[] }[]
 }

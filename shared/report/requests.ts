@@ -1,11 +1,11 @@
-import { serves } from '../analysis/score.ts'
+import { isServed } from '../analysis/score.ts'
 import type { Mission } from '../sim/model/scenario.ts'
 import type { NodeId, RequestId } from '../sim/model/types.ts'
 import type { RequestMetrics, SeatReport } from './report.ts'
 import { latenciesOf } from './watch.ts'
-import type { Watch } from './watch.ts'
+import type { ReportFold } from './watch.ts'
 
-type AtNode = Pick<SeatReport, 'requests' | 'latencyMs'>
+type NodeRequestMetrics = Pick<SeatReport, 'requests' | 'latencyMs'>
 const ascending = (values: readonly number[]): number[] => values.toSorted((a, b) => a - b)
 
 /**
@@ -15,12 +15,15 @@ const ascending = (values: readonly number[]): number[] => values.toSorted((a, b
 export function watchRequests(
   nodes: readonly NodeId[],
   mission: Pick<Mission, 'outcome'>,
-): Watch<{ all: Omit<RequestMetrics, 'missed' | 'excused' | 'inTimeShare'>; at: { [node: NodeId]: AtNode } }> {
+): ReportFold<{
+  cluster: Omit<RequestMetrics, 'missed' | 'excused' | 'onTimeShare'>
+  byNode: { [node: NodeId]: NodeRequestMetrics }
+}> {
   const requestIds = new Set<RequestId>()
   const tookMs: number[] = []
-  let gaveUp = 0
+  let abandoned = 0
   let refused = 0
-  const seen = new Map(
+  const nodeStats = new Map(
     nodes.map(id => [
       id,
       {
@@ -29,12 +32,12 @@ export function watchRequests(
       },
     ]),
   )
-  const count = (node: NodeId | null, what: keyof SeatReport['requests']): void => {
-    const own = node === null ? undefined : seen.get(node)
-    if (own !== undefined) own.requests[what]++
+  const count = (node: NodeId | null, counter: keyof SeatReport['requests']): void => {
+    const stats = node === null ? undefined : nodeStats.get(node)
+    if (stats !== undefined) stats.requests[counter]++
   }
   return {
-    take(fact) {
+    onFact(fact) {
       switch (fact.kind) {
         case 'asked':
           requestIds.add(fact.request)
@@ -44,26 +47,26 @@ export function watchRequests(
           count(fact.node, 'received')
           return
         case 'replied':
-          if (!serves(mission, fact)) {
+          if (!isServed(mission, fact)) {
             refused++
             count(fact.node, 'refused')
             return
           }
           tookMs.push(fact.tookMs)
-          seen.get(fact.node)?.tookMs.push(fact.tookMs)
+          nodeStats.get(fact.node)?.tookMs.push(fact.tookMs)
           count(fact.node, 'answered')
           return
         case 'redirected':
           count(fact.node, 'sentOn')
           return
         case 'expired':
-          gaveUp++
+          abandoned++
           count(fact.node, 'expired')
           return
         // A request that reached no node may have no earlier fact.
         case 'unreached':
           requestIds.add(fact.request)
-          gaveUp++
+          abandoned++
           count(fact.to, 'unreachable')
           return
         default:
@@ -73,19 +76,19 @@ export function watchRequests(
       const all = ascending(tookMs)
       const answered = all.length
       return {
-        at: Object.fromEntries(
-          [...seen].map(([node, own]) => [
+        byNode: Object.fromEntries(
+          [...nodeStats].map(([node, stats]) => [
             node,
-            { requests: own.requests, latencyMs: latenciesOf(ascending(own.tookMs)) },
+            { requests: stats.requests, latencyMs: latenciesOf(ascending(stats.tookMs)) },
           ]),
         ),
-        all: {
+        cluster: {
           asked: requestIds.size,
           answered,
           refused,
-          open: requestIds.size - answered - refused - gaveUp,
+          open: requestIds.size - answered - refused - abandoned,
           latencyMs: latenciesOf(all),
-          tookMs: all,
+          sortedLatenciesMs: all,
         },
       }
     },

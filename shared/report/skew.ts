@@ -1,6 +1,6 @@
-import { clocksSeen } from '../analysis/clock-skew.ts'
+import { trackClocks } from '../analysis/clock-skew.ts'
 import type { NodeId, SimMs } from '../sim/model/types.ts'
-import type { Watch } from './watch.ts'
+import type { ReportFold } from './watch.ts'
 
 /**
  * Measures the maximum skew between clocks and each clock's largest offset. Clocks drift linearly between adjustments,
@@ -9,27 +9,27 @@ import type { Watch } from './watch.ts'
  */
 export function watchSkew(
   nodes: readonly NodeId[],
-  startMs: readonly number[],
-): Watch<{ skewMs: number; offsets: { [node: NodeId]: number } }> {
-  const clocks = clocksSeen(nodes, startMs)
+  initialOffsetsMs: readonly number[],
+): ReportFold<{ skewMs: number; offsets: { [node: NodeId]: number } }> {
+  const clocks = trackClocks(nodes, initialOffsetsMs)
   const offsets: { [node: NodeId]: number } = Object.fromEntries(nodes.map(id => [id, 0]))
   let skewMs = 0
-  const look = (atMs: SimMs): void => {
+  const sample = (atMs: SimMs): void => {
     const now = nodes.map(id => clocks.offsetMs(id, atMs))
     skewMs = Math.max(skewMs, Math.max(...now) - Math.min(...now))
     for (const [seat, id] of nodes.entries())
       if (Math.abs(now[seat] ?? 0) > Math.abs(offsets[id] ?? 0)) offsets[id] = now[seat] ?? 0
   }
-  look(0)
+  sample(0)
   return {
-    take(fact) {
+    onFact(fact) {
       if (fact.kind !== 'clock-bent') return
-      look(fact.atMs)
+      sample(fact.atMs)
       clocks.add(fact)
-      look(fact.atMs)
+      sample(fact.atMs)
     },
     result(endMs) {
-      look(endMs)
+      sample(endMs)
       return { skewMs, offsets }
     },
   }

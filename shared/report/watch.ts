@@ -1,16 +1,16 @@
 import type { Fact } from '../sim/model/facts.ts'
 import type { SimMs } from '../sim/model/types.ts'
-import type { Latencies, Spread } from './report.ts'
+import type { Latencies, MaxAndMean } from './report.ts'
 import { PERCENTILES } from '../analysis/load.ts'
 
 /** A fold that computes one part of a report. It receives the facts in order, and then the round's end time. */
-export interface Watch<R> {
-  take(fact: Fact): void
+export interface ReportFold<R> {
+  onFact(fact: Fact): void
   result(endMs: SimMs): R
 }
 
 /** A piecewise-constant value that tracks its maximum and its time-weighted mean. */
-export class OverTime {
+export class TimeWeightedGauge {
   max = 0
   #value = 0
   #sinceMs: SimMs = 0
@@ -30,17 +30,17 @@ export class OverTime {
     return this.#area + this.#value * (endMs - this.#sinceMs)
   }
 
-  spread(endMs: SimMs): Spread {
+  maxAndMean(endMs: SimMs): MaxAndMean {
     return { max: this.max, mean: endMs === 0 ? 0 : this.areaUntil(endMs) / endMs }
   }
 }
 
 /** Returns the overall maximum and mean of several gauges. */
-export function spreadOf(all: readonly OverTime[], endMs: SimMs): Spread {
-  const area = all.reduce((sum, one) => sum + one.areaUntil(endMs), 0)
+export function combineGauges(gauges: readonly TimeWeightedGauge[], endMs: SimMs): MaxAndMean {
+  const area = gauges.reduce((sum, gauge) => sum + gauge.areaUntil(endMs), 0)
   return {
-    max: Math.max(0, ...all.map(({ max }) => max)),
-    mean: endMs === 0 || all.length === 0 ? 0 : area / (all.length * endMs),
+    max: Math.max(0, ...gauges.map(({ max }) => max)),
+    mean: endMs === 0 || gauges.length === 0 ? 0 : area / (gauges.length * endMs),
   }
 }
 

@@ -47,7 +47,7 @@ export const reportText: ReportText = {
     nobodyDone: 'no contó ninguna petición',
     notReplicated: 'esta misión no cuenta ningún retraso',
     noLeaders: 'en esta misión no manda nadie',
-    noBeats: 'en esta misión no hay latidos',
+    noHeartbeats: 'en esta misión no hay latidos',
     noStudents: 'no jugó ningún estudiante',
     factsOnly: 'solo se guardaron los hechos',
     noDecisions: 'no se pidió ninguna decisión',

@@ -48,7 +48,7 @@ export const reportText = {
     nobodyDone: 'no request counted',
     notReplicated: 'this mission counts no lag',
     noLeaders: 'nobody leads in this mission',
-    noBeats: 'no heartbeats in this mission',
+    noHeartbeats: 'no heartbeats in this mission',
     noStudents: 'no student played',
     factsOnly: 'only the facts were kept',
     noDecisions: 'no decision was asked for',

@@ -1,11 +1,11 @@
 import { watchEarned } from '../analysis/earned.ts'
-import { endOf, inputsOf } from '../recording/format.ts'
+import { recordingEndMs, inputsOf } from '../recording/format.ts'
 import type { Recording } from '../recording/format.ts'
 import type { Mission } from '../sim/model/scenario.ts'
 import type { ReplyCounts } from '../sim/model/shown/counterfactual.ts'
 import type { Input } from '../sim/model/inputs.ts'
 import type { Settings } from '../sim/model/types.ts'
-import { playAgain } from './play-again.ts'
+import { replayWithObservers } from './play-again.ts'
 
 /**
  * Forks a round at its start into an alternative design of its mission (`Mission.counterfactual`). The seed and faults
@@ -13,24 +13,21 @@ import { playAgain } from './play-again.ts'
  * to the other design.
  */
 
-const isOfTheWorld = ({ kind }: Input): boolean => kind !== 'act' && kind !== 'seat' && kind !== 'level'
+const isEnvironmentInput = ({ kind }: Input): boolean => kind !== 'act' && kind !== 'seat' && kind !== 'level'
 
-function* served(
+function* countServed(
   mission: Mission,
   recording: Recording,
   settings: Settings,
   inputs: readonly Input[],
 ): Generator<void, ReplyCounts, void> {
   const earned = watchEarned(mission, recording.header)
-  yield* playAgain(mission, recording, [earned], { settings, inputs })
-  const { right, wrong } = earned.result(endOf(recording))
+  yield* replayWithObservers(mission, recording, [earned], { settings, inputs })
+  const { right, wrong } = earned.result(recordingEndMs(recording))
   return { right, wrong }
 }
 
-const sum = (one: ReplyCounts, other: ReplyCounts): ReplyCounts => ({
-  right: one.right + other.right,
-  wrong: one.wrong + other.wrong,
-})
+const sum = (a: ReplyCounts, b: ReplyCounts): ReplyCounts => ({ right: a.right + b.right, wrong: a.wrong + b.wrong })
 
 /**
  * Totals the right and wrong answers in the given rounds and in their forks into the `alternative` design. Yields
@@ -38,7 +35,7 @@ const sum = (one: ReplyCounts, other: ReplyCounts): ReplyCounts => ({
  */
 export function* counterfactualSteps(
   mission: Mission,
-  other: Mission,
+  alternative: Mission,
   recordings: readonly Recording[],
 ): Generator<void, { round: ReplyCounts; fork: ReplyCounts }, void> {
   let round: ReplyCounts = { right: 0, wrong: 0 }
@@ -46,9 +43,9 @@ export function* counterfactualSteps(
   for (const recording of recordings) {
     const { settings } = recording.header
     const inputs = inputsOf(recording)
-    const byBots: Settings = { ...settings, playedBy: settings.playedBy.map(() => 'bot'), beliefs: {} }
-    round = sum(round, yield* served(mission, recording, settings, inputs))
-    fork = sum(fork, yield* served(other, recording, byBots, inputs.filter(isOfTheWorld)))
+    const botSettings: Settings = { ...settings, playedBy: settings.playedBy.map(() => 'bot'), beliefs: {} }
+    round = sum(round, yield* countServed(mission, recording, settings, inputs))
+    fork = sum(fork, yield* countServed(alternative, recording, botSettings, inputs.filter(isEnvironmentInput)))
   }
   return { round, fork }
 }

@@ -16,8 +16,8 @@ export interface BotLogEntry extends BotLogLine {
 }
 
 /** Minimum simulated time from any line to an ordinary one, and between two clues. */
-const LINE_APART_MS = 6_000
-const CLUE_APART_MS = 25_000
+const LINE_GAP_MS = 6_000
+const CLUE_GAP_MS = 25_000
 
 /**
  * Collects log lines from all nodes except the player's. Call `onFact` with each fact as it happens; it appends to
@@ -26,22 +26,22 @@ const CLUE_APART_MS = 25_000
 export function watchBotLogs(
   mission: Mission,
   seat: number,
-): { take(fact: Fact, sim: Simulation): void; entries: readonly BotLogEntry[] } {
+): { onFact(fact: Fact, sim: Simulation): void; entries: readonly BotLogEntry[] } {
   const entries: BotLogEntry[] = []
   return {
     entries,
-    take(fact, sim) {
+    onFact(fact, sim) {
       // By the time a timer fires, all rules have handled the earlier events.
       if ((fact.kind !== 'acted' && fact.kind !== 'timer') || fact.node === sim.ids[seat]) return
-      const at = sim.ids.indexOf(fact.node)
+      const index = sim.ids.indexOf(fact.node)
       // A node that has just started running again has not caught up yet.
-      if (fact.atMs === sim.world.nodes[at]?.runningSinceMs) return
-      const line = mission.botLog?.(sim.self(at), fact.kind === 'acted' ? fact.action : null) ?? null
+      if (fact.atMs === sim.world.nodes[index]?.runningSinceMs) return
+      const line = mission.botLog?.(sim.self(index), fact.kind === 'acted' ? fact.action : null) ?? null
       if (line === null) return
       // Take turns, so that the number of its lines does not give a peer away.
       if (!line.isClue && entries.slice(-(sim.ids.length >> 1)).some(({ node }) => node === fact.node)) return
-      const before = entries.findLast(({ isClue }) => isClue || !line.isClue)
-      if (before === undefined || fact.atMs - before.atMs >= (line.isClue ? CLUE_APART_MS : LINE_APART_MS))
+      const previous = entries.findLast(({ isClue }) => isClue || !line.isClue)
+      if (previous === undefined || fact.atMs - previous.atMs >= (line.isClue ? CLUE_GAP_MS : LINE_GAP_MS))
         entries.push({ ...line, atMs: fact.atMs, node: fact.node })
     },
   }

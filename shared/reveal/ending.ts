@@ -1,7 +1,7 @@
 import type { Recording } from '../recording/format.ts'
 import type { ClosingQuestion, PositionOutcome } from '../sim/model/shown/position.ts'
 import type { Mission } from '../sim/model/scenario.ts'
-import { playAgain } from './play-again.ts'
+import { replayWithObservers } from './play-again.ts'
 
 /**
  * Replays rounds that began at a start position and returns their endings, in the order of `recordings`. Yields often.
@@ -14,15 +14,15 @@ export function* endingSteps(
   const endings: PositionOutcome[] = []
   for (const recording of recordings) {
     const watch = closing.watch()
-    yield* playAgain(mission, recording, [watch])
+    yield* replayWithObservers(mission, recording, [watch])
     endings.push(watch.outcome())
   }
   return endings
 }
 
 /** Counts the rounds with each verdict, most common first. */
-export function verdictsOf(endings: readonly PositionOutcome[]): { verdict: string; rounds: number }[] {
+export function countVerdicts(endings: readonly PositionOutcome[]): { verdict: string; rounds: number }[] {
   return [...new Set(endings.map(({ verdict }) => verdict))]
-    .map(verdict => ({ verdict, rounds: endings.filter(one => one.verdict === verdict).length }))
+    .map(verdict => ({ verdict, rounds: endings.filter(ending => ending.verdict === verdict).length }))
     .toSorted((a, b) => b.rounds - a.rounds)
 }

@@ -1,18 +1,18 @@
-import type { Played } from '../analysis/worst-first.ts'
-import { endOf } from '../recording/format.ts'
+import type { ClusterOutcome } from '../analysis/worst-first.ts'
+import { recordingEndMs } from '../recording/format.ts'
 import type { Fact, FactKind, FactOf } from '../sim/model/facts.ts'
 import type { NodeId, MissionTypes, SimMs } from '../sim/model/types.ts'
 import type { Recording } from '../recording/format.ts'
 import type { Mission } from '../sim/model/scenario.ts'
-import type { Sight } from './sight.ts'
+import type { BeliefSnapshot } from './sight.ts'
 import type { Simulation } from '../sim/simulation.ts'
-import type { TrueMap } from './truth.ts'
+import type { ClusterMap } from './truth.ts'
 import { assert, fail } from '../sim/model/assert.ts'
-import { mapOf } from './truth.ts'
-import { playAgain } from './play-again.ts'
+import { clusterMapOf } from './truth.ts'
+import { replayWithObservers } from './play-again.ts'
 import { watchLeaderless } from '../chaos/leaderless.ts'
-import { watchSight } from './sight.ts'
-import { worthShowing } from '../analysis/worst-first.ts'
+import { watchBeliefs } from './sight.ts'
+import { pickReplay } from '../analysis/worst-first.ts'
 
 /** Selects the one moment of a round that the whole class discusses. It identifies no cluster or student. */
 
@@ -25,25 +25,25 @@ interface Arrow {
 }
 const ARROWS_MAX = 6
 
-export type Highlight = { map: TrueMap } & (
+export type Highlight = { map: ClusterMap } & (
   | { why: 'breach'; violation: FactOf<'breached'>; arrows: readonly Arrow[]; witness: readonly Fact[] }
   | { why: 'leaderless'; fromMs: SimMs; forMs: number; sent: number; unserved: number }
   /** No violation and no leaderless period: the node whose beliefs were furthest from the truth. */
-  | { why: 'blind'; node: NodeId; sight: Sight }
+  | { why: 'blind'; node: NodeId; snapshot: BeliefSnapshot }
 )
 
-function* mapAt(mission: Mission, recording: Recording, atMs: SimMs): Generator<void, TrueMap, void> {
-  const maps: TrueMap[] = []
-  const look = (sim: Simulation): void => {
-    if (sim.world.nowMs === atMs) maps.push(mapOf(mission, sim))
+function* mapAt(mission: Mission, recording: Recording, atMs: SimMs): Generator<void, ClusterMap, void> {
+  const maps: ClusterMap[] = []
+  const sample = (sim: Simulation): void => {
+    if (sim.world.nowMs === atMs) maps.push(clusterMapOf(mission, sim))
   }
-  yield* playAgain(mission, recording, [{ alsoAtMs: [atMs], look }])
+  yield* replayWithObservers(mission, recording, [{ extraSampleTimesMs: [atMs], onSample: sample }])
   return maps[0] ?? fail(`the round has no moment ${atMs}`)
 }
 
 function* factsOf(mission: Mission, recording: Recording): Generator<void, Fact[], void> {
   const facts: Fact[] = []
-  yield* playAgain(mission, recording, [{ onFact: fact => facts.push(fact) }])
+  yield* replayWithObservers(mission, recording, [{ onFact: fact => facts.push(fact) }])
   return facts
 }
 
@@ -55,19 +55,21 @@ function arrowsOf(witness: readonly Fact[], facts: readonly Fact[]): Arrow[] {
       ? [{ from: fact.node, to: fact.to, body: fact.body, atMs: timesMs.get(fact.message) ?? fact.atMs }]
       : [],
   )
-  return [...new Map(arrows.map(one => [[one.from, one.to].toSorted().join(), one])).values()].slice(-ARROWS_MAX)
+  return [...new Map(arrows.map(arrow => [[arrow.from, arrow.to].toSorted().join(), arrow])).values()].slice(
+    -ARROWS_MAX,
+  )
 }
 
-function* blindest(mission: Mission, recording: Recording): Generator<void, Highlight | null, void> {
-  const watches = recording.header.nodes.map((node, seat) => ({
+function* findWorstBelief(mission: Mission, recording: Recording): Generator<void, Highlight | null, void> {
+  const watchers = recording.header.nodes.map((node, seat) => ({
     node,
-    ...watchSight(mission, seat, endOf(recording)),
+    ...watchBeliefs(mission, seat, recordingEndMs(recording)),
   }))
-  yield* playAgain(mission, recording, watches)
-  const [first] = watches
-    .map(({ node, result }) => ({ node, sight: result().worst ?? result().last }))
-    .toSorted((a, b) => (b.sight.error?.weight ?? 0) - (a.sight.error?.weight ?? 0))
-  return first === undefined ? null : { why: 'blind', map: first.sight, ...first }
+  yield* replayWithObservers(mission, recording, watchers)
+  const [first] = watchers
+    .map(({ node, result }) => ({ node, snapshot: result().worst ?? result().last }))
+    .toSorted((a, b) => (b.snapshot.error?.weight ?? 0) - (a.snapshot.error?.weight ?? 0))
+  return first === undefined ? null : { why: 'blind', map: first.snapshot, ...first }
 }
 
 /**
@@ -78,25 +80,25 @@ export function* highlightSteps(
   mission: Mission,
   recordings: readonly Recording[],
 ): Generator<void, Highlight | null, void> {
-  const played: Played[] = []
+  const outcomes: ClusterOutcome[] = []
   for (const [cluster, recording] of recordings.entries()) {
     const facts = yield* factsOf(mission, recording)
     const leaderless = watchLeaderless(mission)
-    for (const fact of facts) leaderless.take(fact)
-    played.push({
+    for (const fact of facts) leaderless.observe(fact)
+    outcomes.push({
       cluster,
       violations: facts.filter(fact => fact.kind === 'breached'),
-      leaderless: leaderless.longest(endOf(recording)),
+      leaderless: leaderless.longest(recordingEndMs(recording)),
       overPar: null,
     })
   }
-  const worth = worthShowing(played)
-  const recording = recordings[worth?.cluster ?? 0]
+  const pick = pickReplay(outcomes)
+  const recording = recordings[pick?.cluster ?? 0]
   if (recording === undefined) return null
-  if (worth === null || worth.why === 'par') return yield* blindest(mission, recording)
+  if (pick === null || pick.why === 'par') return yield* findWorstBelief(mission, recording)
   const facts = yield* factsOf(mission, recording)
-  if (worth.why === 'leaderless') {
-    const { atMs: fromMs, forMs } = worth
+  if (pick.why === 'leaderless') {
+    const { atMs: fromMs, forMs } = pick
     const count = (kind: FactKind): number =>
       facts.filter(fact => fact.kind === kind && fact.atMs >= fromMs && fact.atMs < fromMs + forMs).length
     return {
@@ -108,7 +110,7 @@ export function* highlightSteps(
       map: yield* mapAt(mission, recording, fromMs + Math.floor(forMs / 2)),
     }
   }
-  const violation = facts[worth.n]
+  const violation = facts[pick.n]
   assert(violation?.kind === 'breached', 'facts are numbered by their place')
   const witness = violation.because.flatMap(n => facts[n] ?? [])
   return {

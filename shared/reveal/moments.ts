@@ -2,14 +2,14 @@ import type { Decision } from '../analysis/decisions/judge-decision.ts'
 import type { Fact, FactOf } from '../sim/model/facts.ts'
 import type { FactNo, Level, RoundStart, Self, MissionTypes, SimMs } from '../sim/model/types.ts'
 import type { NodeWorld } from '../sim/model/world.ts'
-import type { Onlooker } from './play-again.ts'
+import type { ReplayObserver } from './play-again.ts'
 import type { DecisionReview } from '../sim/model/shown/screen.ts'
 import type { Mission } from '../sim/model/scenario.ts'
 import type { Simulation } from '../sim/simulation.ts'
-import { eventOf } from '../analysis/decisions/offers.ts'
-import { openQuestions } from '../analysis/decisions/open-questions.ts'
-import { truthOf } from './truth.ts'
-import { waitingActs } from '../analysis/decisions/pending-rules.ts'
+import { nodeEventOf } from '../analysis/decisions/offers.ts'
+import { pendingTasks } from '../analysis/decisions/open-questions.ts'
+import { groundTruthOf } from './truth.ts'
+import { pendingActions } from '../analysis/decisions/pending-rules.ts'
 import { watchEarned } from '../analysis/earned.ts'
 import { watchQuality } from '../analysis/decisions/decision-quality.ts'
 
@@ -28,96 +28,97 @@ export type Moment = {
   /** The points that it cost the cluster. */
   cost: number
 } & (
-  | { kind: 'decision'; action: string; review: DecisionReview; broke: string | null; isByRule: boolean }
+  | { kind: 'decision'; action: string; review: DecisionReview; violatedInvariant: string | null; isByRule: boolean }
   /**
    * The student ignored something for ten seconds. `buttonLabel` names the action that a correct rule would have taken.
    */
-  | { kind: 'passed'; what: string; key: string }
+  | { kind: 'passed'; subject: string; buttonLabel: string }
   /**
    * A client timed out at this node. `hold` is the request's last status text, or null if the node was paused. `price`
    * is the mission's penalty. `isByRule` means that rules served the clients and the screen showed no requests.
    */
-  | { kind: 'left'; command: string; hold: string | null; key: string | null; price: number; isByRule: boolean }
+  | { kind: 'left'; command: string; hold: string | null; buttonLabel: string | null; price: number; isByRule: boolean }
   /**
    * The cluster lost `points` against the reference score while `unserved` clients timed out, `unservedHere` of them at
    * this node.
    */
-  | { kind: 'slump'; untilMs: SimMs; points: number; unserved: number; here: number }
+  | { kind: 'slump'; untilMs: SimMs; points: number; unserved: number; unservedHere: number }
   | { kind: 'breach'; violation: FactOf<'breached'> }
 )
 
 /** Returns true if correct rules would have acted differently. */
-export const isDoubtful = ({ verdict }: Moment): boolean => verdict === 'luck' || verdict === 'mistake'
+export const isUnsound = ({ verdict }: Moment): boolean => verdict === 'luck' || verdict === 'mistake'
 
-type Decided = Extract<Moment, { kind: 'decision' }>
+type DecisionMoment = Extract<Moment, { kind: 'decision' }>
 
 /**
  * Facts at a node within this time after a decision, such as the write or the reply, are attributed to the decision.
  */
-const FOLLOWS_MS = 200
+const CONSEQUENCE_WINDOW_MS = 200
 /** A student is not blamed for a button that became available less than this long before the client timed out. */
 const REACTION_MS = 6_000
 /** Resisting a wrong action for this long counts as a decision. */
-const TEMPTS_MS = 10_000
+const TEMPTATION_MS = 10_000
 
-const verdictOf = (isSound: boolean, { suitedActual: fitted }: DecisionReview): Verdict =>
-  isSound ? (fitted ? 'good' : 'unknowable') : fitted ? 'luck' : 'mistake'
+const verdictOf = (isSound: boolean, { suitedActual }: DecisionReview): Verdict =>
+  isSound ? (suitedActual ? 'good' : 'unknowable') : suitedActual ? 'luck' : 'mistake'
 
 /**
  * Returns true if the same omission was reported in the last 30 s, so that five ignored heartbeats of one peer count
  * once.
  */
-const isAlreadyReported = (moments: readonly Moment[], what: string, atMs: SimMs): boolean =>
-  moments.some(one => one.kind === 'passed' && one.what === what && atMs - one.atMs < 30_000)
+const isAlreadyReported = (moments: readonly Moment[], subject: string, atMs: SimMs): boolean =>
+  moments.some(item => item.kind === 'passed' && item.subject === subject && atMs - item.atMs < 30_000)
 
 /** Returns the label of an action's button. For a choice, it is the label of the chosen option. */
-function keyOf({ actions }: Mission, self: Self, action: MissionTypes['action']): string {
+function buttonLabelOf({ actions }: Mission, self: Self, action: MissionTypes['action']): string {
   const spec = actions[action.kind]
-  const [, word] = Object.entries(action).find(([name]) => spec?.fields[name]?.type === 'choice') ?? []
-  return (word === undefined ? undefined : spec?.optionLabel?.(self, String(word)).label) ?? spec?.label(self) ?? ''
+  const [, choice] = Object.entries(action).find(([name]) => spec?.fields[name]?.type === 'choice') ?? []
+  return (choice === undefined ? undefined : spec?.optionLabel?.(self, String(choice)).label) ?? spec?.label(self) ?? ''
 }
 
 /** Emits a moment for each client that times out at a seat. */
-function watchLeft(
+function watchUnserved(
   mission: Mission,
   seat: number,
   emit: (moment: Moment) => void,
-): Required<Pick<Onlooker, 'onFact' | 'look'>> {
+): Required<Pick<ReplayObserver, 'onFact' | 'onSample'>> {
   /** By request: its text at the last sample, and since when its button has been available. */
-  const tickets = new Map<number, { command: string; waitReason: string; key: string | null; sinceMs: SimMs }>()
+  const tickets = new Map<number, { command: string; waitReason: string; buttonLabel: string | null; sinceMs: SimMs }>()
   return {
-    look(sim) {
+    onSample(sim) {
       const node = sim.world.nodes[seat]
       const self = sim.self(seat)
       if (node?.isUp !== true || node.playedBy !== 'student') return tickets.clear()
       if (self.requests.length === 0) return
-      const actions = openQuestions(mission, node.level, self).flatMap(({ action }) => action ?? [])
+      const actions = pendingTasks(mission, node.level, self).flatMap(({ action }) => action ?? [])
       for (const request of self.requests) {
-        const action = actions.find(one => one.request === request.n)
-        const key = action !== undefined && node.pausedAtMs === null ? keyOf(mission, self, action) : null
+        const action = actions.find(item => item.request === request.n)
+        const buttonLabel =
+          action !== undefined && node.pausedAtMs === null ? buttonLabelOf(mission, self, action) : null
         const before = tickets.get(request.n)
         tickets.set(request.n, {
           ...mission.describeRequest(self, request),
-          key,
-          sinceMs: before?.key === key ? before.sinceMs : sim.world.nowMs,
+          buttonLabel,
+          sinceMs: before?.buttonLabel === buttonLabel ? before.sinceMs : sim.world.nowMs,
         })
       }
     },
     onFact(fact, sim) {
       const ticket = fact.kind === 'expired' && fact.node === sim.ids[seat] ? tickets.get(fact.local ?? -1) : undefined
       if (ticket === undefined) return
-      const key = fact.atMs - ticket.sinceMs >= REACTION_MS ? ticket.key : null
+      const buttonLabel = fact.atMs - ticket.sinceMs >= REACTION_MS ? ticket.buttonLabel : null
       const hold = sim.world.nodes[seat]?.pausedAtMs === null ? ticket.waitReason : null
       emit({
         kind: 'left',
         atMs: fact.atMs,
-        verdict: key === null ? null : 'mistake',
+        verdict: buttonLabel === null ? null : 'mistake',
         cost: 0,
         price: mission.pay.priceOf?.(null, sim.self(seat).timings) ?? 0,
         command: ticket.command,
         hold,
         isByRule: sim.world.nodes[seat]?.level === 'L3',
-        key,
+        buttonLabel,
       })
     },
   }
@@ -129,62 +130,67 @@ function watchLeft(
  */
 function watchRestraint({ debrief }: Mission, seat: number) {
   let sinceMs: SimMs | null = null
-  let resisted: Decided | null = null
+  let resisted: DecisionMoment | null = null
   return {
     onTimer(atMs: SimMs, sim: Simulation): void {
-      const tempting = debrief?.temptation?.(sim.self(seat), truthOf(sim)) ?? null
+      const tempting = debrief?.temptation?.(sim.self(seat), groundTruthOf(sim)) ?? null
       sinceMs = tempting === null ? null : (sinceMs ?? atMs)
-      if (tempting !== null && sinceMs !== null && atMs - sinceMs >= TEMPTS_MS)
+      if (tempting !== null && sinceMs !== null && atMs - sinceMs >= TEMPTATION_MS)
         resisted ??= {
           kind: 'decision',
           atMs: sinceMs,
           verdict: 'good',
           cost: 0,
-          broke: null,
+          violatedInvariant: null,
           isByRule: false,
           ...tempting,
         }
     },
-    result: (doubtful: readonly Decision[]): Decided[] =>
-      resisted === null || doubtful.some(({ choice, atMs }) => choice === resisted?.action && atMs >= resisted.atMs)
+    result: (unsoundDecisions: readonly Decision[]): DecisionMoment[] =>
+      resisted === null ||
+      unsoundDecisions.some(({ choice, atMs }) => choice === resisted?.action && atMs >= resisted.atMs)
         ? []
         : [resisted],
   }
 }
 
 /** Collects all moments of a seat. Call `result` once, at the end. It returns them in chronological order. */
-export function watchMoments(mission: Mission, round: RoundStart, seat: number): Onlooker & { result(): Moment[] } {
-  let running: Simulation
+export function watchMoments(
+  mission: Mission,
+  round: RoundStart,
+  seat: number,
+): ReplayObserver & { result(): Moment[] } {
+  let currentSim: Simulation
   let others: Moment[] = []
-  const quality = watchQuality(mission, () => running)
+  const quality = watchQuality(mission, () => currentSim)
   const earned = watchEarned(mission, round)
-  const left = watchLeft(mission, seat, moment => others.push(moment))
+  const unserved = watchUnserved(mission, seat, moment => others.push(moment))
   const restraint = watchRestraint(mission, seat)
-  const decided = new Map<FactNo, Decided>()
+  const decisionMoments = new Map<FactNo, DecisionMoment>()
   /** The time of each of the node's facts, and the prompts of those that called for an action. */
   const timesMs = new Map<FactNo, SimMs>()
-  const prompts = new Map<FactNo, { what: string; key: string }>()
-  const doubtful = (): Decision[] =>
+  const prompts = new Map<FactNo, { subject: string; buttonLabel: string }>()
+  const unsoundDecisions = (): Decision[] =>
     quality
       .result()
-      .find(one => one.seat === seat)
-      ?.decisions.filter(({ agreed }) => !agreed) ?? []
+      .find(item => item.seat === seat)
+      ?.decisions.filter(({ isSound }) => !isSound) ?? []
 
   function onViolation(violation: FactOf<'breached'>, cost: number): void {
     const witnessMs = [...violation.before, ...violation.because].flatMap(n => timesMs.get(n) ?? [])
-    const cause = doubtful()
-      .flatMap(({ fact }) => decided.get(fact) ?? [])
-      .findLast(({ atMs }) => witnessMs.some(ms => ms >= atMs && ms - atMs <= FOLLOWS_MS))
+    const cause = unsoundDecisions()
+      .flatMap(({ fact }) => decisionMoments.get(fact) ?? [])
+      .findLast(({ atMs }) => witnessMs.some(ms => ms >= atMs && ms - atMs <= CONSEQUENCE_WINDOW_MS))
     if (cause === undefined) others.push({ kind: 'breach', atMs: violation.atMs, verdict: null, cost, violation })
     else {
       cause.cost += cost
-      cause.broke ??= violation.claim
+      cause.violatedInvariant ??= violation.claim
     }
   }
-  function takeOwn(fact: Fact, sim: Simulation, { level, playedBy }: NodeWorld): void {
+  function onOwnFact(fact: Fact, sim: Simulation, { level, playedBy }: NodeWorld): void {
     timesMs.set(fact.n, fact.atMs)
     if (fact.kind === 'seat-changed' && fact.reason === 'latecomer') {
-      decided.clear()
+      decisionMoments.clear()
       others = others.filter(({ kind }) => kind === 'breach')
     }
     if (playedBy !== 'student') return
@@ -192,9 +198,9 @@ export function watchMoments(mission: Mission, round: RoundStart, seat: number):
     if (fact.kind === 'timer' && level !== 'L3') restraint.onTimer(fact.atMs, sim)
     // At L3 the rules act with the student's parameters.
     if (fact.kind === 'acted' && (fact.rule === null || level === 'L3')) {
-      const review = mission.debrief?.review(self, fact.action, truthOf(sim)) ?? null
+      const review = mission.debrief?.review(self, fact.action, groundTruthOf(sim)) ?? null
       if (review !== null)
-        decided.set(fact.n, {
+        decisionMoments.set(fact.n, {
           kind: 'decision',
           atMs: fact.atMs,
           // A parameter change is evaluated by the metrics instead.
@@ -206,18 +212,18 @@ export function watchMoments(mission: Mission, round: RoundStart, seat: number):
           cost: 0,
           action: fact.action.kind,
           review,
-          broke: null,
+          violatedInvariant: null,
         })
     }
     const prompt = promptOf(mission, level, self, fact)
     if (prompt !== null) prompts.set(fact.n, prompt)
   }
   return {
-    look: left.look,
+    onSample: unserved.onSample,
     onFact(fact, sim) {
-      running = sim
+      currentSim = sim
       quality.onFact(fact)
-      left.onFact(fact, sim)
+      unserved.onFact(fact, sim)
       const before = fact.kind === 'breached' ? earned.result(fact.atMs).wrong : 0
       earned.onFact(fact)
       if (fact.kind === 'breached') {
@@ -225,17 +231,20 @@ export function watchMoments(mission: Mission, round: RoundStart, seat: number):
         onViolation(fact, (wrong - before) * wrongCosts)
       }
       const node = sim.world.nodes[seat]
-      if (node !== undefined && fact.node === node.self.id) takeOwn(fact, sim, node)
+      if (node !== undefined && fact.node === node.self.id) onOwnFact(fact, sim, node)
     },
     result() {
-      for (const { fact, atMs, choice } of doubtful()) {
-        const moment = decided.get(fact)
+      for (const { fact, atMs, choice } of unsoundDecisions()) {
+        const moment = decisionMoments.get(fact)
         const prompt = prompts.get(fact)
-        if (moment !== undefined) moment.verdict = moment.broke === null ? verdictOf(false, moment.review) : 'mistake'
-        else if (choice === 'nothing' && prompt !== undefined && !isAlreadyReported(others, prompt.what, atMs))
+        if (moment !== undefined)
+          moment.verdict = moment.violatedInvariant === null ? verdictOf(false, moment.review) : 'mistake'
+        else if (choice === 'nothing' && prompt !== undefined && !isAlreadyReported(others, prompt.subject, atMs))
           others.push({ kind: 'passed', atMs, verdict: 'mistake', cost: 0, ...prompt })
       }
-      return [...decided.values(), ...restraint.result(doubtful()), ...others].toSorted((a, b) => a.atMs - b.atMs)
+      return [...decisionMoments.values(), ...restraint.result(unsoundDecisions()), ...others].toSorted(
+        (a, b) => a.atMs - b.atMs,
+      )
     },
   }
 }
@@ -243,19 +252,26 @@ export function watchMoments(mission: Mission, round: RoundStart, seat: number):
 /**
  * Returns the on-screen text of a fact that calls for an action, and the label of that action's button. Otherwise null.
  */
-function promptOf(mission: Mission, level: Level, self: Self, fact: Fact): { what: string; key: string } | null {
-  const event = eventOf(self, fact)
+function promptOf(
+  mission: Mission,
+  level: Level,
+  self: Self,
+  fact: Fact,
+): { subject: string; buttonLabel: string } | null {
+  const event = nodeEventOf(self, fact)
   if (event === null) return null
-  const action = waitingActs(mission, level, self, event).find(
+  const action = pendingActions(mission, level, self, event).find(
     ({ kind }) => mission.actions[kind]?.shortcut !== undefined,
   )
   if (action === undefined) return null
-  const key = keyOf(mission, self, action)
+  const buttonLabel = buttonLabelOf(mission, self, action)
   const request = self.requests.find(({ n }) => n === action.request)
-  if (request !== undefined) return { what: mission.describeRequest(self, request).command, key }
+  if (request !== undefined) return { subject: mission.describeRequest(self, request).command, buttonLabel }
   return {
-    what:
-      event.on === 'message' ? mission.describeMessage(self, event.letter).text : (mission.view(self).prompt ?? key),
-    key,
+    subject:
+      event.on === 'message'
+        ? mission.describeMessage(self, event.letter).text
+        : (mission.view(self).prompt ?? buttonLabel),
+    buttonLabel,
   }
 }

@@ -2,7 +2,7 @@
 // node's view was most wrong, not at the end of the round: fault plans end with a quiet period, so the final view is
 // almost always correct and would teach nothing.
 
-import { endOf, inputsOf } from '../recording/format.ts'
+import { recordingEndMs, inputsOf } from '../recording/format.ts'
 import type { Earned } from '../analysis/earned.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { FaultParams } from '../sim/model/fault.ts'
@@ -12,25 +12,25 @@ import type { PlannedFault } from '../sim/model/plan.ts'
 import type { Recording } from '../recording/format.ts'
 import type { Mission } from '../sim/model/scenario.ts'
 import type { SettledBet } from './settled-bets.ts'
-import type { Sight } from './sight.ts'
+import type { BeliefSnapshot } from './sight.ts'
 import { fail } from '../sim/model/assert.ts'
-import { playAgain } from './play-again.ts'
-import { watchCourse } from '../analysis/earned.ts'
+import { replayWithObservers } from './play-again.ts'
+import { watchScoreTimeline } from '../analysis/earned.ts'
 import { watchMoments } from './moments.ts'
-import { watchSettled } from './settled-bets.ts'
-import { watchSight } from './sight.ts'
+import { watchBets } from './settled-bets.ts'
+import { watchBeliefs } from './sight.ts'
 
 /** One student's debrief. Its text is in the language of the mission that produced it. */
 export interface Debrief {
   node: NodeId
   endMs: SimMs
-  last: Sight
-  worst: Sight | null
+  last: BeliefSnapshot
+  worst: BeliefSnapshot | null
   moments: readonly Moment[]
   bets: readonly SettledBet[]
-  earned: Earned & { course: readonly number[] }
+  earned: Earned & { timeline: readonly number[] }
   /** Messages that were sent to the node, and how many of them were lost. */
-  post: { sent: number; lost: number }
+  inbound: { sent: number; lost: number }
   /** When and at which node each unanswered client of the cluster gave up. */
   unserved: readonly Pick<Fact, 'atMs' | 'node'>[]
   /** The faults that occurred, as a plan that reproduces them. */
@@ -40,20 +40,20 @@ export interface Debrief {
 /** Builds a seat's debrief by replaying a finished round incrementally. The recording must be from this version. */
 export function* debriefSteps(mission: Mission, recording: Recording, seat: number): Generator<void, Debrief, void> {
   const { header } = recording
-  const endMs = endOf(recording)
+  const endMs = recordingEndMs(recording)
   const node = header.nodes[seat] ?? fail(`a cluster of ${header.nodes.length} has no seat ${seat}`)
-  const sight = watchSight(mission, seat, endMs)
+  const beliefs = watchBeliefs(mission, seat, endMs)
   const moments = watchMoments(mission, header, seat)
-  const bets = watchSettled(mission, inputsOf(recording), seat)
-  const course = watchCourse(mission, header, endMs)
-  const post = { sent: 0, lost: 0 }
+  const bets = watchBets(mission, inputsOf(recording), seat)
+  const timeline = watchScoreTimeline(mission, header, endMs)
+  const inbound = { sent: 0, lost: 0 }
   const unserved: Fact[] = []
   const faults: PlannedFault[] = []
-  const take = (fact: Fact): void => {
-    course.take(fact)
+  const onFact = (fact: Fact): void => {
+    timeline.onFact(fact)
     if (fact.kind === 'expired' || fact.kind === 'unreached') unserved.push(fact)
-    if (fact.kind === 'sent' && fact.to === node) post.sent++
-    if (fact.kind === 'lost' && fact.to === node && fact.copy === 0) post.lost++
+    if (fact.kind === 'sent' && fact.to === node) inbound.sent++
+    if (fact.kind === 'lost' && fact.to === node && fact.copy === 0) inbound.lost++
     if (fact.kind === 'fault-started') {
       const { fault: id, atMs, type, params, endsAtMs } = fact
       faults.push({
@@ -68,15 +68,15 @@ export function* debriefSteps(mission: Mission, recording: Recording, seat: numb
     const healed = fact.kind === 'fault-ended' ? faults.findLast(({ id }) => id === fact.fault) : undefined
     if (healed !== undefined) healed.durationMs = Math.max(1, fact.atMs - healed.atMs)
   }
-  yield* playAgain(mission, recording, [sight, moments, bets, { onFact: take }])
+  yield* replayWithObservers(mission, recording, [beliefs, moments, bets, { onFact }])
   return {
     node,
     endMs,
-    ...sight.result(),
+    ...beliefs.result(),
     moments: moments.result(),
     bets: bets.result(),
-    earned: course.result(),
-    post,
+    earned: timeline.result(),
+    inbound,
     unserved,
     faults,
   }

@@ -1,31 +1,31 @@
 import type { Input } from '../sim/model/inputs.ts'
-import type { Onlooker } from './play-again.ts'
+import type { ReplayObserver } from './play-again.ts'
 import type { Mission } from '../sim/model/scenario.ts'
 import type { SimMs } from '../sim/model/types.ts'
-import { betOf } from '../seat/bet.ts'
-import { truthOf } from './truth.ts'
+import { findBet } from '../seat/bet.ts'
+import { groundTruthOf } from './truth.ts'
 
 export interface SettledBet {
   promptedAtMs: SimMs
   question: string
   answer: string
   /** Null if the round ended before the time that the bet was about. */
-  outcome: { isWon: boolean; right: string; was: string } | null
+  outcome: { isWon: boolean; correctAnswer: string; explanation: string } | null
 }
 
 /** Settles a seat's bets during a replay. Skips bets that the mission does not define. */
-export function watchSettled(
+export function watchBets(
   mission: Mission,
   inputs: readonly Input[],
   seat: number,
-): Onlooker & { result(): SettledBet[] } {
+): ReplayObserver & { result(): SettledBet[] } {
   // Ignore bets placed by the seat's previous student.
   const from = inputs.findLastIndex(
     input => input.kind === 'seat' && input.seat === seat && input.reason === 'latecomer',
   )
   const placed = inputs.slice(from + 1).flatMap(input => {
     if (input.kind !== 'bet' || input.seat !== seat) return []
-    const bet = betOf(mission, input)
+    const bet = findBet(mission, input)
     const promptedAtMs = Math.max(0, input.atMs - input.agoMs)
     if (bet === null) return []
     const settled: SettledBet = {
@@ -37,12 +37,16 @@ export function watchSettled(
     return [{ input, bet, settled, dueMs: Math.max(0, promptedAtMs + (bet.offsetMs?.(input.values) ?? 0)) }]
   })
   return {
-    alsoAtMs: placed.map(({ dueMs }) => dueMs),
-    look(sim) {
+    extraSampleTimesMs: placed.map(({ dueMs }) => dueMs),
+    onSample(sim) {
       for (const { input, bet, settled, dueMs } of placed) {
         if (dueMs !== sim.world.nowMs) continue
-        const { answerIndex: right, actual: was } = bet.settle(truthOf(sim), sim.self(seat), input.values)
-        settled.outcome = { isWon: right === input.answer, right: bet.answers[right] ?? '', was }
+        const { answerIndex, actual } = bet.settle(groundTruthOf(sim), sim.self(seat), input.values)
+        settled.outcome = {
+          isWon: answerIndex === input.answer,
+          correctAnswer: bet.answers[answerIndex] ?? '',
+          explanation: actual,
+        }
       }
     },
     result: () => placed.map(({ settled }) => settled),

@@ -1,10 +1,10 @@
-import { COURSE_STEPS } from '../analysis/earned.ts'
+import { TIMELINE_STEPS } from '../analysis/earned.ts'
 import type { Moment } from './moments.ts'
 import type { Debrief } from './reveal.ts'
 import type { SimMs } from '../sim/model/types.ts'
 
 /** The search window is a fifth of the round. A loss below `POINTS_MIN` is attributed to random client arrivals. */
-const STEPS = COURSE_STEPS / 5
+const WINDOW_STEPS = TIMELINE_STEPS / 5
 const POINTS_MIN = 4
 
 /**
@@ -12,29 +12,31 @@ const POINTS_MIN = 4
  * Returns none if the cluster finished within the range of correct bots. Skips windows with wrong answers, which are
  * reported as separate moments.
  */
-export function slumps(
+export function findSlumps(
   { earned, endMs, moments, unserved, node }: Debrief,
-  par: { low: number; course: readonly number[] },
+  par: { low: number; timeline: readonly number[] },
 ): Moment[] {
   if (earned.right >= par.low) return []
-  const overAt = (step: number): number => (earned.course[step - 1] ?? 0) - (par.course[step - 1] ?? 0)
-  return Array.from({ length: COURSE_STEPS - STEPS + 1 }, (_, step) => {
-    const atMs = Math.round((step * endMs) / COURSE_STEPS)
-    const untilMs = Math.round(((step + STEPS) * endMs) / COURSE_STEPS)
-    const isThen = (one: { atMs: SimMs }): boolean => one.atMs > atMs && one.atMs <= untilMs
-    const left = unserved.filter(isThen)
+  const leadAt = (step: number): number => (earned.timeline[step - 1] ?? 0) - (par.timeline[step - 1] ?? 0)
+  return Array.from({ length: TIMELINE_STEPS - WINDOW_STEPS + 1 }, (_, step) => {
+    const atMs = Math.round((step * endMs) / TIMELINE_STEPS)
+    const untilMs = Math.round(((step + WINDOW_STEPS) * endMs) / TIMELINE_STEPS)
+    const isInWindow = (entry: { atMs: SimMs }): boolean => entry.atMs > atMs && entry.atMs <= untilMs
+    const unservedInWindow = unserved.filter(isInWindow)
     return {
       kind: 'slump' as const,
       verdict: null,
       cost: 0,
       atMs,
       untilMs,
-      points: moments.some(one => one.cost > 0 && isThen(one)) ? 0 : overAt(step) - overAt(step + STEPS),
-      unserved: left.length,
-      here: left.filter(one => one.node === node).length,
+      points: moments.some(entry => entry.cost > 0 && isInWindow(entry))
+        ? 0
+        : leadAt(step) - leadAt(step + WINDOW_STEPS),
+      unserved: unservedInWindow.length,
+      unservedHere: unservedInWindow.filter(entry => entry.node === node).length,
     }
   })
-    .filter(one => one.points >= POINTS_MIN && one.unserved > 0)
+    .filter(entry => entry.points >= POINTS_MIN && entry.unserved > 0)
     .toSorted((a, b) => b.points - a.points)
     .slice(0, 1)
 }

@@ -5,10 +5,10 @@ import type { ActionRefusal } from '../sim/model/refusals.ts'
 import { toGlobalMessageId } from '../sim/engine/inbox.ts'
 import type { ActionSpec } from '../sim/model/scenario.ts'
 import type { Json, MissionTypes } from '../sim/model/types.ts'
-import type { Played } from './seat-view.ts'
+import type { LiveCluster } from './seat-view.ts'
 
-export type ReadAction = { ok: true; action: RecordedAction } | { ok: false; refusal: ActionRefusal }
-const no = (refusal: ActionRefusal): ReadAction => ({ ok: false, refusal })
+export type ParseActionResult = { ok: true; action: RecordedAction } | { ok: false; refusal: ActionRefusal }
+const refuse = (refusal: ActionRefusal): ParseActionResult => ({ ok: false, refusal })
 /** An action as the browser sends it, with messages and requests identified by the node's local numbers. */
 export type SentAction = { kind: string; [field: string]: Json | undefined }
 
@@ -18,26 +18,30 @@ export type SentAction = { kind: string; [field: string]: Json | undefined }
  * a crashed node is refused here and not recorded. Automatically filled fields are omitted, to be computed when the
  * node processes the action.
  */
-export function actionOf(cluster: Pick<Played, 'mission' | 'sim'>, seat: number, sent: SentAction): ReadAction {
+export function parseAction(
+  cluster: Pick<LiveCluster, 'mission' | 'sim'>,
+  seat: number,
+  sent: SentAction,
+): ParseActionResult {
   const node = cluster.sim.world.nodes[seat]
   const actions: { readonly [kind: string]: ActionSpec<MissionTypes, MissionTypes['action']> } = cluster.mission.actions
   const spec = Object.hasOwn(actions, sent.kind) ? actions[sent.kind] : undefined
-  if (node === undefined || spec === undefined) return no({ code: 'unknown-action' })
-  if (!node.isUp) return no({ code: 'crashed' })
-  const fills = autofillFields(node, spec, sent)
-  const parsed = parseFields(spec.fields, { ...fills, ...sent }, node.self)
+  if (node === undefined || spec === undefined) return refuse({ code: 'unknown-action' })
+  if (!node.isUp) return refuse({ code: 'crashed' })
+  const autofilled = autofillFields(node, spec, sent)
+  const parsed = parseFields(spec.fields, { ...autofilled, ...sent }, node.self)
   if (!parsed.ok) return parsed
   const { letter: message, request, ...fields } = parsed.value
-  for (const name in fills) if (sent[name] === undefined) delete fields[name]
+  for (const name in autofilled) if (sent[name] === undefined) delete fields[name]
   const action: RecordedAction = { ...fields, kind: sent.kind }
   if (typeof message === 'number') {
     const id = toGlobalMessageId(node, message)
-    if (id === undefined) return no({ code: 'letter-gone' })
+    if (id === undefined) return refuse({ code: 'letter-gone' })
     action.letter = id
   }
   if (typeof request === 'number') {
     const id = node.requestIds[request]
-    if (id === undefined) return no({ code: 'request-gone' })
+    if (id === undefined) return refuse({ code: 'request-gone' })
     action.request = id
   }
   return { ok: true, action }

@@ -3,9 +3,9 @@ import type { PlacedBet } from '../sim/model/inputs.ts'
 import type { Mission } from '../sim/model/scenario.ts'
 
 /** Returns the mission's bet that was answered, or null if the bet or the answer does not exist. */
-export function betOf({ bets = {} }: Pick<Mission, 'bets'>, { bet, answer }: PlacedBet): Bet | null {
-  const found = Object.hasOwn(bets, bet) ? bets[bet] : undefined
-  return found?.answers[answer] === undefined ? null : found
+export function findBet({ bets = {} }: Pick<Mission, 'bets'>, { bet, answer }: PlacedBet): Bet | null {
+  const spec = Object.hasOwn(bets, bet) ? bets[bet] : undefined
+  return spec?.answers[answer] === undefined ? null : spec
 }
 
 /** How long the screen must have asked nothing new before it offers a bet, in simulated ms. */

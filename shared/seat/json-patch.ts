@@ -1,10 +1,10 @@
 import type { Operation } from 'fast-json-patch'
 import type { Json } from '../sim/model/json.ts'
 
-type Keyed = { readonly [key: string]: Json | undefined }
-const isKeyed = (value: Json | undefined): value is Json & object => typeof value === 'object' && value !== null
+type JsonObject = { readonly [key: string]: Json | undefined }
+const isContainer = (value: Json | undefined): value is Json & object => typeof value === 'object' && value !== null
 /** Escapes a key for use in a JSON Pointer (RFC 6901). */
-const escaped = (key: string): string =>
+const escapePointer = (key: string): string =>
   key.includes('~') || key.includes('/') ? key.replaceAll('~', '~0').replaceAll('/', '~1') : key
 
 /**
@@ -12,36 +12,38 @@ const escaped = (key: string): string =>
  * `after`, so they must not be mutated. Subtrees with the same object identity are skipped without building their
  * paths, because the server diffs every step of every node and most of the state is unchanged.
  */
-export function patchBetween<T extends object>(before: T, after: T): Operation[] {
-  const found: Operation[] = []
-  compare(before as Json, after as Json, '', found)
-  return found
+export function diffJson<T extends object>(before: T, after: T): Operation[] {
+  const patch: Operation[] = []
+  compare(before as Json, after as Json, '', patch)
+  return patch
 }
 
-function compare(before: Json, after: Json, path: string, found: Operation[]): void {
+function compare(before: Json, after: Json, path: string, patch: Operation[]): void {
   if (before === after) return
-  if (!isKeyed(before) || !isKeyed(after) || Array.isArray(before) !== Array.isArray(after))
-    return void found.push({ op: 'replace', path, value: after })
-  if (Array.isArray(before)) return compareLists(before as readonly Json[], after as readonly Json[], path, found)
-  const was = before as Keyed
-  const is = after as Keyed
-  for (const key of Object.keys(was))
-    if (was[key] !== undefined && !holds(is, key)) found.push({ op: 'remove', path: `${path}/${escaped(key)}` })
-  for (const key of Object.keys(is)) {
-    const value = is[key]
-    if (value === undefined || value === was[key]) continue
-    if (holds(was, key)) compare(was[key] as Json, value, `${path}/${escaped(key)}`, found)
-    else found.push({ op: 'add', path: `${path}/${escaped(key)}`, value })
+  if (!isContainer(before) || !isContainer(after) || Array.isArray(before) !== Array.isArray(after))
+    return void patch.push({ op: 'replace', path, value: after })
+  if (Array.isArray(before)) return compareLists(before as readonly Json[], after as readonly Json[], path, patch)
+  const oldObject = before as JsonObject
+  const newObject = after as JsonObject
+  for (const key of Object.keys(oldObject))
+    if (oldObject[key] !== undefined && !hasValue(newObject, key))
+      patch.push({ op: 'remove', path: `${path}/${escapePointer(key)}` })
+  for (const key of Object.keys(newObject)) {
+    const value = newObject[key]
+    if (value === undefined || value === oldObject[key]) continue
+    if (hasValue(oldObject, key)) compare(oldObject[key] as Json, value, `${path}/${escapePointer(key)}`, patch)
+    else patch.push({ op: 'add', path: `${path}/${escapePointer(key)}`, value })
   }
 }
 
-const holds = (object: Keyed, key: string): boolean => Object.hasOwn(object, key) && object[key] !== undefined
+const hasValue = (object: JsonObject, key: string): boolean => Object.hasOwn(object, key) && object[key] !== undefined
 
-function compareLists(before: readonly Json[], after: readonly Json[], path: string, found: Operation[]): void {
-  for (let at = before.length - 1; at >= after.length; at--) found.push({ op: 'remove', path: `${path}/${at}` })
-  for (let at = 0; at < after.length; at++) {
-    const value = after[at] as Json
-    if (at >= before.length) found.push({ op: 'add', path: `${path}/${at}`, value })
-    else if (before[at] !== value) compare(before[at] as Json, value, `${path}/${at}`, found)
+function compareLists(before: readonly Json[], after: readonly Json[], path: string, patch: Operation[]): void {
+  for (let index = before.length - 1; index >= after.length; index--)
+    patch.push({ op: 'remove', path: `${path}/${index}` })
+  for (let index = 0; index < after.length; index++) {
+    const value = after[index] as Json
+    if (index >= before.length) patch.push({ op: 'add', path: `${path}/${index}`, value })
+    else if (before[index] !== value) compare(before[index] as Json, value, `${path}/${index}`, patch)
   }
 }

@@ -1,6 +1,6 @@
 import type { Operation } from 'fast-json-patch'
 import type { Level, Self, MissionTypes } from '../sim/model/types.ts'
-import type { Seen } from './visibility.ts'
+import type { VisibleFact } from './visibility.ts'
 
 export interface SelfSnapshot {
   round: number
@@ -8,24 +8,24 @@ export interface SelfSnapshot {
   level: Level
   self: Self
   /** The most recent facts at this node, oldest first. */
-  seen: Seen[]
+  visibleFacts: VisibleFact[]
   frozen: boolean
   /**
    * Present while the node is paused: the simulated time since the pause began, and the student's queued actions. A
    * page that stayed connected tracks both itself.
    */
-  asleep?: { forMs: number; pressed: MissionTypes['action'][] }
-  crashed: { backInMs: number | null } | null
+  pause?: { forMs: number; queuedActions: MissionTypes['action'][] }
+  crashed: { restartInMs: number | null } | null
 }
 
 /** The messages that a student's page receives about its node, from the server, a replay or a local simulation. */
-export interface ToSeat {
+export interface SeatMessages {
   /** Everything that the student may know. Sent at the start of a round and after a gap in the updates. */
   self: SelfSnapshot
   /** Sent after every step of the node: a patch of its state, and the facts that it observed. */
-  step: { patch: Operation[]; seen: Seen[]; clockMs: number }
+  step: { patch: Operation[]; visibleFacts: VisibleFact[]; clockMs: number }
   /** The node was paused or has resumed. No reason is given. */
   frozen: { frozen: boolean }
   /** The node has crashed. `restartInMs` is the simulated time until it restarts, or null if that is not fixed. */
-  crashed: { backInMs: number | null }
+  crashed: { restartInMs: number | null }
 }

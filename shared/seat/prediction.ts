@@ -6,28 +6,28 @@ import type { Simulation } from '../sim/simulation.ts'
 import type { Self } from '../sim/model/types.ts'
 
 /** A question for a student who waits for a restart: which value survives the crash, or which is lost. */
-export interface Prediction {
-  asks: 'kept' | 'gone'
+export interface CrashQuestion {
+  target: 'kept' | 'gone'
   options: readonly string[]
   answer: string
 }
 
-const optionsMax = 3
+const OPTIONS_MAX = 3
 
 /**
  * Builds the question from the node's state panel before the crash, so that exactly one option differs from the others
  * in durability. Returns null if the values are all on disk or all in memory.
  */
-export function predictionOf(plate: readonly StatePanelValue[]): Prediction | null {
-  const disk = plate.filter(value => value.where === 'disk')
-  const memory = plate.filter(value => value.where === 'memory')
-  const asks = memory.length <= disk.length ? 'gone' : 'kept'
-  const [odd, others] = asks === 'gone' ? [memory[0], disk] : [disk[0], memory]
+export function crashQuestionOf(statePanel: readonly StatePanelValue[]): CrashQuestion | null {
+  const disk = statePanel.filter(value => value.where === 'disk')
+  const memory = statePanel.filter(value => value.where === 'memory')
+  const target = memory.length <= disk.length ? 'gone' : 'kept'
+  const [odd, others] = target === 'gone' ? [memory[0], disk] : [disk[0], memory]
   if (odd === undefined || others.length === 0) return null
-  const options = plate
-    .filter(value => value === odd || others.slice(0, optionsMax - 1).includes(value))
+  const options = statePanel
+    .filter(value => value === odd || others.slice(0, OPTIONS_MAX - 1).includes(value))
     .map(value => value.label)
-  return { asks, options, answer: odd.label }
+  return { target, options, answer: odd.label }
 }
 
 /** The first number for crash questions, of which each crash of each node has its own. Class questions are below it. */
@@ -38,7 +38,7 @@ export const CRASH_QUESTIONS_FROM = 1_000
  * held, from which it built the question. Returns null if the node is up, there is no question, or the option does not
  * exist. The text is in English, like all text that the program writes into a recording.
  */
-export function foreseen(
+export function toCrashPredictionInput(
   { mission, sim }: { mission: Mission; sim: Simulation },
   seat: number,
   lastState: Self,
@@ -46,14 +46,14 @@ export function foreseen(
 ): Omit<Extract<Input, { kind: 'prediction' }>, 'atMs'> | null {
   const node = sim.world.nodes[seat]
   if (node === undefined || node.isUp) return null
-  const crashQuestion = predictionOf(mission.view(lastState).statePanel)
+  const crashQuestion = crashQuestionOf(mission.view(lastState).statePanel)
   const answer = crashQuestion?.options[option]
   if (crashQuestion === null || answer === undefined) return null
   return {
     kind: 'prediction',
     seat,
     n: CRASH_QUESTIONS_FROM + node.restartCount * NODES_MAX + seat,
-    question: `${lastState.id} has crashed. Which of these will be ${crashQuestion.asks}?`,
+    question: `${lastState.id} has crashed. Which of these will be ${crashQuestion.target}?`,
     answer,
     confidence,
   }

@@ -1,5 +1,5 @@
 import type { Operation } from 'fast-json-patch'
-import { keepsDown } from '../faults/effects.ts'
+import { isNodeDownBy } from '../faults/effects.ts'
 import { snapshotDisk, copyList } from '../sim/engine/disk.ts'
 import type { Disk } from '../sim/engine/disk.ts'
 import type { Fact } from '../sim/model/facts.ts'
@@ -9,21 +9,21 @@ import type { Mission } from '../sim/model/scenario.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import type { NodeWorld } from '../sim/model/world.ts'
 import type { InboxMessage, Self, MissionTypes } from '../sim/model/types.ts'
-import { patchBetween } from './json-patch.ts'
+import { diffJson } from './json-patch.ts'
 import { visibleTo } from './visibility.ts'
-import type { Seen } from './visibility.ts'
-import type { ToSeat, SelfSnapshot } from './messages.ts'
+import type { VisibleFact } from './visibility.ts'
+import type { SeatMessages, SelfSnapshot } from './messages.ts'
 import { toLocalAction } from '../sim/node/student-action.ts'
 
 /** A cluster that is being played, on the server or locally in the browser. */
-export interface Played {
+export interface LiveCluster {
   readonly header: { readonly round: number; readonly scenario: string }
   readonly mission: Mission
   readonly sim: Simulation
 }
 /** The recipient of a seat's updates. */
 export interface SeatPage {
-  send<K extends keyof ToSeat>(type: K, body: ToSeat[K]): void
+  send<K extends keyof SeatMessages>(type: K, body: SeatMessages[K]): void
 }
 
 /** The number of recent facts that a page receives when it reconnects. */
@@ -34,10 +34,10 @@ export const RECENT_FACTS_MAX = 60
  * their timing reveals nothing about other nodes. Each has the facts that `visibleTo` passes and a patch of `self`.
  */
 export class SeatView {
-  readonly #cluster: Played
+  readonly #cluster: LiveCluster
   readonly #seat: number
-  #seen: Seen[] = []
-  #fresh: Seen[] = []
+  #visibleFacts: VisibleFact[] = []
+  #unsent: VisibleFact[] = []
   /** Whether the node has taken a step since the last flush. */
   #stepped = false
   /** The state that the page holds, or null if it needs a full snapshot. */
@@ -47,10 +47,10 @@ export class SeatView {
   #sentDown = false
 
   /** `visibleFacts` holds the node's earlier facts, for a view that is created in the middle of a round. */
-  constructor(cluster: Played, seat: number, seen: readonly Seen[] = []) {
+  constructor(cluster: LiveCluster, seat: number, visibleFacts: readonly VisibleFact[] = []) {
     this.#cluster = cluster
     this.#seat = seat
-    this.#seen = seen.slice(-RECENT_FACTS_MAX)
+    this.#visibleFacts = visibleFacts.slice(-RECENT_FACTS_MAX)
   }
 
   /** The state that the page holds, or null if there is no page. After a crash, it is the state from before. */
@@ -59,7 +59,7 @@ export class SeatView {
   }
 
   /** Whether the node has taken a step since the last `flush`. */
-  get hasNews(): boolean {
+  get hasUpdates(): boolean {
     return this.#stepped
   }
 
@@ -68,23 +68,24 @@ export class SeatView {
   }
 
   /** Accepts any fact of the cluster, and keeps it if this seat may see it. */
-  take(fact: Fact): void {
+  observe(fact: Fact): void {
     const node = this.#node
     if (fact.node !== node.self.id) return
     this.#stepped = true
-    const seen = visibleTo(fact, { kind: 'student', node: node.self.id, clock: node.clock })
-    if (seen === null) return
-    this.#fresh.push(seen)
-    this.#seen.push(seen)
-    if (this.#seen.length > RECENT_FACTS_MAX * 2) this.#seen = this.#seen.slice(-RECENT_FACTS_MAX)
+    const visibleFacts = visibleTo(fact, { kind: 'student', node: node.self.id, clock: node.clock })
+    if (visibleFacts === null) return
+    this.#unsent.push(visibleFacts)
+    this.#visibleFacts.push(visibleFacts)
+    if (this.#visibleFacts.length > RECENT_FACTS_MAX * 2)
+      this.#visibleFacts = this.#visibleFacts.slice(-RECENT_FACTS_MAX)
   }
 
   /** Sends the page what happened at its node since the last flush, if anything. */
   flush(page: SeatPage | null): void {
     if (!this.#stepped) return
-    const seen = this.#fresh
+    const visibleFacts = this.#unsent
     this.#stepped = false
-    this.#fresh = []
+    this.#unsent = []
     if (page === null || this.#sentState === null) {
       this.#sentState = null
       return
@@ -93,7 +94,7 @@ export class SeatView {
     if (!node.isUp) {
       // A node that restarted and crashed again between two flushes has a new restart time.
       if (!this.#sentDown || node.restartCount !== this.#sentRestartCount)
-        page.send('crashed', { backInMs: this.#backInMs() })
+        page.send('crashed', { restartInMs: this.#restartInMs() })
       this.#sentDown = true
       this.#sentRestartCount = node.restartCount
       return
@@ -101,8 +102,8 @@ export class SeatView {
     if (this.#sentDown || node.restartCount !== this.#sentRestartCount) return this.sendSnapshot(page)
     const frozen = node.pausedAtMs !== null
     // A paused node sends no steps, except for the facts from just before the pause.
-    if (!frozen || seen.length > 0) {
-      this.#sendStep(page, this.#sentState, seen)
+    if (!frozen || visibleFacts.length > 0) {
+      this.#sendStep(page, this.#sentState, visibleFacts)
     }
     if (frozen !== this.#sentFrozen) page.send('frozen', { frozen })
     this.#sentFrozen = frozen
@@ -112,17 +113,17 @@ export class SeatView {
    * Resynchronises the page after simulated time has skipped ahead: its clock or, for a crashed node, the countdown to
    * the restart. A paused node's clock keeps its reading, but the duration of its pause is updated.
    */
-  leapt(page: SeatPage | null): void {
+  resyncClock(page: SeatPage | null): void {
     const node = this.#node
     if (page === null || this.#sentState === null) return
-    if (!node.isUp) return page.send('crashed', { backInMs: this.#backInMs() })
+    if (!node.isUp) return page.send('crashed', { restartInMs: this.#restartInMs() })
     if (node.pausedAtMs !== null) return this.sendSnapshot(page)
     this.#sendStep(page, this.#sentState, [])
   }
 
-  #sendStep(page: SeatPage, sentState: Self, seen: Seen[]): void {
-    const { patch, self } = patchOf(sentState, this.#node.self, retained => this.#selfNow(retained))
-    page.send('step', { patch, seen, clockMs: self.clockMs })
+  #sendStep(page: SeatPage, sentState: Self, visibleFacts: VisibleFact[]): void {
+    const { patch, self } = diffSelf(sentState, this.#node.self, retained => this.#selfNow(retained))
+    page.send('step', { patch, visibleFacts, clockMs: self.clockMs })
     this.#sentState = self
   }
 
@@ -134,12 +135,12 @@ export class SeatView {
     this.#sentFrozen = snapshot.frozen
     this.#sentDown = snapshot.crashed !== null
     this.#stepped = false
-    this.#fresh = []
+    this.#unsent = []
     page.send('self', snapshot)
   }
 
   /** Marks the page as disconnected, so that the next one needs a full snapshot. */
-  forget(): void {
+  disconnect(): void {
     this.#sentState = null
   }
 
@@ -151,12 +152,12 @@ export class SeatView {
       mission: header.scenario,
       level: node.level,
       self: this.#selfNow(),
-      seen: this.#seen.slice(-RECENT_FACTS_MAX),
+      visibleFacts: this.#visibleFacts.slice(-RECENT_FACTS_MAX),
       frozen: node.pausedAtMs !== null,
       ...(node.pausedAtMs === null
         ? {}
-        : { asleep: { forMs: sim.world.nowMs - node.pausedAtMs, pressed: pressedAt(node) } }),
-      crashed: node.isUp ? null : { backInMs: this.#backInMs() },
+        : { pause: { forMs: sim.world.nowMs - node.pausedAtMs, queuedActions: queuedActionsOf(node) } }),
+      crashed: node.isUp ? null : { restartInMs: this.#restartInMs() },
     }
   }
 
@@ -165,10 +166,12 @@ export class SeatView {
    * requests, message bodies and the entries of immutable lists. Unchanged values are shared with `sentState`, so that
    * the diff can skip them by identity, however long a log is.
    */
-  #copyOf(self: Self, sentState: Self | null): Self {
-    const copyMessage = (one: InboxMessage, at: number): InboxMessage => {
-      const before = sentState?.inbox[at]
-      return before !== undefined && before.n === one.n && before.handled === one.handled ? before : { ...one }
+  #snapshotSelf(self: Self, sentState: Self | null): Self {
+    const copyMessage = (message: InboxMessage, index: number): InboxMessage => {
+      const before = sentState?.inbox[index]
+      return before !== undefined && before.n === message.n && before.handled === message.handled
+        ? before
+        : { ...message }
     }
     return {
       ...self,
@@ -185,8 +188,8 @@ export class SeatView {
    */
   #selfNow(before: Self | null = null): Self {
     const node = this.#node
-    if (node.isUp && node.pausedAtMs === null) return this.#copyOf(this.#cluster.sim.self(this.#seat), before)
-    const self = this.#copyOf(node.self, before)
+    if (node.isUp && node.pausedAtMs === null) return this.#snapshotSelf(this.#cluster.sim.self(this.#seat), before)
+    const self = this.#snapshotSelf(node.self, before)
     if (node.isUp) return self
     // Use a constant generator, so that the page does not learn the draws that the restarted node will make.
     const { memory } = this.#cluster.mission.state(self.id, self.peers, self.clockMs, self.timings, true, MIN_RNG)
@@ -194,26 +197,26 @@ export class SeatView {
   }
 
   /** Returns the time until the last fault that keeps the node down ends, or null if one of them has no fixed end. */
-  #backInMs(): number | null {
+  #restartInMs(): number | null {
     const { faults: active, nowMs } = this.#cluster.sim.world
     const { ids } = this.#cluster.sim
-    let backInMs = 0
+    let restartInMs = 0
     for (const fault of active) {
-      if (!keepsDown(fault, this.#node.self.id, { ids, phase: fault.phase })) continue
+      if (!isNodeDownBy(fault, this.#node.self.id, { ids, phase: fault.phase })) continue
       const { endsAtMs } = fault
       if (endsAtMs === null) return null
-      backInMs = Math.max(backInMs, endsAtMs - nowMs)
+      restartInMs = Math.max(restartInMs, endsAtMs - nowMs)
     }
-    return backInMs
+    return restartInMs
   }
 }
 
 /** Returns the student's actions in the node's backlog, with local numbers. The rest of the backlog stays hidden. */
-function pressedAt(node: NodeWorld): MissionTypes['action'][] {
-  return node.backlog.flatMap(held => {
-    if (held.kind !== 'act') return []
-    const found = toLocalAction(node, held.action)
-    return found.ok ? [{ ...found.local, kind: held.action.kind }] : []
+function queuedActionsOf(node: NodeWorld): MissionTypes['action'][] {
+  return node.backlog.flatMap(item => {
+    if (item.kind !== 'act') return []
+    const resolved = toLocalAction(node, item.action)
+    return resolved.ok ? [{ ...resolved.local, kind: item.action.kind }] : []
   })
 }
 
@@ -222,22 +225,26 @@ function pressedAt(node: NodeWorld): MissionTypes['action'][] {
  * are gone are removed first, because a diff by index would report all later ones as changed. `copy` receives
  * `sentState` without them and may share values with it.
  */
-export function patchOf(sentState: Self, now: Self, copy: (left: Self) => Self): { patch: Operation[]; self: Self } {
+export function diffSelf(
+  sentState: Self,
+  now: Self,
+  copy: (remaining: Self) => Self,
+): { patch: Operation[]; self: Self } {
   const removed: Operation[] = []
-  const left = <T extends { readonly n: number }>(name: string, before: T[], after: readonly T[]): T[] => {
+  const remaining = <T extends { readonly n: number }>(name: string, before: T[], after: readonly T[]): T[] => {
     // Items are appended in order and never return. If the first and the last are in place, so are all in between.
     if (before.length === 0 || (before[0]?.n === after[0]?.n && before.at(-1)?.n === after[before.length - 1]?.n))
       return before
-    const there = new Set(after.map(({ n }) => n))
-    for (let at = before.length - 1; at >= 0; at--)
-      if (!there.has((before[at] as T).n)) removed.push({ op: 'remove', path: `/${name}/${at}` })
-    return before.filter(({ n }) => there.has(n))
+    const present = new Set(after.map(({ n }) => n))
+    for (let index = before.length - 1; index >= 0; index--)
+      if (!present.has((before[index] as T).n)) removed.push({ op: 'remove', path: `/${name}/${index}` })
+    return before.filter(({ n }) => present.has(n))
   }
   const retained = {
     ...sentState,
-    inbox: left('inbox', sentState.inbox, now.inbox),
-    requests: left('requests', sentState.requests, now.requests),
+    inbox: remaining('inbox', sentState.inbox, now.inbox),
+    requests: remaining('requests', sentState.requests, now.requests),
   }
   const self = copy(retained)
-  return { patch: [...removed, ...patchBetween(retained, self)], self }
+  return { patch: [...removed, ...diffJson(retained, self)], self }
 }

@@ -9,7 +9,7 @@ import type { ClockMs, InboxMessage, NodeId, PendingRequest, MissionTypes } from
  * times on that node's clock and its local message and request numbers. True time, latencies, causes and global message
  * ids are withheld, because they would reveal what happened at other nodes.
  */
-export type Seen = { atMs: ClockMs } & (
+export type VisibleFact = { atMs: ClockMs } & (
   | { kind: 'requested'; request: PendingRequest['n']; operation: MissionTypes['operation'] }
   | { kind: 'sent'; to: NodeId; body: MissionTypes['message'] }
   | { kind: 'delivered'; letter: InboxMessage['n']; from: NodeId; body: MissionTypes['message'] }
@@ -30,10 +30,10 @@ export type Seen = { atMs: ClockMs } & (
 export type Viewer = { kind: 'student'; node: NodeId; clock: Clock } | { kind: 'all' }
 
 /** Returns the part of `fact` that the student's node could know, or null if the node knows nothing of it. */
-export function visibleTo(fact: Fact, viewer: Extract<Viewer, { kind: 'student' }>): Seen | null
+export function visibleTo(fact: Fact, viewer: Extract<Viewer, { kind: 'student' }>): VisibleFact | null
 /** Returns `fact` unchanged. */
 export function visibleTo(fact: Fact, viewer: Extract<Viewer, { kind: 'all' }>): Fact
-export function visibleTo(fact: Fact, viewer: Viewer): Seen | Fact | null {
+export function visibleTo(fact: Fact, viewer: Viewer): VisibleFact | Fact | null {
   if (viewer.kind === 'all') return fact
   // Message losses, faults and violations belong to no node, so no student observes them.
   if (fact.node === null || fact.node !== viewer.node) return null

@@ -4,12 +4,12 @@
  * single item fails the test. `items` itself is assumed to pass, and the order is preserved. `test` may also return
  * false for other reasons, such as an exhausted budget; the result is then the last list that passed.
  */
-export function ddmin<T>(items: readonly T[], test: (some: readonly T[]) => boolean): readonly T[] {
+export function ddmin<T>(items: readonly T[], test: (subset: readonly T[]) => boolean): readonly T[] {
   if (items.length === 0 || test([])) return []
   let smallest = items
   let chunks = 2
   while (smallest.length >= 2) {
-    const smaller = smallerOf(smallest, Math.min(chunks, smallest.length), test)
+    const smaller = findSmaller(smallest, Math.min(chunks, smallest.length), test)
     if (smaller !== null) {
       chunks = smaller.source === 'chunk' ? 2 : Math.max(chunks - 1, 2)
       smallest = smaller.items
@@ -22,10 +22,10 @@ export function ddmin<T>(items: readonly T[], test: (some: readonly T[]) => bool
 }
 
 /** Returns the first chunk that passes alone, or else the first complement of a chunk that passes, or null. */
-function smallerOf<T>(
+function findSmaller<T>(
   items: readonly T[],
   chunks: number,
-  test: (some: readonly T[]) => boolean,
+  test: (subset: readonly T[]) => boolean,
 ): { source: 'chunk' | 'rest'; items: readonly T[] } | null {
   const edge = (chunk: number): number => Math.floor((items.length * chunk) / chunks)
   for (let chunk = 0; chunk < chunks; chunk++) {

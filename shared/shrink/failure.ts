@@ -1,5 +1,5 @@
 import { faults } from '../faults/index.ts'
-import { createMetricFold, meets } from '../analysis/figures.ts'
+import { createMetricFold, meetsObjective } from '../analysis/figures.ts'
 import type { MetricFold } from '../analysis/figures.ts'
 import { assert } from '../sim/model/assert.ts'
 import type { Seed, Settings, SimMs } from '../sim/model/types.ts'
@@ -9,7 +9,7 @@ import type { Mission } from '../sim/model/scenario.ts'
 import { startSimulation } from '../sim/simulation.ts'
 
 /** Everything needed to reproduce a run, apart from its mission. */
-export interface Round {
+export interface RunSpec {
   seed: Seed
   settings: Settings
   inputs: readonly Input[]
@@ -29,7 +29,7 @@ export interface Failure {
  * The time at which a failure first appeared, the number of inputs applied by then, and the number of facts up to and
  * including that millisecond.
  */
-export interface Shown {
+export interface FailurePoint {
   atMs: SimMs
   inputs: number
   facts: number
@@ -44,31 +44,31 @@ const SLICE_MS = 1_000
 /** Runs a round in slices. Calls `shouldStop` after each slice and each input, and stops when it returns true. */
 function play(
   mission: Mission,
-  { seed, settings, inputs }: Round,
+  { seed, settings, inputs }: RunSpec,
   sink: (fact: Fact) => void,
-  look: (nowMs: SimMs, inputs: number) => boolean,
+  shouldStop: (nowMs: SimMs, inputs: number) => boolean,
 ): void {
   const sim = startSimulation({ mission, faults, sink }, seed, settings)
   let applied = 0
-  const ranTo = (atMs: SimMs): boolean => {
+  const runTo = (atMs: SimMs): boolean => {
     while (sim.world.nowMs < atMs && !sim.world.ended) {
       sim.runUntil(Math.min(atMs, sim.world.nowMs - (sim.world.nowMs % SLICE_MS) + SLICE_MS))
-      if (look(sim.world.nowMs, applied)) return false
+      if (shouldStop(sim.world.nowMs, applied)) return false
     }
     return true
   }
   for (const input of inputs) {
-    if (!ranTo(input.atMs)) return
+    if (!runTo(input.atMs)) return
     sim.submit(input)
-    if (look(sim.world.nowMs, ++applied)) return
+    if (shouldStop(sim.world.nowMs, ++applied)) return
   }
-  ranTo(settings.durationMs)
+  runTo(settings.durationMs)
 }
 
-function findViolation(mission: Mission, round: Round, invariant: string): Shown | null {
+function findViolation(mission: Mission, round: RunSpec, invariant: string): FailurePoint | null {
   let atMs = -1
   let facts = 0
-  let shown: Shown | null = null
+  let point: FailurePoint | null = null
   play(
     mission,
     round,
@@ -77,16 +77,20 @@ function findViolation(mission: Mission, round: Round, invariant: string): Shown
       if (atMs < 0 && fact.kind === 'breached' && fact.claim === invariant) atMs = fact.atMs
     },
     (_nowMs, inputs) => {
-      if (atMs >= 0) shown = { atMs, inputs, facts }
-      return shown !== null
+      if (atMs >= 0) point = { atMs, inputs, facts }
+      return point !== null
     },
   )
-  return shown
+  return point
 }
 
 /** Samples a metric at the end of every slice, with the numbers of inputs and facts so far. */
-function valuesOf(mission: Mission, round: Round, { metric, state }: MetricFold): (Shown & { value: number | null })[] {
-  const values: (Shown & { value: number | null })[] = []
+function sampleMetric(
+  mission: Mission,
+  round: RunSpec,
+  { metric, state }: MetricFold,
+): (FailurePoint & { value: number | null })[] {
+  const values: (FailurePoint & { value: number | null })[] = []
   let facts = 0
   play(
     mission,
@@ -104,34 +108,36 @@ function valuesOf(mission: Mission, round: Round, { metric, state }: MetricFold)
   return values
 }
 
-function findMissedObjective(mission: Mission, round: Round, id: string): Shown | null {
+function findMissedObjective(mission: Mission, round: RunSpec, id: string): FailurePoint | null {
   const metric = mission.metrics[id]
   assert(metric !== undefined, `mission ${mission.id} has no figure ${id}`)
-  const values = (of: Round): ReturnType<typeof valuesOf> =>
-    valuesOf(mission, of, createMetricFold(mission, id, metric, round))
-  const wrong = values(round).filter(({ value }) => meets(metric, value) === false)
-  if (wrong.length === 0) return null
+  const values = (run: RunSpec): ReturnType<typeof sampleMetric> =>
+    sampleMetric(mission, run, createMetricFold(mission, id, metric, round))
+  const missed = values(round).filter(({ value }) => meetsObjective(metric, value) === false)
+  if (missed.length === 0) return null
   const met = new Set(
-    values(believingNothing(round)).flatMap(({ atMs, value }) => (meets(metric, value) === true ? [atMs] : [])),
+    values(withoutMisconceptions(round)).flatMap(({ atMs, value }) =>
+      meetsObjective(metric, value) === true ? [atMs] : [],
+    ),
   )
-  return wrong.find(({ atMs }) => met.has(atMs)) ?? null
+  return missed.find(({ atMs }) => met.has(atMs)) ?? null
 }
 
 /** Returns the round with all misconceptions removed. */
-const believingNothing = (round: Round): Round => ({ ...round, settings: { ...round.settings, beliefs: {} } })
+const withoutMisconceptions = (round: RunSpec): RunSpec => ({ ...round, settings: { ...round.settings, beliefs: {} } })
 
 /**
  * Runs a round and returns where the failure first appears, or null if it does not. Propagates `AssertionFailed` from
  * the simulation.
  */
-export function shownIn(mission: Mission, round: Round, failure: Failure): Shown | null {
+export function findFailure(mission: Mission, round: RunSpec, failure: Failure): FailurePoint | null {
   return failure.kind === 'claim'
     ? findViolation(mission, round, failure.id)
     : findMissedObjective(mission, round, failure.id)
 }
 
 /** Returns the round truncated at the point where the failure appeared. */
-export function cutAt(round: Round, { atMs, inputs }: Shown, durationMsMin: number): Round {
+export function truncateAt(round: RunSpec, { atMs, inputs }: FailurePoint, durationMsMin: number): RunSpec {
   return {
     seed: round.seed,
     settings: { ...round.settings, durationMs: Math.max(durationMsMin, atMs) },

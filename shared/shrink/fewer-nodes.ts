@@ -1,5 +1,5 @@
-import { registry } from '../faults/index.ts'
-import type { Round } from './failure.ts'
+import { faultRegistry } from '../faults/index.ts'
+import type { RunSpec } from './failure.ts'
 import { nodeIds, specialSeatOf } from '../sim/create.ts'
 import type { FaultParams } from '../sim/model/fault.ts'
 import type { Fields } from '../sim/model/fields.ts'
@@ -9,7 +9,7 @@ import type { Mission } from '../sim/model/scenario.ts'
 import type { Json, NodeId } from '../sim/model/types.ts'
 
 /** The new id of each remaining node. */
-type Renamed = ReadonlyMap<NodeId, NodeId>
+type NodeRenaming = ReadonlyMap<NodeId, NodeId>
 
 /**
  * Returns the round without the `dropped` seats. The remaining seats are renumbered and keep their clock offset,
@@ -17,33 +17,39 @@ type Renamed = ReadonlyMap<NodeId, NodeId>
  * removed. So are the inputs of removed seats and the actions that refer to their nodes or messages. The caller must
  * check that the mission allows the smaller cluster.
  */
-export function withoutSeats(mission: Mission, { seed, settings, inputs }: Round, dropped: readonly number[]): Round {
+export function withoutSeats(
+  mission: Mission,
+  { seed, settings, inputs }: RunSpec,
+  dropped: readonly number[],
+): RunSpec {
   const ids = nodeIds(settings.nodes)
   const remaining = ids.map((_, seat) => seat).filter(seat => !dropped.includes(seat))
-  const fewer = nodeIds(remaining.length)
-  const renamed: Renamed = new Map(remaining.map((seat, at): [NodeId, NodeId] => [ids[seat] ?? '', fewer[at] ?? '']))
-  const stays = <T>(_: T, seat: number): boolean => remaining.includes(seat)
+  const newIds = nodeIds(remaining.length)
+  const renamed: NodeRenaming = new Map(
+    remaining.map((seat, newSeat): [NodeId, NodeId] => [ids[seat] ?? '', newIds[newSeat] ?? '']),
+  )
+  const remains = <T>(_: T, seat: number): boolean => remaining.includes(seat)
   return {
     seed,
     settings: {
       ...settings,
       nodes: remaining.length,
-      clockOffsetsMs: settings.clockOffsetsMs.filter(stays),
-      playedBy: settings.playedBy.filter(stays),
+      clockOffsetsMs: settings.clockOffsetsMs.filter(remains),
+      playedBy: settings.playedBy.filter(remains),
       ...(mission.cast === undefined
         ? {}
         : { turn: Math.max(0, remaining.indexOf(specialSeatOf({ seed, settings }))) }),
       beliefs: Object.fromEntries(
-        remaining.flatMap((seat, at) => {
-          const belief = settings.beliefs[String(seat)]
-          return belief === undefined ? [] : [[String(at), belief]]
+        remaining.flatMap((seat, newSeat) => {
+          const misconception = settings.beliefs[String(seat)]
+          return misconception === undefined ? [] : [[String(newSeat), misconception]]
         }),
       ),
     },
     inputs: inputs.flatMap((input): Input[] => {
       switch (input.kind) {
         case 'fault': {
-          const params = renameParams(input.type, input.params, renamed, fewer)
+          const params = renameParams(input.type, input.params, renamed, newIds)
           return params === null ? [] : [{ ...input, params }]
         }
         case 'act': {
@@ -64,8 +70,8 @@ export function withoutSeats(mission: Mission, { seed, settings, inputs }: Round
   }
 }
 
-function renameParams(type: string, params: Json, renamed: Renamed, ids: readonly NodeId[]): Json | null {
-  const fault = Object.hasOwn(registry, type) ? registry[type] : undefined
+function renameParams(type: string, params: Json, renamed: NodeRenaming, ids: readonly NodeId[]): Json | null {
+  const fault = Object.hasOwn(faultRegistry, type) ? faultRegistry[type] : undefined
   if (fault === undefined || params === null || typeof params !== 'object' || Array.isArray(params)) return null
   const changed = Object.fromEntries(
     Object.entries(params as FaultParams).map(([name, value]): [string, Json] => {
@@ -81,9 +87,9 @@ function renameParams(type: string, params: Json, renamed: Renamed, ids: readonl
 }
 
 /** The sender and receiver at the start of a message id, as in `A>C ask-vote 3 #1`. */
-const ENDS = /^(\w)>(\w)(?= )/
+const ENDPOINTS_PATTERN = /^(\w)>(\w)(?= )/
 
-function renameAction(mission: Mission, action: RecordedAction, renamed: Renamed): RecordedAction | null {
+function renameAction(mission: Mission, action: RecordedAction, renamed: NodeRenaming): RecordedAction | null {
   const spec = (mission.actions as { readonly [kind: string]: { fields: Fields } | undefined })[action.kind]
   const changed: RecordedAction = { ...action }
   for (const [name, field] of Object.entries(spec?.fields ?? {})) {
@@ -93,9 +99,9 @@ function renameAction(mission: Mission, action: RecordedAction, renamed: Renamed
     changed[name] = peer
   }
   if (action.letter === undefined) return changed
-  const [ends = '', from = '', to = ''] = ENDS.exec(action.letter) ?? []
+  const [endpoints = '', from = '', to = ''] = ENDPOINTS_PATTERN.exec(action.letter) ?? []
   const [sender, receiver] = [renamed.get(from), renamed.get(to)]
   return sender === undefined || receiver === undefined
     ? null
-    : { ...changed, letter: `${sender}>${receiver}${action.letter.slice(ends.length)}` }
+    : { ...changed, letter: `${sender}>${receiver}${action.letter.slice(endpoints.length)}` }
 }

@@ -1,4 +1,4 @@
-import { registry } from '../faults/index.ts'
+import { faultRegistry } from '../faults/index.ts'
 import type { FaultParams } from '../sim/model/fault.ts'
 import type { Input } from '../sim/model/inputs.ts'
 import { TIME_MS_MAX } from '../sim/model/limits.ts'
@@ -11,15 +11,15 @@ type FaultInput = Extract<Input, { kind: 'fault' }>
  * Measures of a fault's complexity, where lower is simpler: its duration, the number of nodes that it lists, and the
  * number of parameters that introduce randomness.
  */
-export interface Simplicity {
+export interface FaultComplexity {
   durationMs: number
-  named: number
-  byChance: number
+  nodeCount: number
+  randomParamCount: number
 }
 
 /** Returns the parameters of a known fault as an object. Returns null otherwise, and they are then left unchanged. */
 function paramsOf({ type, params }: FaultInput): FaultParams | null {
-  return Object.hasOwn(registry, type) && params !== null && typeof params === 'object' && !Array.isArray(params)
+  return Object.hasOwn(faultRegistry, type) && params !== null && typeof params === 'object' && !Array.isArray(params)
     ? (params as FaultParams)
     : null
 }
@@ -28,7 +28,7 @@ function paramsOf({ type, params }: FaultInput): FaultParams | null {
  * Parameter values that remove randomness: every message is affected, latency is constant, and burst loss drops
  * everything in the bad state and nothing in the good state.
  */
-const SURE: { readonly [name: string]: Json } = {
+const DETERMINISTIC_VALUES: { readonly [name: string]: Json } = {
   share: 100,
   spreadMs: 0,
   shape: 'constant',
@@ -36,22 +36,23 @@ const SURE: { readonly [name: string]: Json } = {
   lossBad: 100,
   lossGood: 0,
 }
-const isByChance = (name: string, value: Json): boolean => Object.hasOwn(SURE, name) && SURE[name] !== value
+const isRandomParam = (name: string, value: Json): boolean =>
+  Object.hasOwn(DETERMINISTIC_VALUES, name) && DETERMINISTIC_VALUES[name] !== value
 
-export function simplicityOf(input: FaultInput): Simplicity {
+export function faultComplexity(input: FaultInput): FaultComplexity {
   const values = Object.entries(paramsOf(input) ?? {})
   return {
     // Finite, so that giving one of two endless faults an end reduces the sum.
     durationMs: input.durationMs ?? TIME_MS_MAX,
-    named: values.reduce((named, [, value]) => named + (Array.isArray(value) ? value.length : 0), 0),
-    byChance: values.filter(([name, value]) => isByChance(name, value)).length,
+    nodeCount: values.reduce((nodeCount, [, value]) => nodeCount + (Array.isArray(value) ? value.length : 0), 0),
+    randomParamCount: values.filter(([name, value]) => isRandomParam(name, value)).length,
   }
 }
 
 /** Returns shorter variants of a fault: ending at `endMs`, and with half the duration. Each lasts at least 1 ms. */
-export function shorter(input: FaultInput, endMs: SimMs): FaultInput[] {
+export function shorterVariants(input: FaultInput, endMs: SimMs): FaultInput[] {
   const { durationMs, atMs } = input
-  const max = durationMs ?? registry[input.type]?.durationMsMax ?? 1
+  const max = durationMs ?? faultRegistry[input.type]?.durationMsMax ?? 1
   const lengths = [Math.min(max, endMs - atMs), Math.floor(max / 2)]
   return lengths
     .filter(ms => ms >= 1 && (durationMs === null || ms < durationMs))
@@ -62,15 +63,17 @@ export function shorter(input: FaultInput, endMs: SimMs): FaultInput[] {
  * Returns the valid variants of a fault with one simplification each: one node removed from a list, or one parameter
  * made deterministic.
  */
-export function simpler(input: FaultInput, ids: readonly NodeId[]): FaultInput[] {
-  const fault = registry[input.type]
+export function simplerVariants(input: FaultInput, ids: readonly NodeId[]): FaultInput[] {
+  const fault = faultRegistry[input.type]
   const params = paramsOf(input)
   if (fault === undefined || params === null) return []
   const changed = Object.entries(params).flatMap(([name, value]): FaultParams[] => {
-    if (isByChance(name, value)) return [{ ...params, [name]: SURE[name] ?? null }]
+    if (isRandomParam(name, value)) return [{ ...params, [name]: DETERMINISTIC_VALUES[name] ?? null }]
     return Array.isArray(value)
-      ? value.map((_, at): FaultParams => ({ ...params, [name]: value.toSpliced(at, 1) as Json[] }))
+      ? value.map((_, index): FaultParams => ({ ...params, [name]: value.toSpliced(index, 1) as Json[] }))
       : []
   })
-  return changed.filter(one => validateFaultParams(fault, one, ids) === null).map(one => ({ ...input, params: one }))
+  return changed
+    .filter(variant => validateFaultParams(fault, variant, ids) === null)
+    .map(variant => ({ ...input, params: variant }))
 }

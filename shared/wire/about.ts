@@ -1,11 +1,11 @@
 import type { NodeId } from '../sim/model/types.ts'
 
 /** The requester's role, as determined by the key that they present. */
-export type AboutViewer = 'instructor' | 'student' | 'link with names' | 'anyone'
+export type RecordingViewer = 'instructor' | 'student' | 'link with names' | 'anyone'
 
 /** Metadata of a recording, limited to what the requester may know. */
-export interface RecordingAbout {
-  viewer: AboutViewer
+export interface RecordingInfo {
+  viewer: RecordingViewer
   /** The class that the recording belongs to. For instructors only. */
   classCode?: string
   /**
@@ -17,5 +17,5 @@ export interface RecordingAbout {
    * The player of each seat. `name` is null for a bot, or if the requester may not know it. `isOwn` marks the
    * requester's seat.
    */
-  seats: readonly { node: NodeId; name: string | null; own: boolean }[]
+  seats: readonly { node: NodeId; name: string | null; isOwn: boolean }[]
 }

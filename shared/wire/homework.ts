@@ -1,6 +1,6 @@
 import type { Exercise } from '../classroom/exercises.ts'
-import { occasionOf } from './work.ts'
-import type { Item } from './work.ts'
+import { formatOccasion } from './work.ts'
+import type { WorkItem } from './work.ts'
 
 /**
  * HTTP types and helpers for homework. An exercise is submitted as several pieces of work: one for its round and one
@@ -11,26 +11,26 @@ import type { Item } from './work.ts'
  * Returns the item for an exercise's round. Its content is a homework code (`shared/lesson/homework/code`) without
  * worksheets.
  */
-export const roundItemOf = ({ id, mission }: Exercise): Item => ({
+export const roundItemOf = ({ id, mission }: Exercise): WorkItem => ({
   kind: 'round',
   name: mission,
-  occasion: occasionOf({ homework: id }),
+  occasion: formatOccasion({ homework: id }),
 })
 
-export const sheetItemOf = ({ id }: Exercise, sheet: string): Item => ({
+export const sheetItemOf = ({ id }: Exercise, sheet: string): WorkItem => ({
   kind: 'sheet',
   name: sheet,
-  occasion: occasionOf({ homework: id }),
+  occasion: formatOccasion({ homework: id }),
 })
 
 /**
  * A secret number for one student and one exercise, known only to that student and the instructors. In a homework code
  * it identifies the author, which a typed name cannot do reliably.
  */
-export type Pass = number
+export type HomeworkPass = number
 
 /** An exercise as anyone with its URL sees it. `title` is the title of the class. */
-export interface OpenedExercise {
+export interface PublicExercise {
   title: string
   exercise: Exercise
 }
@@ -38,11 +38,11 @@ export interface OpenedExercise {
 /** A student's name on the roster and their pass. */
 export interface OwnPass {
   name: string
-  pass: Pass
+  pass: HomeworkPass
 }
 
 /** The passes for one exercise, by student id. For instructors only. */
-export type Passes = { readonly [student: string]: Pass }
+export type HomeworkPasses = { readonly [student: string]: HomeworkPass }
 
 /**
  * The fields that may change after an exercise is assigned. Changing any other would invalidate existing homework
@@ -55,5 +55,5 @@ export const exercisePath = (code: string, { id }: Pick<Exercise, 'id'>): string
   `/homework?class=${code}&exercise=${id}`
 
 /** Returns true if the item is the exercise's round or one of its worksheets. */
-export const isPieceOf = ({ id }: Pick<Exercise, 'id'>, { occasion }: Item): boolean =>
-  occasion === occasionOf({ homework: id })
+export const belongsToExercise = ({ id }: Pick<Exercise, 'id'>, { occasion }: WorkItem): boolean =>
+  occasion === formatOccasion({ homework: id })

@@ -4,14 +4,14 @@
  * The response to `GET /api/privacy`: the number of days from a class's last use to its deletion. `workRetentionDays`
  * applies to classes with submitted work.
  */
-export interface ServerKeeps {
+export interface RetentionPolicy {
   retentionDays: number
   workRetentionDays: number
 }
 
 /** Retention options for a class: the server's default, one year from the time of choosing, or indefinitely. */
-export const KEEPS = ['usual', 'year', 'always'] as const
-export type RetentionOption = (typeof KEEPS)[number]
+export const RETENTION_OPTIONS = ['usual', 'year', 'always'] as const
+export type RetentionOption = (typeof RETENTION_OPTIONS)[number]
 
 /**
  * The response to `GET /api/classes/CODE/keeping`, which requires the instructor's key. `PUT` on that path with `{
@@ -25,10 +25,10 @@ export interface ClassRetention {
   /** When the class will be deleted if it stays unused, in Unix ms. Null if it never expires. */
   deletedAtMs: number | null
   /** If the class has expired, the deadline for restoring it, in Unix ms. Otherwise null. */
-  backUntilMs: number | null
+  restorableUntilMs: number | null
   /** Set if the server distrusts its system clock: the clock's reading, and when the server last ran. */
-  doubt: { saysMs: number; ranMs: number } | null
+  clockAnomaly: { clockMs: number; lastRunMs: number } | null
   /** Whether the class record, which holds the names, still exists. */
-  named: boolean
+  hasRecord: boolean
   open: boolean
 }

@@ -1,19 +1,19 @@
 import type { QualitySummary, Score } from '../analysis/public-figures.ts'
-import type { Phase, Readback } from '../classroom/phase.ts'
+import type { Phase, RoundLoadState } from '../classroom/phase.ts'
 import type { PackedFact } from '../recording/compact-facts.ts'
-import type { ChaosPlan } from '../chaos/plan.ts'
-import type { SelfSnapshot, ToSeat } from '../seat/messages.ts'
+import type { FaultPlan } from '../chaos/plan.ts'
+import type { SelfSnapshot, SeatMessages } from '../seat/messages.ts'
 import type { InterceptMode, PlacedBet } from '../sim/model/inputs.ts'
 import type { Seed, Json, Level, MessageId, NodeId, SimMs } from '../sim/model/types.ts'
 import type { Badge } from '../sim/model/shown/screen.ts'
 import type { PlanStep } from '../sim/model/plan.ts'
-import type { Disclosure, RightAnswer } from '../classroom/asking/question.ts'
+import type { Disclosure, CorrectAnswer } from '../classroom/asking/question.ts'
 import type { SurveyTime } from '../classroom/asking/sittings.ts'
 import type { QuestionView } from './question.ts'
 import type { SurveySummaries, StudentSurveyView } from './survey.ts'
-import type { Shown } from '../classroom/session/shown.ts'
+import type { ActiveSlide } from '../classroom/session/shown.ts'
 import type { SessionCommand, SessionUpdate } from './session/messages.ts'
-import type { Refused } from './refused.ts'
+import type { Rejection } from './refused.ts'
 
 /**
  * The messages between a page and its room, and some HTTP responses. The public lobby state is synchronised separately,
@@ -29,7 +29,7 @@ export type JoinOptions =
    * from another connected page. A new student sends `existingToken`, the token of a seat that the same browser already
    * holds.
    */
-  | { role: 'student'; name: string; token?: string; load?: string; returns?: true; beside?: string }
+  | { role: 'student'; name: string; token?: string; pageLoadId?: string; isReconnect?: true; existingToken?: string }
   /**
    * `secret` is the instructor's or the co-instructor's key. `device` identifies one of their pages, so that several
    * can be connected at once. A page without `device` replaces the previous page without one.
@@ -81,7 +81,7 @@ export type InstructorCommand =
   /** Moves from the lobby or debrief to the briefing. Students keep their seats. */
   | { kind: 'brief' }
   /** Sets the fault plan for the following rounds, between rounds. Null restores the mission's default plan. */
-  | { kind: 'plan'; plan: ChaosPlan | null }
+  | { kind: 'plan'; plan: FaultPlan | null }
   /** Moves from the briefing to the round. `chaos` says whether the fault plan runs automatically. */
   | { kind: 'start'; chaos: boolean }
   | { kind: 'pause' }
@@ -96,14 +96,14 @@ export type InstructorCommand =
   | { kind: 'fault'; cluster: number | null; type: string; params: Json; durationMs: number | null }
   | { kind: 'heal'; cluster: number; id: string }
   /** Intercepts one message in flight. */
-  | { kind: 'catch'; cluster: number; message: MessageId; copy: number; how: InterceptMode }
+  | { kind: 'catch'; cluster: number; message: MessageId; duplicateIndex: number; how: InterceptMode }
   /** Ends all faults and cancels all fault plans. */
   | { kind: 'halt'; cluster: number | null }
   /**
    * Starts a fault plan in the current round, in addition to any that are running. With `replace`, it replaces them,
    * which is how a running plan is edited.
    */
-  | { kind: 'run-plan'; cluster: number | null; plan: ChaosPlan; instead?: true }
+  | { kind: 'run-plan'; cluster: number | null; plan: FaultPlan; replace?: true }
   /** Resets all clocks, undoing the effects of clock faults that are no longer active. */
   | { kind: 'set-clocks'; cluster: number | null }
   /** Bookmarks the current instant in the recordings of all clusters. */
@@ -124,16 +124,16 @@ export type InstructorCommand =
   /**
    * Asks the class a question, in any phase. A round pauses until `resume`. Only instructors receive `correctAnswer`.
    */
-  | { kind: 'ask'; text: string; options: readonly string[]; right?: RightAnswer }
+  | { kind: 'ask'; text: string; options: readonly string[]; right?: CorrectAnswer }
   /**
    * Closes the vote, or discloses more about a closed one. It stays visible until `dismiss`. `disclosure` defaults to
    * the votes.
    */
-  | { kind: 'close-question'; shows?: Disclosure }
+  | { kind: 'close-question'; disclosure?: Disclosure }
   /** Opens a second vote on the same question. The first vote's results are then shown only with the second's. */
   | { kind: 'vote-again' }
   /** Sets the correct answer of the current question. Null means that there is none. */
-  | { kind: 'mark-answer'; right: RightAnswer | null }
+  | { kind: 'mark-answer'; right: CorrectAnswer | null }
   /** Removes the question from all screens. */
   | { kind: 'dismiss' }
   /** Opens or closes the pre- or post-course survey. */
@@ -145,16 +145,16 @@ export type InstructorCommand =
   | SessionCommand
 
 /** Maximum number of bookmarks in a round. */
-export const MARKS_MAX = 100
+export const BOOKMARKS_MAX = 100
 
 /** Allowed simulation speeds. The fastest is available only at L3, where no student has to keep up. */
 export const SPEEDS: readonly number[] = [0.25, 0.5, 1, 2, 4, 10]
-export const speedsAt = (level: Level): readonly number[] => (level === 'L3' ? SPEEDS : SPEEDS.slice(0, -1))
+export const allowedSpeeds = (level: Level): readonly number[] => (level === 'L3' ? SPEEDS : SPEEDS.slice(0, -1))
 
-export interface ToClient extends ToSeat {
+export interface ToClient extends SeatMessages {
   ack: { seq: number }
   /** The request was rejected and changed nothing. `reason` is a sentence from the server or a structured rejection. */
-  nack: { seq: number; reason: string | Refused }
+  nack: { seq: number; reason: string | Rejection }
   pong: { n: number }
   /** To a student: the token to store, and the next unused sequence number. */
   welcome: { token: string; student: string; nextSeq: number }
@@ -162,17 +162,17 @@ export interface ToClient extends ToSeat {
    * To an instructor. `links` holds the keys for the co-instructor and projector links. It is null for a co-instructor,
    * who may not share them.
    */
-  hostWelcome: { nextSeq: number; title: string; links: { co: string; projector: string } | null }
+  hostWelcome: { nextSeq: number; title: string; links: { coInstructor: string; projector: string } | null }
   /** The reply to `look`: the snapshot that a student at that node would receive. */
   looked: { cluster: number; seat: number; snapshot: SelfSnapshot }
   /** The reply to `alike`: the number of matching students, including `student`, and how many of them are connected. */
-  alike: { student: string; names: number; here: number }
+  alike: { student: string; names: number; connectedCount: number }
   /** To instructors: the number of connected instructor pages. */
   hosts: { pages: number }
   /**
    * To instructors, on joining and on change: the fault plan for the next rounds, or null for the mission's default.
    */
-  plan: { plan: ChaosPlan | null }
+  plan: { plan: FaultPlan | null }
   /** To instructors, on joining and on change: the session plan that the class follows. */
   session: SessionUpdate
   /** To instructors: the full state and history of every cluster in the round. */
@@ -184,7 +184,7 @@ export interface ToClient extends ToSeat {
    */
   facts: { cluster: number; nowMs: SimMs; facts: PackedFact[]; badges: { [node: NodeId]: Badge } }
   /** To instructors: the fault plans running in a cluster. Sent when a plan starts or the plans are cancelled. */
-  plans: { cluster: number; plans: readonly PlanBegun[] }
+  plans: { cluster: number; plans: readonly ActivePlan[] }
   /** To instructors, on change: the idle students. */
   idle: { seats: readonly IdleSeat[] }
   /** To instructors: all bookmarks of a cluster. Sent when one is added. */
@@ -228,12 +228,12 @@ export interface ToClient extends ToSeat {
 export interface IdleSeat {
   cluster: number
   seat: number
-  forMs: number
+  idleMs: number
   letters: number
   requests: number
   rule: string | null
   /** Whether a bot is already standing in, so that the student no longer blocks the cluster. */
-  isStoodIn: boolean
+  hasStandIn: boolean
 }
 
 export interface InstructorCluster {
@@ -244,13 +244,13 @@ export interface InstructorCluster {
   seed: number
   clockOffsetsMs: number[]
   /** Cluster-wide parameters that were set before the round. */
-  chosen: { readonly [name: string]: number }
+  clusterParams: { readonly [name: string]: number }
   nowMs: SimMs
   facts: PackedFact[]
   badges: Badge[]
-  plans: readonly PlanBegun[]
+  plans: readonly ActivePlan[]
   /** Times of the instructors' bookmarks, in order. */
-  marks: readonly SimMs[]
+  bookmarks: readonly SimMs[]
 }
 
 export const NOTICE_LENGTH_MAX = 160
@@ -269,7 +269,7 @@ export interface MetricsUpdate {
  * A fault plan that is running in a cluster. Its step times are relative to `fromMs`. If `name` is not empty, its
  * faults are named `NAME.FAULT`.
  */
-export interface PlanBegun {
+export interface ActivePlan {
   name: string
   fromMs: SimMs
   steps: readonly PlanStep[]
@@ -277,15 +277,15 @@ export interface PlanBegun {
 }
 
 /** The response to `POST /api/classes` with `{ title }`, which creates a class. */
-export interface OpenedClass {
+export interface CreatedClass {
   code: string
   secret: string
 }
 /** The response to `GET /api/classes/CODE`, for the join page. An unknown code gives 404 with `{ error }`. */
-export interface ClassGlance {
+export interface ClassSummary {
   code: string
   title: string
-  here: number
+  connectedCount: number
   seats: number
   phase: Phase
 }
@@ -303,26 +303,26 @@ export interface ProjectorView {
   position?: string
   level: Level
   paused: boolean
-  readback: Readback
+  loadState: RoundLoadState
   speed: number
   elapsedMs: SimMs
   durationMs: SimMs
-  here: number
+  connectedCount: number
   /** Whether scores are shown during the round. They are always shown after it. */
   live: boolean
   clusters: readonly ProjectorCluster[]
   question: QuestionView | null
   /** The current slide, how long it has been shown and, for a worksheet, the number of submissions. */
-  shown: (Shown & { forMs: number; handedIn: number | null }) | null
+  activeSlide: (ActiveSlide & { elapsedMs: number; submissionCount: number | null }) | null
 }
 export interface ProjectorCluster {
   name: string
-  seats: readonly { node: NodeId; here: boolean; bot: boolean }[]
+  seats: readonly { node: NodeId; connected: boolean; bot: boolean }[]
   /**
    * The percentage of requests served in time, and the outcomes of the last ten, oldest first. Null if there is no
    * round.
    */
-  play: { inTime: number | null; last: readonly ('answered' | 'ran-out' | 'wrong')[] } | null
+  play: { onTimePercent: number | null; recentOutcomes: readonly ('answered' | 'ran-out' | 'wrong')[] } | null
   /**
    * The recording's id, once the round is over. The projector view computes the bots' reference score from it. The
    * projector key gives no access to names.
@@ -336,7 +336,7 @@ export interface ProjectorCluster {
    * Violated invariants, most severe first, with the values for their descriptions. The values name nodes and never
    * students. Empty until the round is over, unless scores are live.
    */
-  broken: readonly { claim: string; atMs: SimMs; values: { readonly [name: string]: Json } }[]
+  violations: readonly { claim: string; atMs: SimMs; values: { readonly [name: string]: Json } }[]
 }
 /** `GET /api/recordings/ID` returns the recording as text. */
 
@@ -347,7 +347,7 @@ export const MESSAGE_BYTES_MAX = 8_192
  * WebSocket close codes after which a page must not reconnect. After any other code, it reconnects with its token. The
  * close reason is a sentence for the page to display.
  */
-export const CLOSED = {
+export const CLOSE_CODES = {
   /** Another tab has taken over the same seat or instructor connection. */
   replaced: 4100,
   removed: 4101,
@@ -363,7 +363,7 @@ export const CLOSED = {
  * Error codes with which `joinById` rejects. They are also HTTP status codes. The error's message is a sentence for the
  * page to display.
  */
-export const REFUSED = {
+export const JOIN_ERROR_CODES = {
   /** The options are not valid `JoinOptions`, or the name is unusable. */
   malformed: 400,
   /** The token is unknown or no longer valid. The student must join again with a name. */
@@ -377,7 +377,7 @@ export const REFUSED = {
   full: 409,
   ended: 410,
   /** This browser already has a seat, and the instructor does not allow a second one. */
-  seated: 412,
+  alreadySeated: 412,
   /** Too many wrong codes from this network. Retry later. */
   tooMany: 429,
   /** The server's storage is unavailable. Retry. */

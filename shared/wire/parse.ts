@@ -1,21 +1,21 @@
 import { z } from 'zod'
 import { formatPlanError } from '../describe/plan-errors.ts'
-import { fewFields, FIELDS_MAX } from '../chaos/bounded-shapes.ts'
-import { readPlan } from '../chaos/validate-plan.ts'
-import type { ChaosPlan } from '../chaos/plan.ts'
+import { boundedKeyCount, FIELDS_MAX } from '../chaos/bounded-shapes.ts'
+import { parsePlan } from '../chaos/validate-plan.ts'
+import type { FaultPlan } from '../chaos/plan.ts'
 import { NOTICE_LENGTH_MAX, SPEEDS } from './messages.ts'
-import { OPTION_LENGTH_MAX, OPTIONS_MAX, QUESTION_LENGTH_MAX, WHY_LENGTH_MAX } from './question.ts'
+import { OPTION_LENGTH_MAX, OPTIONS_MAX, QUESTION_LENGTH_MAX, EXPLANATION_LENGTH_MAX } from './question.ts'
 import { SURVEY_SIZE_MAX } from './survey.ts'
 import { SURVEY_TIMES } from '../classroom/asking/sittings.ts'
 import { DISCLOSURES } from '../classroom/asking/question.ts'
-import { ROUND_MINUTES_MAX, STAND_IN_S, TITLE_LENGTH_MAX } from '../classroom/limits.ts'
+import { ROUND_MINUTES_MAX, STAND_IN_OPTIONS_S, TITLE_LENGTH_MAX } from '../classroom/limits.ts'
 import type { InstructorCommand, JoinOptions, ToServer } from './messages.ts'
-import { line } from './line.ts'
-import { sessionCommands } from './session/shapes.ts'
-import { KEEPS } from './keeping.ts'
+import { singleLineText } from './line.ts'
+import { sessionCommandSchemas } from './session/shapes.ts'
+import { RETENTION_OPTIONS } from './keeping.ts'
 import type { RetentionOption } from './keeping.ts'
 import { SHARE_DAYS_MAX } from './share.ts'
-import type { WantedShare } from './share.ts'
+import type { ShareRequest } from './share.ts'
 import { INTERCEPT_MODES } from '../sim/model/inputs.ts'
 import { LEVELS } from '../sim/model/types.ts'
 import type { Json } from '../sim/model/types.ts'
@@ -26,7 +26,7 @@ import { betFields } from '../seat/bet-shape.ts'
  * trusts the types. Unknown fields are rejected.
  */
 
-export type Parsed<T> = { ok: true; value: T } | { ok: false; reason: string }
+export type ParseResult<T> = { ok: true; value: T } | { ok: false; reason: string }
 
 /** Limits on the nesting depth and string length of JSON values in a message. */
 const JSON_DEPTH_MAX = 6
@@ -42,21 +42,21 @@ function isJson(value: unknown, depth = 0): value is Json {
   if (typeof value === 'string') return value.length <= TEXT_LENGTH_MAX
   if (typeof value === 'number') return Number.isFinite(value)
   if (typeof value !== 'object' || depth >= JSON_DEPTH_MAX) return false
-  if (Array.isArray(value)) return value.every(one => isJson(one, depth + 1))
+  if (Array.isArray(value)) return value.every(child => isJson(child, depth + 1))
   const prototype: unknown = Object.getPrototypeOf(value)
   return (
     (prototype === Object.prototype || prototype === null) &&
     Object.entries(value).every(
-      ([name, one]) => name !== '__proto__' && name.length <= TEXT_LENGTH_MAX && isJson(one, depth + 1),
+      ([name, child]) => name !== '__proto__' && name.length <= TEXT_LENGTH_MAX && isJson(child, depth + 1),
     )
   )
 }
 const json = z.custom<Json>(value => isJson(value), 'must be plain JSON')
 
-const plan = z.unknown().transform((value, context): ChaosPlan => {
-  const read = readPlan(value)
-  if (read.ok) return read.plan
-  context.addIssue({ code: 'custom', message: formatPlanError(read.error) })
+const plan = z.unknown().transform((value, context): FaultPlan => {
+  const result = parsePlan(value)
+  if (result.ok) return result.plan
+  context.addIssue({ code: 'custom', message: formatPlanError(result.error) })
   return z.NEVER
 })
 
@@ -64,7 +64,7 @@ const option = z
   .int()
   .min(0)
   .max(OPTIONS_MAX - 1)
-const rightAnswer = z.strictObject({ option, why: line(WHY_LENGTH_MAX, 0) })
+const correctAnswer = z.strictObject({ option, why: singleLineText(EXPLANATION_LENGTH_MAX, 0) })
 
 const command = z.discriminatedUnion('kind', [
   z.strictObject({
@@ -75,7 +75,7 @@ const command = z.discriminatedUnion('kind', [
     minutes: z.int().min(1).max(ROUND_MINUTES_MAX).optional(),
     sameLuck: z.boolean().optional(),
     position: id.optional(),
-    chosen: fewFields({ error: `must have at most ${FIELDS_MAX} fields` })
+    chosen: boundedKeyCount({ error: `must have at most ${FIELDS_MAX} fields` })
       .pipe(z.record(id, z.int()))
       .optional(),
   }),
@@ -103,7 +103,7 @@ const command = z.discriminatedUnion('kind', [
     kind: z.literal('catch'),
     cluster,
     message: z.string().min(1).max(TEXT_LENGTH_MAX),
-    copy: z.int().min(0).max(99),
+    duplicateIndex: z.int().min(0).max(99),
     how: z.enum(INTERCEPT_MODES),
   }),
   z.strictObject({ kind: z.literal('halt'), cluster: cluster.nullable() }),
@@ -111,7 +111,7 @@ const command = z.discriminatedUnion('kind', [
     kind: z.literal('run-plan'),
     cluster: cluster.nullable(),
     plan,
-    instead: z.literal(true).exactOptional(),
+    replace: z.literal(true).exactOptional(),
   }),
   z.strictObject({ kind: z.literal('set-clocks'), cluster: cluster.nullable() }),
   z.strictObject({ kind: z.literal('bookmark') }),
@@ -121,24 +121,26 @@ const command = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('bot'), student: id, on: z.boolean() }),
   z.strictObject({
     kind: z.literal('stand-in'),
-    afterS: z.int().refine(afterS => STAND_IN_S.includes(afterS), `must be one of ${STAND_IN_S.join(', ')}`),
+    afterS: z
+      .int()
+      .refine(afterS => STAND_IN_OPTIONS_S.includes(afterS), `must be one of ${STAND_IN_OPTIONS_S.join(', ')}`),
   }),
-  z.strictObject({ kind: z.literal('message'), student: id.nullable(), text: line(NOTICE_LENGTH_MAX) }),
+  z.strictObject({ kind: z.literal('message'), student: id.nullable(), text: singleLineText(NOTICE_LENGTH_MAX) }),
   z.strictObject({
     kind: z.literal('ask'),
-    text: line(QUESTION_LENGTH_MAX),
-    options: z.array(line(OPTION_LENGTH_MAX)).min(2).max(OPTIONS_MAX),
-    right: rightAnswer.exactOptional(),
+    text: singleLineText(QUESTION_LENGTH_MAX),
+    options: z.array(singleLineText(OPTION_LENGTH_MAX)).min(2).max(OPTIONS_MAX),
+    right: correctAnswer.exactOptional(),
   }),
-  z.strictObject({ kind: z.literal('close-question'), shows: z.enum(DISCLOSURES).exactOptional() }),
+  z.strictObject({ kind: z.literal('close-question'), disclosure: z.enum(DISCLOSURES).exactOptional() }),
   z.strictObject({ kind: z.literal('vote-again') }),
-  z.strictObject({ kind: z.literal('mark-answer'), right: rightAnswer.nullable() }),
+  z.strictObject({ kind: z.literal('mark-answer'), right: correctAnswer.nullable() }),
   z.strictObject({ kind: z.literal('dismiss') }),
   z.strictObject({ kind: z.literal('survey'), time: z.enum(SURVEY_TIMES), open: z.boolean() }),
   z.strictObject({ kind: z.literal('shared-laptops'), allowed: z.boolean() }),
   z.strictObject({ kind: z.literal('scores'), live: z.boolean() }),
   z.strictObject({ kind: z.literal('close') }),
-  ...sessionCommands,
+  ...sessionCommandSchemas,
 ]) satisfies z.ZodType<InstructorCommand>
 
 const action = z.custom<ToServer['act']['action']>(
@@ -153,7 +155,7 @@ const action = z.custom<ToServer['act']['action']>(
   'must be an action with its kind',
 )
 
-const messages = {
+const messageSchemas = {
   bet: z.strictObject({ seq, ...betFields }),
   answer: z.strictObject({
     seq,
@@ -176,9 +178,9 @@ const messages = {
 }
 
 /** A message from a page, discriminated by `type`. */
-export type FromPage = { [K in keyof ToServer]: { type: K; body: ToServer[K] } }[keyof ToServer]
+export type BrowserMessage = { [K in keyof ToServer]: { type: K; body: ToServer[K] } }[keyof ToServer]
 
-function sentenceOf(error: z.ZodError): string {
+function formatValidationError(error: z.ZodError): string {
   const issue = error.issues[0]
   const where =
     issue === undefined || issue.path.length === 0
@@ -187,112 +189,112 @@ function sentenceOf(error: z.ZodError): string {
   return `${where} cannot be read: ${(issue?.message ?? 'not what was expected').slice(0, ERROR_DETAIL_LENGTH_MAX).replace(/\.$/, '')}.`
 }
 
-function check<T>(schema: z.ZodType<T>, value: unknown): Parsed<T> {
+function validate<T>(schema: z.ZodType<T>, value: unknown): ParseResult<T> {
   const result = schema.safeParse(value)
-  return result.success ? { ok: true, value: result.data } : { ok: false, reason: sentenceOf(result.error) }
+  return result.success ? { ok: true, value: result.data } : { ok: false, reason: formatValidationError(result.error) }
 }
 
 /** Validates the untrusted type and body of a message. Never throws. */
-export function parseMessage(type: unknown, body: unknown): Parsed<FromPage> {
+export function parseMessage(type: unknown, body: unknown): ParseResult<BrowserMessage> {
   switch (type) {
     case 'act':
-      return tagged('act', check(messages.act, body))
+      return withType('act', validate(messageSchemas.act, body))
     case 'bet':
-      return tagged('bet', check(messages.bet, body))
+      return withType('bet', validate(messageSchemas.bet, body))
     case 'answer':
-      return tagged('answer', check(messages.answer, body))
+      return withType('answer', validate(messageSchemas.answer, body))
     case 'survey':
-      return tagged('survey', check(messages.survey, body))
+      return withType('survey', validate(messageSchemas.survey, body))
     case 'play':
-      return tagged('play', check(messages.play, body))
+      return withType('play', validate(messageSchemas.play, body))
     case 'command':
-      return tagged('command', check(messages.command, body))
+      return withType('command', validate(messageSchemas.command, body))
     case 'look':
-      return tagged('look', check(messages.look, body))
+      return withType('look', validate(messageSchemas.look, body))
     case 'alike':
-      return tagged('alike', check(messages.alike, body))
+      return withType('alike', validate(messageSchemas.alike, body))
     case 'ping':
-      return tagged('ping', check(messages.ping, body))
+      return withType('ping', validate(messageSchemas.ping, body))
     case 'resync':
-      return tagged('resync', check(messages.resync, body ?? {}))
+      return withType('resync', validate(messageSchemas.resync, body ?? {}))
     default:
       return { ok: false, reason: 'There is no such message.' }
   }
 }
 
-function tagged<K extends keyof ToServer>(
+function withType<K extends keyof ToServer>(
   type: K,
-  parsed: Parsed<ToServer[K]>,
-): Parsed<{ type: K; body: ToServer[K] }> {
+  parsed: ParseResult<ToServer[K]>,
+): ParseResult<{ type: K; body: ToServer[K] }> {
   return parsed.ok ? { ok: true, value: { type, body: parsed.value } } : parsed
 }
 
-const numbered = z.object({ seq })
+const withSeq = z.object({ seq })
 
 /** Returns the `seq` of a possibly invalid message, for use in the reply. Returns 0 if it has no valid one. */
-export function seqOf(body: unknown): number {
-  const found = numbered.safeParse(body)
-  return found.success ? found.data.seq : 0
+export function extractSeq(body: unknown): number {
+  const result = withSeq.safeParse(body)
+  return result.success ? result.data.seq : 0
 }
 
 const token = z.string().min(1).max(TEXT_LENGTH_MAX)
-const pageName = z.string().regex(/^[a-z0-9]{1,16}$/, 'must be up to 16 small letters and figures')
-const joining = z.discriminatedUnion('role', [
+const pageId = z.string().regex(/^[a-z0-9]{1,16}$/, 'must be up to 16 small letters and figures')
+const joinOptions = z.discriminatedUnion('role', [
   z.strictObject({
     role: z.literal('student'),
     name: z.string().max(TEXT_LENGTH_MAX * 2),
     token: token.optional(),
-    beside: token.optional(),
-    load: pageName.optional(),
-    returns: z.literal(true).optional(),
+    existingToken: token.optional(),
+    pageLoadId: pageId.optional(),
+    isReconnect: z.literal(true).optional(),
   }),
   z.strictObject({
     role: z.literal('host'),
     secret: z.string().min(1).max(TEXT_LENGTH_MAX),
-    device: pageName.optional(),
+    device: pageId.optional(),
   }),
 ])
 
 /** Validates the options that a page sends when it joins. */
-export function parseJoin(options: unknown): Parsed<JoinOptions> {
-  const parsed = check(joining, options)
+export function parseJoin(options: unknown): ParseResult<JoinOptions> {
+  const parsed = validate(joinOptions, options)
   if (!parsed.ok) return parsed
   if (parsed.value.role === 'host') {
     const { role, secret, device } = parsed.value
     return { ok: true, value: device === undefined ? { role, secret } : { role, secret, device } }
   }
-  const { role, name, token: given, beside, load, returns } = parsed.value
+  const { role, name, token: studentToken, existingToken, pageLoadId, isReconnect } = parsed.value
   return {
     ok: true,
     value: {
       role,
       name,
-      ...(given === undefined ? {} : { token: given }),
-      ...(beside === undefined ? {} : { beside }),
-      ...(load === undefined ? {} : { load }),
-      ...(returns === undefined ? {} : { returns }),
+      ...(studentToken === undefined ? {} : { token: studentToken }),
+      ...(existingToken === undefined ? {} : { existingToken }),
+      ...(pageLoadId === undefined ? {} : { pageLoadId }),
+      ...(isReconnect === undefined ? {} : { isReconnect }),
     },
   }
 }
 
 /** Validates the body of `POST /api/classes`. */
-export function parseOpening(body: unknown): Parsed<{ title: string }> {
-  return check(z.strictObject({ title: z.string().max(TITLE_LENGTH_MAX * 4) }), body)
+export function parseCreateClass(body: unknown): ParseResult<{ title: string }> {
+  return validate(z.strictObject({ title: z.string().max(TITLE_LENGTH_MAX * 4) }), body)
 }
 
 /** Validates the body of `PUT /api/classes/CODE/keeping`. */
-export function parseRetention(body: unknown): Parsed<{ retention: RetentionOption }> {
-  const found = z.strictObject({ retention: z.enum(KEEPS) }).safeParse(body)
-  return found.success
-    ? { ok: true, value: found.data }
-    : { ok: false, reason: `How long a class is kept needs "keep", one of ${KEEPS.join(', ')}.` }
+export function parseRetention(body: unknown): ParseResult<{ retention: RetentionOption }> {
+  const result = z.strictObject({ retention: z.enum(RETENTION_OPTIONS) }).safeParse(body)
+  return result.success
+    ? { ok: true, value: result.data }
+    : { ok: false, reason: `How long a class is kept needs "keep", one of ${RETENTION_OPTIONS.join(', ')}.` }
 }
 
 /** Validates the body of `POST /api/recordings/ID/shares`. */
-export function parseShare(body: unknown): Parsed<WantedShare> {
-  const found = z.strictObject({ names: z.boolean(), days: z.int().min(1).max(SHARE_DAYS_MAX) }).safeParse(body)
-  return found.success
-    ? { ok: true, value: found.data }
+export function parseShare(body: unknown): ParseResult<ShareRequest> {
+  const result = z.strictObject({ names: z.boolean(), days: z.int().min(1).max(SHARE_DAYS_MAX) }).safeParse(body)
+  return result.success
+    ? { ok: true, value: result.data }
     : {
         ok: false,
         reason: `A link needs "names", true or false, and "days", a whole number from 1 to ${SHARE_DAYS_MAX}.`,

@@ -7,25 +7,30 @@
 export const PREFLIGHT_PATH = '/preflight/line'
 /** The server closes a preflight connection after this time. A test takes at most a minute. */
 export const PREFLIGHT_MS_MAX = 70_000
-export const QUESTION_BYTES = 4
-export const ANSWER_BYTES = 2_000
+export const PROBE_REQUEST_BYTES = 4
+export const PROBE_REPLY_BYTES = 2_000
 /** WebSocket close code for too many open preflight connections. */
-export const CLOSED_BUSY = 4_013
+export const CLOSE_CODE_BUSY = 4_013
 
 /** Encodes a request with number `n`. */
-export function questionOf(n: number): Uint8Array<ArrayBuffer> {
-  const bytes = new Uint8Array(QUESTION_BYTES)
+export function encodeProbe(n: number): Uint8Array<ArrayBuffer> {
+  const bytes = new Uint8Array(PROBE_REQUEST_BYTES)
   new DataView(bytes.buffer).setUint32(0, n)
   return bytes
 }
 
 /** Returns the request number that a reply echoes. */
-export function numberOf(answer: ArrayBuffer): number {
-  return new DataView(answer).getUint32(0)
+export function decodeProbeNumber(reply: ArrayBuffer): number {
+  return new DataView(reply).getUint32(0)
 }
 
 /**
  * The seat reservation that `/preflight` receives when it joins like a student, in the format of the Colyseus SDK. The
  * room id cannot collide with a class code, because codes contain neither I nor L.
  */
-export const TRIAL_PLACE = { name: 'trial', processId: 'preflight', roomId: 'TRIAL2', sessionId: 'preflight' } as const
+export const PREFLIGHT_RESERVATION = {
+  name: 'trial',
+  processId: 'preflight',
+  roomId: 'TRIAL2',
+  sessionId: 'preflight',
+} as const

@@ -1,4 +1,4 @@
-import type { Answer, Disclosure, RightAnswer } from '../classroom/asking/question.ts'
+import type { Answer, Disclosure, CorrectAnswer } from '../classroom/asking/question.ts'
 
 /** For each option, the number of votes and their mean confidence in percent. */
 export type Votes = readonly { count: number; confidence: number | null }[]
@@ -11,20 +11,20 @@ export interface QuestionView {
   options: readonly string[]
   open: boolean
   /** How much has been disclosed to the class. Instructors always receive everything. */
-  shows: Disclosure
+  disclosure: Disclosure
   /** The results of the latest vote. Null until the votes are disclosed. */
   tally: Votes | null
   /** The number of students who were asked, and the number who have answered. */
   participantCount: number
-  answered: number
+  answerCount: number
   /** The receiving student's own answer, if any. */
-  own: Answer | null
+  ownAnswer: Answer | null
   /** The results and own answer of the first vote. Null unless there is a second vote. */
-  first: Pick<QuestionView, 'tally' | 'own'> | null
+  firstVote: Pick<QuestionView, 'tally' | 'ownAnswer'> | null
   /** The correct answer. Null if there is none or it has not been disclosed. */
-  right: RightAnswer | null
+  correctAnswer: CorrectAnswer | null
 }
 export const QUESTION_LENGTH_MAX = 160
 export const OPTION_LENGTH_MAX = 60
 export const OPTIONS_MAX = 5
-export const WHY_LENGTH_MAX = 400
+export const EXPLANATION_LENGTH_MAX = 400

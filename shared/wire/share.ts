@@ -10,7 +10,7 @@ export interface RecordingShare {
 }
 
 /** The body of `POST /api/recordings/ID/shares`. `days` is the link's lifetime in whole days, 1 to `SHARE_DAYS_MAX`. */
-export interface WantedShare {
+export interface ShareRequest {
   names: boolean
   days: number
 }
@@ -23,4 +23,4 @@ export const SHARES_MAX = 20
  * class, so a page sends the keys that it holds, each as `CODE.KEY`. A wrong key counts as a failed attempt only if the
  * recording belongs to that class.
  */
-export const KEYS_SHOWN_MAX = 32
+export const KEYS_PER_REQUEST_MAX = 32

@@ -1,4 +1,4 @@
-import type { Sitting, SurveyTime } from '../classroom/asking/sittings.ts'
+import type { SurveyState, SurveyTime } from '../classroom/asking/sittings.ts'
 
 /** A student's view of the pre- or post-course survey, whichever was opened last. */
 export type StudentSurveyView =
@@ -9,8 +9,8 @@ export type StudentSurveyView =
 /** An instructor's view of one survey. `counts` is null while it is open, or if too few students answered. */
 export interface SurveySummary {
   open: boolean
-  answered: number
-  sums: Sitting['sums'] | null
+  responseCount: number
+  counts: SurveyState['sums'] | null
 }
 
 /** Both surveys, with null for one that was never opened. Also the response to `GET /api/classes/CODE/survey`. */

@@ -14,22 +14,22 @@ export type ItemKind = (typeof ITEM_KINDS)[number]
  * Something assigned to a class. `name` is the id of the worksheet or of the round's mission. `occasion` distinguishes
  * repeated assignments of it (see `formatOccasion`). Both match `ITEM_NAME_PATTERN`.
  */
-export interface Item {
+export interface WorkItem {
   kind: ItemKind
   name: string
   occasion: string
 }
 
-export const ITEM_WORD = /^[\w-]{1,48}$/
+export const ITEM_NAME_PATTERN = /^[\w-]{1,48}$/
 
 /** Encodes an item as one string, for use as a map key or a URL path segment. */
-export const itemKey = ({ kind, name, occasion }: Item): string => `${kind}.${name}.${occasion}`
+export const itemKey = ({ kind, name, occasion }: WorkItem): string => `${kind}.${name}.${occasion}`
 
 /** Parses the result of `itemKey`. Returns null if the key is invalid. */
-export function readItemKey(key: string): Item | null {
+export function parseItemKey(key: string): WorkItem | null {
   const [first, name = '', occasion = '', ...rest] = key.split('.')
-  const kind = ITEM_KINDS.find(one => one === first)
-  return kind !== undefined && rest.length === 0 && ITEM_WORD.test(name) && ITEM_WORD.test(occasion)
+  const kind = ITEM_KINDS.find(candidate => candidate === first)
+  return kind !== undefined && rest.length === 0 && ITEM_NAME_PATTERN.test(name) && ITEM_NAME_PATTERN.test(occasion)
     ? { kind, name, occasion }
     : null
 }
@@ -37,10 +37,10 @@ export function readItemKey(key: string): Item | null {
 /** When an item was assigned: in class after `round` rounds (0 before the first), or as part of the given homework. */
 export type Occasion = { round: number } | { homework: string }
 
-export const occasionOf = (when: Occasion): string => ('round' in when ? `r${when.round}` : `h${when.homework}`)
+export const formatOccasion = (when: Occasion): string => ('round' in when ? `r${when.round}` : `h${when.homework}`)
 
 /** Parses the result of `formatOccasion`. Returns null for any other string. */
-export function readOccasion(occasion: string): Occasion | null {
+export function parseOccasion(occasion: string): Occasion | null {
   if (/^r(0|[1-9]\d{0,5})$/.test(occasion)) return { round: Number(occasion.slice(1)) }
   return /^h./.test(occasion) ? { homework: occasion.slice(1) } : null
 }
@@ -53,25 +53,25 @@ export const CONTENT_DEPTH_MAX = 16
 export const PIECES_MAX = 100
 export const STUDENT_BYTES_MAX = 1_000_000
 /** Maximum length of an instructor's feedback, in characters. */
-export const LINE_LENGTH_MAX = 300
+export const FEEDBACK_LENGTH_MAX = 300
 
 /** Rubric levels, lowest first. `not-yet` is a grade too: the piece was read and does not reach the minimum. */
-export const MARK_LEVELS = ['not-yet', 'minimum', 'target', 'excellent'] as const
-export type MarkLevel = (typeof MARK_LEVELS)[number]
+export const GRADE_LEVELS = ['not-yet', 'minimum', 'target', 'excellent'] as const
+export type GradeLevel = (typeof GRADE_LEVELS)[number]
 
 /**
  * A grade. `submissionNumber` is the `n` of the graded submission. `feedback` may be empty. All times in this file are
  * Unix ms.
  */
-export interface Mark {
-  level: MarkLevel
+export interface Grade {
+  level: GradeLevel
   line: string
   of: number
   atMs: number
 }
 
 /** Metadata of the latest submission of a piece. */
-export interface Handed {
+export interface Submission {
   /** The submission number, from 1. It increases whenever different content is submitted. */
   n: number
   atMs: number
@@ -84,18 +84,18 @@ export interface Handed {
 }
 
 /** A submitted piece without its content, for lists. `student` is the student's id in the class. */
-export interface HandedPiece {
+export interface SubmittedPiece {
   student: string
-  item: Item
-  handed: Handed
-  mark: Mark | null
+  item: WorkItem
+  submission: Submission
+  grade: Grade | null
 }
 
 /** `changed` means that different content was submitted after the piece was graded. */
-export type Standing = 'unmarked' | 'marked' | 'changed'
+export type GradingStatus = 'unmarked' | 'marked' | 'changed'
 
-export const standingOf = ({ handed, mark }: Pick<HandedPiece, 'handed' | 'mark'>): Standing =>
-  mark === null ? 'unmarked' : mark.of === handed.n ? 'marked' : 'changed'
+export const gradingStatusOf = ({ submission, grade }: Pick<SubmittedPiece, 'submission' | 'grade'>): GradingStatus =>
+  grade === null ? 'unmarked' : grade.of === submission.n ? 'marked' : 'changed'
 
 /** The instructor's view of a class's work: the roster and all submissions. Drafts are private to their authors. */
 export interface ClassWork {
@@ -103,29 +103,29 @@ export interface ClassWork {
   /** False once the class has ended. Work can still be submitted and graded. */
   open: boolean
   students: readonly { id: string; name: string }[]
-  pieces: readonly HandedPiece[]
+  pieces: readonly SubmittedPiece[]
   /** The assigned homework, oldest first. */
   exercises: readonly Exercise[]
 }
 
 /** The instructor's view of one piece, with the submitted content. */
-export interface ReadPiece extends HandedPiece {
+export interface SubmittedPieceWithContent extends SubmittedPiece {
   content: Json
 }
 
 /** A student's own piece without its content, for lists. */
-export interface OwnHead {
-  item: Item
+export interface OwnPieceSummary {
+  item: WorkItem
   /** The number of the student's writes so far. */
   revision: number
   /** Whether there are changes that have not been submitted. */
   hasDraft: boolean
-  handed: Handed | null
-  mark: Mark | null
+  handed: Submission | null
+  mark: Grade | null
 }
 
 /** `content` is the draft if there is one, otherwise the submission, otherwise null. */
-export interface OwnPiece extends OwnHead {
+export interface OwnPiece extends OwnPieceSummary {
   content: Json
 }
 
@@ -137,7 +137,7 @@ export interface OwnWork {
   /** Number of rounds that the class has started. */
   round: number
   exercises: readonly Exercise[]
-  pieces: readonly OwnHead[]
+  pieces: readonly OwnPieceSummary[]
 }
 
 /**
@@ -145,44 +145,44 @@ export interface OwnWork {
  * `writer` identifies the page and `writeSeq` numbers its writes, so that a retry is applied only once and a page that
  * missed a response does not conflict with itself.
  */
-export interface Write {
-  base: number
+export interface PieceWrite {
+  baseRevision: number
   writer: string
   count: number
   content: Json
   /** True for a submission, false for a draft. */
-  handIn: boolean
+  submit: boolean
 }
 
 /**
  * `kept`: the write was persisted. `newer`: another page has written since `baseRevision`, so the write was rejected
  * and `piece` is the current version.
  */
-export type Written = { outcome: 'kept'; piece: OwnHead } | { outcome: 'newer'; piece: OwnPiece }
+export type PieceWriteResult = { outcome: 'kept'; piece: OwnPieceSummary } | { outcome: 'newer'; piece: OwnPiece }
 
 /** A request to grade a submission. A null `level` removes the grade. */
-export interface WantedMark {
+export interface GradeRequest {
   of: number
-  level: MarkLevel | null
+  level: GradeLevel | null
   line: string
 }
 
 /** The result of grading. `changed` means that a newer submission exists, so no grade was recorded. */
-export interface Marked {
+export interface GradeResult {
   outcome: 'kept' | 'changed'
-  piece: HandedPiece
+  piece: SubmittedPiece
 }
 
 /**
  * Work that an instructor imports for a student, identified by id or by name. An unknown name is added to the roster.
  */
-export interface PutIn {
+export interface WorkImport {
   who: { student: string } | { name: string }
   content: Json
 }
 
 /** A roster entry and the token that authenticates its student. */
-export interface GivenSeat {
+export interface StudentCredentials {
   student: { id: string; name: string }
   token: string
 }

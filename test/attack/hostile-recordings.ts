@@ -1,5 +1,5 @@
 import { gzipSync } from 'node:zlib'
-import { headerOf, settingsFor } from '#shared/recording/header.ts'
+import { createHeader, createSettings } from '#shared/recording/header.ts'
 import { encodeLine, RECORDING_CHARS_MAX } from '#shared/recording/format.ts'
 import type { Entry } from '#shared/recording/format.ts'
 import { scenarios } from '#shared/missions/index.ts'
@@ -16,10 +16,10 @@ if (mission === undefined) throw new Error('there is no election')
 const NODES = 7
 const seats = Array.from({ length: NODES }, (_, seat) => seat)
 const header = encodeLine(
-  headerOf(
+  createHeader(
     mission,
     7,
-    settingsFor(
+    createSettings(
       mission,
       7,
       NODES,

@@ -2,7 +2,7 @@ import { parseMissionArgs } from './sim/missions-asked.ts'
 import { clusterInfoOf } from '#shared/sim/create.ts'
 import type { Thing } from '../shared/reveal/students.ts'
 import { median, print } from './table.ts'
-import { secondsText } from '#shared/i18n/format.ts'
+import { formatSecondsWithUnit } from '#shared/i18n/format.ts'
 import { gapsOf, sit } from '../shared/reveal/students.ts'
 
 /**
@@ -70,7 +70,7 @@ print(
     mission,
     level,
     seat,
-    ...[firstMs, medianMs, longestMs].map(ms => secondsText(ms, 'whole')),
+    ...[firstMs, medianMs, longestMs].map(ms => formatSecondsWithUnit(ms, 'whole')),
     decisions.toFixed(1),
     bets.toFixed(1),
     String(busiest),

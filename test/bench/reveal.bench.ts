@@ -2,12 +2,12 @@ import { parseMissionArgs } from './sim/missions-asked.ts'
 import { median, print, timed } from './table.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { captionOf, headlineOf, describeMoment } from '#client/localized/reveal-words.ts'
-import { chiefMoments } from '#shared/reveal/chief-moments.ts'
-import { clockText } from '#shared/i18n/format.ts'
-import { isDoubtful } from '#shared/reveal/moments.ts'
+import { selectKeyMoments } from '#shared/reveal/chief-moments.ts'
+import { formatClock } from '#shared/i18n/format.ts'
+import { isUnsound } from '#shared/reveal/moments.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { debriefSteps } from '#shared/reveal/reveal.ts'
-import { runThrough } from '#shared/recording/run-steps.ts'
+import { runToCompletion } from '#shared/recording/run-steps.ts'
 import { sit } from '../shared/reveal/students.ts'
 import { liftingTimes } from './page/lifting.ts'
 
@@ -23,13 +23,13 @@ function measureDebrief(mission: Mission, seed: number, slips: number) {
   const seat = seed % 5
   const { recording } = sit(mission, { seed, seats: [seat], slips })
   const beganMs = performance.now()
-  const debrief = runThrough(debriefSteps(mission, recording, seat))
+  const debrief = runToCompletion(debriefSteps(mission, recording, seat))
   const ms = performance.now() - beganMs
   const sight = debrief.worst ?? debrief.last
-  const moments = chiefMoments(debrief.moments)
+  const moments = selectKeyMoments(debrief.moments)
   const text = [
     `${headlineOf(sight).join(' ')} ${captionOf(sight, debrief)}`,
-    ...moments.map(one => `  ${clockText(one.atMs, 'm:ss')} ${describeMoment(one, mission).join(' ')}`),
+    ...moments.map(one => `  ${formatClock(one.atMs, 'm:ss')} ${describeMoment(one, mission).join(' ')}`),
   ].join('\n')
   return { ms, replayMs: timed(() => replay(recording).facts.length).ms, text, moments }
 }
@@ -41,7 +41,7 @@ const results = missions.flatMap(mission =>
       mission: mission.id,
       play: slips === 0 ? 'well' : 'with slips',
       withThree: rounds.filter(({ moments }) => moments.length === 3).length,
-      blamed: rounds.filter(({ moments }) => moments.some(isDoubtful)).length,
+      blamed: rounds.filter(({ moments }) => moments.some(isUnsound)).length,
       different: new Set(rounds.map(({ text }) => text.replaceAll(/\d+:\d\d/g, ''))).size,
       ms: median(rounds.map(({ ms }) => ms)),
       replayMs: median(rounds.map(({ replayMs }) => replayMs)),

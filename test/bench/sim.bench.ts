@@ -1,5 +1,5 @@
 import { playRound, recordRound } from '#shared/recording/play-headless.ts'
-import type { RoundPlan } from '#shared/recording/play-headless.ts'
+import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { judgeMemory, memoryLines, playHour, RSS_MB_MAX } from './sim/memory.ts'
@@ -26,7 +26,7 @@ const json = parseJsonFlag(process.argv.slice(2))
 const { election } = scenarios
 if (election === undefined) throw new Error('the mission election is gone')
 const mission = election
-const plan = (seed: number, chaos: RoundPlan['chaos']): RoundPlan => ({
+const plan = (seed: number, chaos: HeadlessOptions['chaos']): HeadlessOptions => ({
   seed,
   nodes: NODES,
   durationMs: ROUND_MS,
@@ -35,7 +35,7 @@ const plan = (seed: number, chaos: RoundPlan['chaos']): RoundPlan => ({
 })
 
 /** Returns a workload that plays ten-minute rounds and returns their number of facts. */
-const rounds = (chaos: RoundPlan['chaos']) => (): number => {
+const rounds = (chaos: HeadlessOptions['chaos']) => (): number => {
   let facts = 0
   for (let seed = 1; seed <= ROUNDS; seed++)
     playRound(mission, plan(seed, chaos), () => {

@@ -1,6 +1,6 @@
 import { playSeeds } from '#server/cli/swarm/play-seeds.ts'
 import { Crew } from '#server/cli/swarm/worker-pool.ts'
-import type { RoundPlan } from '#shared/recording/play-headless.ts'
+import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { parseMissionArgs } from './sim/missions-asked.ts'
 import { hashLoop, inTurn, print, rateOf, short } from './table.ts'
 
@@ -24,7 +24,7 @@ const results = []
 for (const mission of missions) {
   const { id } = mission
   const { reference } = inTurn({ reference: () => hashLoop(HASH_ITERATIONS) }, WARM_UPS, RUNS)
-  const plan: RoundPlan = {
+  const plan: HeadlessOptions = {
     seed: 1,
     rules: 'good',
     nodes: mission.nodes.defaultCount,

@@ -7,8 +7,8 @@ import { playersOf } from '../shared/analysis/nights.ts'
 import { clusterInfoOf } from '#shared/sim/create.ts'
 import { print } from './table.ts'
 import { parSteps } from '#shared/report/par.ts'
-import { originOf } from '#shared/fork/run.ts'
-import { runThrough } from '#shared/recording/run-steps.ts'
+import { forkOriginOf } from '#shared/fork/run.ts'
+import { runToCompletion } from '#shared/recording/run-steps.ts'
 
 /**
  * Plays clusters of five simulated students who idle, refuse everything, accept everything or play correctly, at L2
@@ -33,7 +33,7 @@ function playedBy(mission: Mission, who: string, role?: string): { earned: numbe
     const { facts, endMs } = replayed
     for (const fact of facts) watch.onFact(fact)
     earned += watch.result(endMs).total / ROUNDS
-    par += (runThrough(parSteps(originOf(mission, replayed, 0)))?.total ?? 0) / ROUNDS
+    par += (runToCompletion(parSteps(forkOriginOf(mission, replayed, 0)))?.total ?? 0) / ROUNDS
     const { roles } = clusterInfoOf(mission, header)
     for (const one of all.filter(({ node }) => role === undefined || roles?.[node] === role)) {
       offered += one.offered

@@ -1,6 +1,6 @@
 import type { Browser } from 'playwright-core'
 import { ensureBuilt } from '#server/tools/build.mjs'
-import { missions } from '#shared/missions/registry.ts'
+import { missionRegistry } from '#shared/missions/registry.ts'
 import { done, joinAt, openAt } from '../server/harness/classroom.ts'
 import { launch, open } from './page/browser.ts'
 import { otherSide, serve, SERVE, nextMessage } from './served.ts'
@@ -53,7 +53,7 @@ async function measure(): Promise<void> {
   try {
     const url = `http://127.0.0.1:${await nextMessage<number>(child)}`
     const visits: { id: string; join: number; later: BytesByFile }[] = []
-    for (const id of Object.keys(missions)) visits.push({ id, ...(await visit(browser, url, id)) })
+    for (const id of Object.keys(missionRegistry)) visits.push({ id, ...(await visit(browser, url, id)) })
     const isShared = ([file]: [string, number]): boolean => visits.filter(({ later }) => later.has(file)).length > 1
     const kbOf = (files: Iterable<[string, number]>): number =>
       [...files].reduce((sum, [, size]) => sum + size, 0) / 1_024

@@ -1,6 +1,6 @@
 import { faults } from '#shared/faults/index.ts'
 import { FACTS_PER_DIGEST } from '#shared/recording/format.ts'
-import { missionOf, readRecording } from '#shared/recording/replay.ts'
+import { missionOf, parseRecording } from '#shared/recording/replay.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Answer, Given, History, Played } from './answer.ts'
 import { tables } from './tables.ts'
@@ -12,7 +12,7 @@ import { tables } from './tables.ts'
 
 /** Replays a recording. Throws if the text is invalid or the simulation throws. */
 function historyOf(text: string): History {
-  const read = readRecording(text)
+  const read = parseRecording(text)
   if (!read.ok) throw new Error(read.error)
   if (read.damage !== null) throw new Error(read.damage)
   const { header, entries } = read.recording

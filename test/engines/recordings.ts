@@ -1,5 +1,5 @@
 import { recordRound } from '#shared/recording/play-headless.ts'
-import type { RoundPlan } from '#shared/recording/play-headless.ts'
+import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { scenarios } from '#shared/missions/index.ts'
@@ -18,12 +18,12 @@ import type { Expected } from './compare.ts'
 export const ROUNDS = 200
 export const MINUTES: readonly number[] = [1, 2, 3, 5]
 /** The `satisfies` below fails to compile unless every fault mode is listed. */
-type Chaos = Extract<RoundPlan['chaos'], string>
+type Chaos = Extract<HeadlessOptions['chaos'], string>
 export const CHAOS = Object.keys({ none: true, default: true, monkey: true } satisfies Record<Chaos, true>) as Chaos[]
 
 export interface Round {
   mission: Mission
-  plan: Required<Omit<RoundPlan, 'position' | 'chosen'>> & { chaos: Chaos }
+  plan: Required<Omit<HeadlessOptions, 'position' | 'parameters'>> & { chaos: Chaos }
 }
 
 /** Cycles through all options, so that each mission gets every value however many missions there are. */

@@ -12,7 +12,7 @@ import { PNG } from 'pngjs'
 import { ensureBuilt } from '#server/tools/build.mjs'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
 import { sheetOf } from '#shared/lesson/sheets/registry.ts'
-import { beginWork } from '#shared/lesson/sheets/sheet-work.ts'
+import { createSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import { election } from '#shared/missions/election/index.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { launch } from '../e2e/browser.ts'
@@ -87,7 +87,7 @@ async function gatherClass(): Promise<Classroom> {
 function leadersOf(instructorPage: TestPage): readonly NodeId[] {
   const leaders = watchLeaders(election)
   for (const fact of factsOf(instructorPage, 0)) leaders.onFact(fact)
-  return leaders.now()
+  return leaders.current()
 }
 
 async function playRound({ instructorPage, classmates, instructor, projector, student }: Classroom): Promise<void> {
@@ -149,9 +149,9 @@ async function reviewRound({ instructor }: Classroom, recording: string): Promis
 async function gradeSheets({ code, classmates, instructor }: Classroom, recording: string): Promise<void> {
   const sheet = sheetOf('leader-map')
   const content = {
-    ...beginWork(sheet.id),
+    ...createSheetWork(sheet.id),
     from: { mission: 'election', recording, cluster: 'Heron', round: 1, node: 'C' },
-    given: sheet.exampleGiven,
+    given: sheet.examplePrefill,
     answers: (await sheet.text.en()).text.example,
   }
   const authors = [...classmates.values()].slice(0, 11)

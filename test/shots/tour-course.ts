@@ -1,4 +1,4 @@
-import { stops } from '#shared/missions/registry.ts'
+import { courseStops } from '#shared/missions/registry.ts'
 import { done, joinAt, openAt, startRound, until } from '../server/harness/classroom.ts'
 import type { Walk } from './tour-class.ts'
 
@@ -14,7 +14,7 @@ export async function course({ url, look, visit }: Walk): Promise<void> {
   await look('course-new', instructorView, true)
   await instructorView.keyboard.press('Escape')
   await instructorView.getByRole('button', { name: 'Light' }).click()
-  const played = stops.slice(0, 2)
+  const played = courseStops.slice(0, 2)
   for (const { id } of played) {
     await startRound(instructor, 5, false, { mission: id })
     await done(instructor.command({ kind: 'end' }))

@@ -1,5 +1,5 @@
 import type { CardId } from '#shared/lesson/cards/ids.ts'
-import { cardPlaces, cardsOfMission, cardsOfTerm } from '#shared/lesson/cards/registry.ts'
+import { cardRegistry, cardsOfMission, cardsOfTerm } from '#shared/lesson/cards/registry.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { texts } from '../../texts/card-links.ts'
 import { language } from '../../texts/language.ts'
@@ -23,7 +23,7 @@ export function CardLinks({ ids, isHere = false, hasGlossary = false }: CardLink
           key={id}
           {...(isHere ? { href: `#${id}` } : { href: pathTo(`/cards#${id}`), target: '_blank', rel: 'noopener' })}
         >
-          {cardPlaces[id][language].title}
+          {cardRegistry[id][language].title}
         </a>
       ))}
       {hasGlossary && (

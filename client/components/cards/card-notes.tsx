@@ -8,7 +8,7 @@ import './card-notes.css'
 
 /** The instructor's notes for a card: talking point, question, answer, replies to common remarks, and sources. */
 export function CardNotes({ id }: { id: CardId }) {
-  const { speakerNotes, question, answer, heard, sources } = cardOf(id)
+  const { speakerNotes, question, answer, commonResponses: heard, sources } = cardOf(id)
   return (
     <div class="card-notes" key={id}>
       <section>

@@ -1,5 +1,5 @@
 import { CANVAS } from '#shared/lesson/cards/picture.ts'
-import { spanned, TABLE } from '#shared/lesson/cards/table.ts'
+import { normalizeCell, TABLE } from '#shared/lesson/cards/table.ts'
 import type { CardTable } from '#shared/lesson/cards/table.ts'
 
 /** Converts a length on the picture's canvas to `cqw`, a percentage of the card's width. */
@@ -38,7 +38,7 @@ export function ComparingTable({ columns, groups }: CardTable) {
                 </th>
               )}
               {name !== undefined && <th scope="row">{name}</th>}
-              {cells.map(spanned).map(([span, text]) => (
+              {cells.map(normalizeCell).map(([span, text]) => (
                 <td colSpan={span}>{text}</td>
               ))}
             </tr>

@@ -1,15 +1,15 @@
 import { unreachable } from '#shared/sim/model/assert.ts'
-import type { CardMark } from '#shared/lesson/cards/picture.ts'
+import type { CardShape } from '#shared/lesson/cards/picture.ts'
 import { packetPaths } from '../../stage/packet-paths.ts'
 import { Icon } from '../icon.tsx'
 import { NodeGlyph, PacketGlyph, packetInk } from '../stage/glyphs.tsx'
 import { Marked } from '../stage/marked.tsx'
 import { Fog, Hatch, Tear } from './textures.tsx'
 
-type Of<Kind> = Extract<CardMark, { kind: Kind }>
+type Of<Kind> = Extract<CardShape, { kind: Kind }>
 
 /** Renders one shape of a card's picture, with the same components that the game uses. */
-export function PictureMark({ mark }: { mark: CardMark }) {
+export function PictureMark({ mark }: { mark: CardShape }) {
   switch (mark.kind) {
     case 'box':
     case 'text':
@@ -57,7 +57,7 @@ export function PictureMark({ mark }: { mark: CardMark }) {
 const GLYPH = { size: 102, radius: 28, ringRadius: 36, middle: [51, 54] } as const
 const SMALL_GLYPH_SIZE = 22
 
-function Node({ at, letter: message, radius = GLYPH.radius, state, leads, ring }: Of<'node'>) {
+function Node({ at, letter: message, radius = GLYPH.radius, state, isLeader: leads, ring }: Of<'node'>) {
   if (message === '') {
     // The small form of the instructor view's rows, where the ring fills the glyph.
     const size = radius * 2.2
@@ -102,7 +102,7 @@ function drawnOut(outline: string, size: number, apart: number): string {
   })
 }
 
-function Slip({ at, family, caption, width, height, hollow, back }: Of<'slip'>) {
+function Slip({ at, family, caption, width, height, hollow, pointsLeft: back }: Of<'slip'>) {
   // At equal size a hexagon is taller than a tag or a ticket. A tag's flat end is nearer its centre than its point is.
   const size = height / (family === 'order' ? 1.2 : 0.92)
   const shift = family === 'answer' ? size * 0.07 : 0

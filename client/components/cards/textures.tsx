@@ -1,5 +1,5 @@
 import { useId } from 'preact/hooks'
-import type { CardMark } from '#shared/lesson/cards/picture.ts'
+import type { CardShape } from '#shared/lesson/cards/picture.ts'
 import { tornLine, tornRing } from '../stage/torn.ts'
 
 const DOT_STEP = 9
@@ -10,7 +10,7 @@ const HATCH_STEP = 9
 const TEAR_SCALE = 1.5
 
 /** Draws the unknown as a halftone that thins out towards its edges and clearings. Vector dots stay sharp in a PDF. */
-export function Fog({ at: [left, top], width, height, clearings }: Extract<CardMark, { kind: 'fog' }>) {
+export function Fog({ at: [left, top], width, height, clearings }: Extract<CardShape, { kind: 'fog' }>) {
   const paths = DOT_WIDTHS.map(() => '')
   for (let row = 0, y = top + 2; y < top + height; row++, y += DOT_STEP * 0.75)
     for (let x = left + 2 + ((row % 2) * DOT_STEP) / 2; x < left + width; x += DOT_STEP) {
@@ -33,7 +33,7 @@ export function Fog({ at: [left, top], width, height, clearings }: Extract<CardM
 }
 
 /** Draws a hatched rectangle, which marks the duration of a fault. */
-export function Hatch({ at: [x, y], width, height }: Extract<CardMark, { kind: 'hatch' }>) {
+export function Hatch({ at: [x, y], width, height }: Extract<CardShape, { kind: 'hatch' }>) {
   const strokes = Array.from(
     { length: Math.ceil((width + height) / HATCH_STEP) },
     (_, n) => `M${n * HATCH_STEP} 0l${-height} ${height}`,
@@ -49,7 +49,7 @@ export function Hatch({ at: [x, y], width, height }: Extract<CardMark, { kind: '
 }
 
 /** Draws a partition as two matching torn edges with a hatched gap. */
-export function Tear({ mark }: { mark: Extract<CardMark, { kind: 'tear' | 'tear-ring' }> }) {
+export function Tear({ mark }: { mark: Extract<CardShape, { kind: 'tear' | 'tear-ring' }> }) {
   const hatch = useId()
   const place = (x: number, y: number) => ({ x: x / TEAR_SCALE, y: y / TEAR_SCALE })
   const path =

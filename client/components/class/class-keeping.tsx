@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { KEEPS } from '#shared/wire/keeping.ts'
+import { RETENTION_OPTIONS } from '#shared/wire/keeping.ts'
 import type { ClassRetention as Keeping } from '#shared/wire/keeping.ts'
 import type { ApiResult } from '../../link/api/http.ts'
 import { fetchClassRetention, bringBack, setClassRetention, eraseClass, eraseNames } from '../../link/api/retention.ts'
@@ -78,11 +78,11 @@ export function ClassRetention({ code, secret, onDeleted, onBack, children }: Cl
   if (gone) return <>{children}</>
   return (
     <section class="class-keeping">
-      <h3>{typeof retention?.backUntilMs === 'number' ? texts.wasDeletedTitle : texts.title}</h3>
+      <h3>{typeof retention?.restorableUntilMs === 'number' ? texts.wasDeletedTitle : texts.title}</h3>
       <p ref={status} tabIndex={-1} role="status">
         {retention !== null && describeRetention(retention)}
       </p>
-      {retention !== null && retention.backUntilMs !== null && pendingDeletion === null && (
+      {retention !== null && retention.restorableUntilMs !== null && pendingDeletion === null && (
         <div class="class-keeping-row">
           <Button
             kind="primary"
@@ -95,7 +95,7 @@ export function ClassRetention({ code, secret, onDeleted, onBack, children }: Cl
           <Button onClick={() => setPendingDeletion('sureAll')}>{texts.all}</Button>
         </div>
       )}
-      {retention !== null && retention.backUntilMs === null && pendingDeletion === null && (
+      {retention !== null && retention.restorableUntilMs === null && pendingDeletion === null && (
         <>
           <div class="class-keeping-row">
             <span>{texts.retainFor}</span>
@@ -105,14 +105,14 @@ export function ClassRetention({ code, secret, onDeleted, onBack, children }: Cl
               onChange={policy => {
                 void setClassRetention(code, secret, policy).then(take)
               }}
-              options={KEEPS.map(value => ({
+              options={RETENTION_OPTIONS.map(value => ({
                 value,
                 label: value === 'usual' ? all.days(retention.retentionDays) : texts[value],
               }))}
             />
           </div>
           <div class="class-keeping-row">
-            {retention.named && <Button onClick={() => setPendingDeletion('sureNames')}>{texts.names}</Button>}
+            {retention.hasRecord && <Button onClick={() => setPendingDeletion('sureNames')}>{texts.names}</Button>}
             <Button onClick={() => setPendingDeletion('sureAll')}>{texts.all}</Button>
           </div>
         </>
@@ -139,14 +139,20 @@ export function ClassRetention({ code, secret, onDeleted, onBack, children }: Cl
   )
 }
 
-function describeRetention({ deletedAtMs, backUntilMs, doubt, open, named }: Keeping): string {
+function describeRetention({
+  deletedAtMs,
+  restorableUntilMs: backUntilMs,
+  clockAnomaly: doubt,
+  open,
+  hasRecord: named,
+}: Keeping): string {
   if (backUntilMs !== null) return texts.wasDeleted(dateOf.format(backUntilMs))
   const until =
     deletedAtMs === null
       ? texts.never
       : doubt === null
         ? (open ? texts.unused : texts.on)(dateOf.format(deletedAtMs))
-        : texts.doubt(dateOf.format(doubt.saysMs), dateOf.format(doubt.ranMs))
+        : texts.doubt(dateOf.format(doubt.clockMs), dateOf.format(doubt.lastRunMs))
   return named ? until : `${until} ${texts.nameless}`
 }
 

@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks'
 import { CODE_LENGTH } from '#shared/classroom/limits.ts'
-import { cleanCode, leftOut } from '#shared/classroom/class-code.ts'
-import type { LeftOut } from '#shared/classroom/class-code.ts'
+import { cleanCode, findDroppedChars } from '#shared/classroom/class-code.ts'
+import type { DroppedChars } from '#shared/classroom/class-code.ts'
 
 /** Splits a class code into two groups of three, which are easier to read from a projector. */
 export const spaced = (code: string): string => `${code.slice(0, 3)} ${code.slice(3)}`
@@ -9,7 +9,7 @@ export const spaced = (code: string): string => `${code.slice(0, 3)} ${code.slic
 export interface CodeBoxesProps {
   value: string
   /** `discarded` describes typed characters that cannot occur in a code. */
-  onChange: (code: string, lost: LeftOut | null) => void
+  onChange: (code: string, lost: DroppedChars | null) => void
   onComplete?: (code: string) => void
   label?: string
   invalid?: boolean
@@ -31,7 +31,7 @@ export function CodeBoxes({
   const [composed, setComposed] = useState<string | null>(null)
   const take = (field: HTMLInputElement, isComposing: boolean): void => {
     const code = cleanCode(field.value)
-    onChange(code, leftOut(field.value))
+    onChange(code, findDroppedChars(field.value))
     setComposed(isComposing ? field.value : null)
     if (isComposing) return
     field.value = code

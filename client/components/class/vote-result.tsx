@@ -16,7 +16,7 @@ export interface VoteResultProps {
  * page has received them. Scales with the font size.
  */
 export function VoteResult({ question, withConfidence = false, withoutWhy = false }: VoteResultProps) {
-  const { first, right } = question
+  const { firstVote: first, correctAnswer: right } = question
   const votes =
     first === null
       ? [{ name: null, ...question }]
@@ -44,7 +44,7 @@ export function VoteResult({ question, withConfidence = false, withoutWhy = fals
                 </small>
               )}
             </span>
-            {votes.map(({ name, tally, own }) => (
+            {votes.map(({ name, tally, ownAnswer: own }) => (
               <Bar
                 key={name}
                 name={name}

@@ -1,6 +1,6 @@
 import { useRef } from 'preact/hooks'
 import type { Stop } from '#shared/missions/place.ts'
-import { stopOf, stops, getCourseEntryText } from '../../localized/course.ts'
+import { stopOf, courseStops, getCourseEntryText } from '../../localized/course.ts'
 import { layOut, STOP_WIDTH } from '../../model/course/map-layout.ts'
 import { nextStop, stopsIn } from '../../model/course/ready-courses.ts'
 import type { Progress } from '../../model/course/ready-courses.ts'
@@ -10,7 +10,7 @@ import { Icon } from '../icon.tsx'
 import { lightOf, MissionMark } from './mission-mark.tsx'
 import './course.css'
 
-const layout = layOut(stops)
+const layout = layOut(courseStops)
 /**
  * Smallest cell sizes, in px, that fit a mission with its question on one line and on two. In smaller cells the
  * question appears only in the summary below the map.
@@ -72,7 +72,7 @@ export function CourseMap(props: CourseMapProps) {
 
 function MapStop({ stop, area, progress, chosen, minutesOf, onChoose }: CourseMapProps & { stop: Stop; area: string }) {
   const light = lightOf(stop, progress)
-  const number = stopsIn(stops, progress.course).indexOf(stop) + 1
+  const number = stopsIn(courseStops, progress.course).indexOf(stop) + 1
   const { name, question } = getCourseEntryText(stop)
   return (
     <label class={`course-stop is-${light}${stop.id === chosen ? ' is-chosen' : ''}`} style={{ gridArea: area }}>
@@ -107,7 +107,7 @@ function describePrerequisites({ needs }: Stop, { played }: Progress): string {
 /** Shows the selected mission and its prerequisites below the map. */
 export function ChosenLine({ stop, progress }: { stop: Stop; progress: Progress }) {
   const { name, question } = getCourseEntryText(stop)
-  const next = nextStop(stops, progress)
+  const next = nextStop(courseStops, progress)
   return (
     <p class="course-chosen">
       <b>{stop !== next ? `${name}.` : progress.played.size === 0 ? texts.beginWith(name) : texts.next(name)}</b>{' '}

@@ -1,5 +1,5 @@
 import type { Stop } from '#shared/missions/place.ts'
-import { stops } from '../../localized/course.ts'
+import { courseStops } from '../../localized/course.ts'
 import { nextStop } from '../../model/course/ready-courses.ts'
 import type { Progress } from '../../model/course/ready-courses.ts'
 
@@ -7,7 +7,7 @@ import type { Progress } from '../../model/course/ready-courses.ts'
 export type Light = 'played' | 'next' | 'ahead'
 
 export const lightOf = (stop: Stop, progress: Progress): Light =>
-  progress.played.has(stop.id) ? 'played' : stop === nextStop(stops, progress) ? 'next' : 'ahead'
+  progress.played.has(stop.id) ? 'played' : stop === nextStop(courseStops, progress) ? 'next' : 'ahead'
 
 /** A mission's icon on a tile, or an empty tile if no mission is given. */
 export function MissionMark({ stop, light }: { stop?: Stop; light: Light }) {

@@ -1,4 +1,4 @@
-import { stops } from '../../localized/course.ts'
+import { courseStops } from '../../localized/course.ts'
 import { COURSES, stopsIn } from '../../model/course/ready-courses.ts'
 import type { Course, Progress } from '../../model/course/ready-courses.ts'
 import { texts } from '../../texts/course.ts'
@@ -13,10 +13,10 @@ export function ReadyCourses({ progress, onFollow }: { progress: Progress; onFol
         {COURSES.map(course => (
           <label key={course} class={course === progress.course ? 'is-chosen' : undefined}>
             <input type="radio" name="course" checked={course === progress.course} onChange={() => onFollow(course)} />
-            <b>{texts.courses[course].name}</b> <small>{texts.missions(stopsIn(stops, course).length)}</small>{' '}
+            <b>{texts.courses[course].name}</b> <small>{texts.missions(stopsIn(courseStops, course).length)}</small>{' '}
             <span class="course-about">{texts.courses[course].about}</span>
             <span class="course-strip">
-              {stopsIn(stops, course).map(stop => (
+              {stopsIn(courseStops, course).map(stop => (
                 <MissionMark key={stop.id} stop={stop} light={lightOf(stop, progress)} />
               ))}
             </span>

@@ -1,6 +1,6 @@
 import { useLayoutEffect, useState } from 'preact/hooks'
 import type { Recording } from '#shared/recording/format.ts'
-import { playableIn } from '#shared/recording/replay.ts'
+import { parseReplayable } from '#shared/recording/replay.ts'
 import { recordingText } from '../../link/api/recording-text.ts'
 
 /** Fetches recordings by id. Returns null until all have arrived, and omits those that cannot be replayed exactly. */
@@ -12,7 +12,7 @@ export function useRecordings(ids: readonly string[]): readonly Recording[] | nu
     const load = async (): Promise<void> => {
       const recordings: Recording[] = []
       for (const id of ids) {
-        const recording = playableIn((await recordingText(id, mine.signal)) ?? '')
+        const recording = parseReplayable((await recordingText(id, mine.signal)) ?? '')
         if (recording !== null) recordings.push(recording)
       }
       if (!mine.signal.aborted) setGot({ idsKey, recordings })

@@ -1,5 +1,5 @@
 import type { Recording } from '#shared/recording/format.ts'
-import { endingSteps, verdictsOf } from '#shared/reveal/ending.ts'
+import { endingSteps, countVerdicts } from '#shared/reveal/ending.ts'
 import type { ClosingQuestion, PositionOutcome, StartPosition } from '#shared/sim/model/shown/position.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
@@ -101,7 +101,7 @@ export function OwnClosing({
 export function Verdicts({ endings }: { endings: readonly PositionOutcome[] }) {
   return (
     <ul class="closing-round">
-      {verdictsOf(endings).map(({ verdict, rounds }) => (
+      {countVerdicts(endings).map(({ verdict, rounds }) => (
         <li key={verdict}>
           {endings.length === 1 ? (
             <>

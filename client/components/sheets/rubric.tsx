@@ -1,6 +1,6 @@
 import './sheets.css'
 import type { SheetId } from '#shared/lesson/sheets/ids.ts'
-import { countsOf, markersCountsOf } from '#shared/lesson/sheets/sheet-work.ts'
+import { criteriaOf, graderCriteriaOf } from '#shared/lesson/sheets/sheet-work.ts'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import { RUBRIC_LEVELS } from '#shared/lesson/sheets/worksheet.ts'
 import { getSheetText } from '../../localized/sheets.ts'
@@ -24,10 +24,10 @@ export function Rubric({ sheet }: { sheet: SheetId }) {
 
 /** Lists a worksheet's countable criteria and whether each is met. `isGrading` adds counts of correct answers. */
 export function Counted({ work, isMarking = false }: { work: SheetWork; isMarking?: boolean }) {
-  const { counts } = getSheetText(work.sheet)
+  const { criteria: counts } = getSheetText(work.sheet)
   return (
     <ul class="ws-counted" aria-label={texts.counted}>
-      {(isMarking ? markersCountsOf(work) : countsOf(work)).map(count => (
+      {(isMarking ? graderCriteriaOf(work) : criteriaOf(work)).map(count => (
         <li key={count.code} class={count.isMet ? 'is-met' : undefined}>
           <span class="ws-box">{count.isMet && <Icon name="check" />}</span>
           <span>{counts[count.code]?.(count)}</span>

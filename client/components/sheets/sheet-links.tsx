@@ -1,5 +1,5 @@
 import './sheet-links.css'
-import { sheetsAfter, sheetTitle } from '#shared/lesson/sheets/ids.ts'
+import { sheetsForMission, sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import type { SheetId } from '#shared/lesson/sheets/ids.ts'
 import { language } from '../../texts/language.ts'
 import { texts } from '../../texts/sheet.ts'
@@ -15,7 +15,7 @@ export interface SheetLinksProps {
 
 /** Links to the worksheets, each in a new tab. Does not load them. */
 export function SheetLinks({ mission, pathOf, onFollow }: SheetLinksProps) {
-  const named = mission === null ? [] : sheetsAfter(mission).slice(0, 1)
+  const named = mission === null ? [] : sheetsForMission(mission).slice(0, 1)
   return (
     <p class="ws-links">
       {named.length > 0 && <span class="quiet">{texts.ofRound}:</span>}

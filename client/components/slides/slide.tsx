@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import type { Slide } from '#shared/classroom/session/shown.ts'
-import { lengthText } from '#shared/i18n/format.ts'
+import { formatDuration } from '#shared/i18n/format.ts'
 import { isCardId } from '#shared/lesson/cards/ids.ts'
 import { isSheetId, sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import { bare, joinUrl, ownAddress } from '../../link/api/origins.ts'
@@ -106,7 +106,7 @@ function SheetSlide({ slide: { sheet, question }, leftMs, handedIn }: SheetSlide
       <p class="slide-time" role="timer">
         {leftMs > 0 ? (
           <>
-            <b>{lengthText(leftMs)}</b> {texts.sheet.left}
+            <b>{formatDuration(leftMs)}</b> {texts.sheet.left}
           </>
         ) : (
           texts.sheet.over

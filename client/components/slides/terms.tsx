@@ -1,4 +1,4 @@
-import { glossaryOf } from '#shared/lesson/reading/glossary.ts'
+import { buildGlossary } from '#shared/lesson/reading/glossary.ts'
 import { missionNow } from '../../localized/missions.ts'
 import { readingText } from '../../localized/reading.ts'
 import { language } from '../../texts/language.ts'
@@ -10,7 +10,7 @@ const MISSIONS = ['quorum-store', 'election']
 /** A slide with the glossary terms that classes ask about most. */
 export function KeyTerms() {
   const ofMissions = Object.fromEntries(MISSIONS.map(id => [id, missionNow(id)?.lesson.glossary ?? {}]))
-  const glossary = glossaryOf(readingText.terms, ofMissions, language)
+  const glossary = buildGlossary(readingText.terms, ofMissions, language)
   const entries = texts.terms.key.flatMap(wanted => glossary.find(({ term }) => term === wanted) ?? [])
   return (
     <div class="slide">

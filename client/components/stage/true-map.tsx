@@ -4,8 +4,8 @@ import type { Spot } from '../../stage/scene.ts'
 import { NodeGlyph } from './glyphs.tsx'
 import type { NodeGlyphProps } from './glyphs.tsx'
 import type { NodeId } from '#shared/sim/model/types.ts'
-import type { TrueMap } from '#shared/reveal/truth.ts'
-import { isClosed, isParted } from '#shared/reveal/truth.ts'
+import type { ClusterMap } from '#shared/reveal/truth.ts'
+import { isLinkBlocked, isPartitioned } from '#shared/reveal/truth.ts'
 import { between, tearsOf } from '../../stage/layout.ts'
 import { tornLine, tornRing } from './torn.ts'
 import './true-map.css'
@@ -16,14 +16,14 @@ type Spots = Record<NodeId, Spot>
  * Returns the tears that separate a node from its peers: a ring if it is isolated, one line for a full partition,
  * otherwise one per link.
  */
-function tearsAt(map: TrueMap, id: NodeId, spots: Spots, width: number, height: number): string[] {
+function tearsAt(map: ClusterMap, id: NodeId, spots: Spots, width: number, height: number): string[] {
   const ids = map.nodes.map(node => node.id)
   const spot = spots[id]
-  const far = ids.filter(one => isParted(map, id, one))
+  const far = ids.filter(one => isPartitioned(map, id, one))
   const near = ids.filter(one => !far.includes(one))
   if (far.length === 0 || spot === undefined) return []
   if (near.length === 1) return [tornRing(spot, spot.r * 1.8 + 8)]
-  const whole = near.every(a => far.every(b => isParted(map, a, b)))
+  const whole = near.every(a => far.every(b => isPartitioned(map, a, b)))
     ? tearsOf({ sides: [near, far] }, spots, width, height)
     : []
   return (whole.length === 1 ? whole : tearsOf({ sides: [[id], far] }, spots, width, height)).map(({ line }) =>
@@ -54,7 +54,7 @@ export function TrueMapPicture({
   marked = [],
   children,
 }: {
-  map: TrueMap
+  map: ClusterMap
   spots: Spots
   width: number
   height: number
@@ -64,7 +64,7 @@ export function TrueMapPicture({
 }) {
   const hatch = useId()
   const ids = map.nodes.map(({ id }) => id)
-  const closedAt = (id: NodeId): number => map.closed.filter(link => link.includes(id)).length
+  const closedAt = (id: NodeId): number => map.blockedLinks.filter(link => link.includes(id)).length
   const torn = own ?? ids.toSorted((a, b) => closedAt(b) - closedAt(a))[0] ?? ''
   const tears = tearsAt(map, torn, spots, width, height).join('')
   const links = ids.flatMap(from =>
@@ -73,7 +73,7 @@ export function TrueMapPicture({
       const b = spots[to]
       if (a === undefined || b === undefined || from === to || (own !== undefined && from !== own && to !== own))
         return null
-      if (!isClosed(map, from, to)) return <line class="true-link" x1={a.x} y1={a.y} x2={b.x} y2={b.y} />
+      if (!isLinkBlocked(map, from, to)) return <line class="true-link" x1={a.x} y1={a.y} x2={b.x} y2={b.y} />
       const { x, y } = between(a, b, Math.min(0.3, (a.r * 0.5) / (Math.hypot(b.x - a.x, b.y - a.y) - a.r - b.r || 1)))
       return (
         <>

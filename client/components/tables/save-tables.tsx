@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks'
-import { dialectOf } from '#shared/export/csv-dialect.ts'
-import type { Dialect } from '#shared/export/csv-dialect.ts'
+import { csvDialectFor } from '#shared/export/csv-dialect.ts'
+import type { CsvDialect } from '#shared/export/csv-dialect.ts'
 import { attempt } from '../../link/storage/attempt.ts'
 import { saveFile } from '../../link/storage/save-file.ts'
 import { spreadsheetLocale } from '../../localized/spreadsheet-locale.ts'
@@ -15,14 +15,14 @@ export interface TableFile {
   file: string
   note?: string
   refusal?: string | null
-  csv: (dialect: Dialect) => Iterable<string>
+  csv: (dialect: CsvDialect) => Iterable<string>
 }
 
 const dialects = {
-  point: { separator: ',', point: '.' },
-  comma: { separator: ';', point: ',' },
-  swiss: { separator: ';', point: '.' },
-} as const satisfies Record<string, Dialect>
+  point: { separator: ',', decimalMark: '.' },
+  comma: { separator: ';', decimalMark: ',' },
+  swiss: { separator: ';', decimalMark: '.' },
+} as const satisfies Record<string, CsvDialect>
 type DialectId = keyof typeof dialects
 const DIALECT_IDS = Object.keys(dialects) as DialectId[]
 const storageKey = 'netsplit-spreadsheet'
@@ -30,7 +30,7 @@ const storageKey = 'netsplit-spreadsheet'
 /** Returns the CSV dialect that was chosen last time, or the one that the browser's locale suggests. */
 function firstDialect(): DialectId {
   const stored = attempt(() => localStorage.getItem(storageKey), null)
-  const { separator, point } = dialectOf(spreadsheetLocale())
+  const { separator, decimalMark: point } = csvDialectFor(spreadsheetLocale())
   return DIALECT_IDS.find(id => id === stored) ?? (point === ',' ? 'comma' : separator === ';' ? 'swiss' : 'point')
 }
 

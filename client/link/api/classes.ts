@@ -1,4 +1,4 @@
-import type { ClassGlance, OpenedClass } from '#shared/wire/messages.ts'
+import type { ClassSummary, CreatedClass } from '#shared/wire/messages.ts'
 import { fetchJson } from './http.ts'
 import { texts } from '../../texts/common.ts'
 import { PHASES } from '#shared/classroom/phase.ts'
@@ -10,8 +10,8 @@ import { PHASES } from '#shared/classroom/phase.ts'
 const answerMsMax = 10_000
 
 /** Creates a class. Throws an error whose message can be shown to the user. */
-export async function openClass(title: string): Promise<OpenedClass> {
-  const result = await fetchJson<OpenedClass>('/api/classes', { method: 'POST', body: { title }, answerMsMax })
+export async function openClass(title: string): Promise<CreatedClass> {
+  const result = await fetchJson<CreatedClass>('/api/classes', { method: 'POST', body: { title }, answerMsMax })
   if (!result.ok) throw new Error(result.reason)
   if (typeof result.value.secret !== 'string') throw new Error(texts.link.noAnswerTry)
   return result.value
@@ -20,8 +20,8 @@ export async function openClass(title: string): Promise<OpenedClass> {
 /**
  * Returns a class's summary, or null if it does not exist. Other failures throw an error that can be shown to the user.
  */
-export async function glance(code: string): Promise<ClassGlance | null> {
-  const result = await fetchJson<ClassGlance>(`/api/classes/${encodeURIComponent(code)}`, { answerMsMax })
+export async function glance(code: string): Promise<ClassSummary | null> {
+  const result = await fetchJson<ClassSummary>(`/api/classes/${encodeURIComponent(code)}`, { answerMsMax })
   if (!result.ok && !result.gone) throw new Error(result.reason)
   if (result.ok && !PHASES.includes(result.value.phase)) throw new Error(texts.link.noAnswerTry)
   return result.ok ? result.value : null

@@ -1,5 +1,5 @@
-import type { Exercise, WantedExercise } from '#shared/classroom/exercises.ts'
-import type { ExerciseChange, OpenedExercise, OwnPass, Passes } from '#shared/wire/homework.ts'
+import type { Exercise, ExerciseSpec } from '#shared/classroom/exercises.ts'
+import type { ExerciseChange, PublicExercise, OwnPass, HomeworkPasses } from '#shared/wire/homework.ts'
 import type { ApiResult } from './http.ts'
 import { fetchWorkJson } from './work.ts'
 import type { Access } from './access.ts'
@@ -12,7 +12,7 @@ const pathOf = (id: string): string => `/homework/${encodeURIComponent(id)}`
  * Fetches an exercise. `key` may be empty, but a seat token exempts the request from the network's limit on wrong
  * guesses.
  */
-export const openExercise = (access: Access, id: string): Promise<ApiResult<OpenedExercise>> =>
+export const openExercise = (access: Access, id: string): Promise<ApiResult<PublicExercise>> =>
   fetchWorkJson(access, pathOf(id))
 
 /** Fetches the student's own pass for an exercise. */
@@ -21,7 +21,7 @@ export const fetchOwnPass = (access: Access, id: string): Promise<ApiResult<OwnP
 
 // Requests that need an instructor key.
 
-export const setExercise = (access: Access, body: WantedExercise): Promise<ApiResult<Exercise>> =>
+export const setExercise = (access: Access, body: ExerciseSpec): Promise<ApiResult<Exercise>> =>
   fetchWorkJson(access, '/homework', { method: 'POST', body })
 
 export const changeExercise = (access: Access, id: string, body: ExerciseChange): Promise<ApiResult<Exercise>> =>
@@ -31,5 +31,5 @@ export const changeExercise = (access: Access, id: string, body: ExerciseChange)
 export const withdrawExercise = (access: Access, id: string): Promise<ApiResult<Exercise>> =>
   fetchWorkJson(access, pathOf(id), { method: 'DELETE' })
 
-export const fetchPasses = (access: Access, id: string): Promise<ApiResult<Passes>> =>
+export const fetchPasses = (access: Access, id: string): Promise<ApiResult<HomeworkPasses>> =>
   fetchWorkJson(access, `${pathOf(id)}/passes`)

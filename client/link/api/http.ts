@@ -1,4 +1,4 @@
-import { REFUSED } from '#shared/wire/messages.ts'
+import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import { texts } from '../../texts/common.ts'
 import { translateServerText } from '../../texts/said.ts'
 import { pathTo } from '../page/paths.ts'
@@ -41,8 +41,8 @@ export async function fetchJson<T>(
       : {
           ok: false,
           reason: translateServerText(payload?.error ?? texts.link.noAnswerTry),
-          gone: answer.status === REFUSED.noClass,
-          ...(answer.status >= 500 || answer.status === REFUSED.tooMany ? { passing: true } : {}),
+          gone: answer.status === JOIN_ERROR_CODES.noClass,
+          ...(answer.status >= 500 || answer.status === JOIN_ERROR_CODES.tooMany ? { passing: true } : {}),
         }
   } catch {
     return { ok: false, reason: texts.link.noAnswerTry, gone: false, passing: true }

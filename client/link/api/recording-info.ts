@@ -1,4 +1,4 @@
-import type { RecordingAbout } from '#shared/wire/about.ts'
+import type { RecordingInfo } from '#shared/wire/about.ts'
 import { keysHeld } from '../storage/keys-held.ts'
 import { pathTo } from '../page/paths.ts'
 import { heldClass, holdClass } from '../storage/held-classes.ts'
@@ -16,7 +16,7 @@ const holdsMore = (batches: number): boolean => keysHeld(batches)[KEYS_HEADER] !
  * Fetches a recording's metadata by its id or a share id. Returns null on failure. If the server refuses the keys,
  * because of too many wrong guesses from this network, retries without them.
  */
-export async function fetchRecordingInfo(id: string): Promise<RecordingAbout | null> {
+export async function fetchRecordingInfo(id: string): Promise<RecordingInfo | null> {
   const request = (headers: { [KEYS_HEADER]?: string }): Promise<Response> =>
     fetch(pathTo(`/api/recordings/${encodeURIComponent(id)}/about`), {
       headers: { ...headers },
@@ -31,7 +31,7 @@ export async function fetchRecordingInfo(id: string): Promise<RecordingAbout | n
       const answer = shown.status === WAIT ? await request({}) : shown
       if (!answer.ok) return null
       // The response comes from our own server, so its type is trusted.
-      const about = (await answer.json()) as RecordingAbout
+      const about = (await answer.json()) as RecordingInfo
       const held = heldClass(about.classCode ?? '')
       // Move an old class to the front, so that later requests send its key in the first batch.
       if (batch > 0 && held !== undefined) holdClass(held)

@@ -1,4 +1,4 @@
-import type { ClassRetention, RetentionOption, ServerKeeps } from '#shared/wire/keeping.ts'
+import type { ClassRetention, RetentionOption, RetentionPolicy } from '#shared/wire/keeping.ts'
 import { fetchClassJson } from './access.ts'
 import { fetchJson } from './http.ts'
 import type { ApiResult } from './http.ts'
@@ -7,7 +7,8 @@ import type { ApiResult } from './http.ts'
 
 const answerMsMax = 20_000
 
-export const fetchRetentionPolicy = (): Promise<ApiResult<ServerKeeps>> => fetchJson('/api/privacy', { answerMsMax })
+export const fetchRetentionPolicy = (): Promise<ApiResult<RetentionPolicy>> =>
+  fetchJson('/api/privacy', { answerMsMax })
 export const fetchClassRetention = (code: string, key: string): Promise<ApiResult<ClassRetention>> =>
   fetchClassJson({ code, key }, '/keeping', { answerMsMax })
 export const setClassRetention = (

@@ -1,4 +1,4 @@
-import type { RecordingShare, WantedShare } from '#shared/wire/share.ts'
+import type { RecordingShare, ShareRequest } from '#shared/wire/share.ts'
 import { fetchJson } from './http.ts'
 import type { ApiResult, Question } from './http.ts'
 import { keysHeld } from '../storage/keys-held.ts'
@@ -11,7 +11,7 @@ const requestShares = <T>(
   id: string,
   path: string,
   method: Question['method'] & string,
-  body?: WantedShare,
+  body?: ShareRequest,
 ): Promise<ApiResult<T>> =>
   fetchJson(`/api/recordings/${encodeURIComponent(id)}/shares${path}`, {
     answerMsMax,
@@ -25,7 +25,7 @@ export async function listShares(id: string): Promise<ApiResult<readonly Recordi
   return listed.ok ? { ok: true, value: listed.value.shares } : listed
 }
 
-export const makeShare = (id: string, wanted: WantedShare): Promise<ApiResult<RecordingShare>> =>
+export const makeShare = (id: string, wanted: ShareRequest): Promise<ApiResult<RecordingShare>> =>
   requestShares(id, '', 'POST', wanted)
 export const revokeShare = (id: string, share: string): Promise<ApiResult<null>> =>
   requestShares(id, `/${encodeURIComponent(share)}`, 'DELETE')

@@ -2,16 +2,16 @@ import type { Json } from '#shared/sim/model/types.ts'
 import { itemKey } from '#shared/wire/work.ts'
 import type {
   ClassWork,
-  GivenSeat,
-  HandedPiece,
-  Item,
-  Marked,
+  StudentCredentials,
+  SubmittedPiece,
+  WorkItem,
+  GradeResult,
   OwnPiece,
-  PutIn,
-  ReadPiece,
-  WantedMark,
-  Write,
-  Written,
+  WorkImport,
+  SubmittedPieceWithContent,
+  GradeRequest,
+  PieceWrite,
+  PieceWriteResult,
 } from '#shared/wire/work.ts'
 import { fetchClassJson } from './access.ts'
 import type { Access } from './access.ts'
@@ -48,18 +48,18 @@ export async function insist<T>(request: () => Promise<ApiResult<T>>, forMs = TR
 // Requests of a student.
 
 /** Adds a student who has no seat to the roster. The caller must store the returned token. */
-export const enrol = (code: string, name: string): Promise<ApiResult<GivenSeat>> =>
+export const enrol = (code: string, name: string): Promise<ApiResult<StudentCredentials>> =>
   fetchWorkJson({ code, key: '' }, '/students', { method: 'POST', body: { name } })
 
 /** Fetches the student's work on an item. If there is none yet, it has revision 0 and no content. */
-export const fetchOwnPiece = (access: Access, item: Item): Promise<ApiResult<OwnPiece>> =>
+export const fetchOwnPiece = (access: Access, item: WorkItem): Promise<ApiResult<OwnPiece>> =>
   fetchWorkJson(access, `/own/${itemKey(item)}`)
 
 export interface PieceWriter {
   /** Saves a draft. Not retried, because the next save supersedes it. */
-  save(content: Json): Promise<ApiResult<Written>>
+  save(content: Json): Promise<ApiResult<PieceWriteResult>>
   /** Submits the work. Retries for a minute while the server is unreachable. */
-  handIn(content: Json): Promise<ApiResult<Written>>
+  handIn(content: Json): Promise<ApiResult<PieceWriteResult>>
 }
 
 /**
@@ -67,17 +67,17 @@ export interface PieceWriter {
  * After the outcome `newer` (a conflict), every later write gets that outcome too. To continue with either version,
  * create a new writer with the revision in the response.
  */
-export function pieceWriter(access: Access, item: Item, revision: number): PieceWriter {
+export function pieceWriter(access: Access, item: WorkItem, revision: number): PieceWriter {
   const writer = Array.from(crypto.getRandomValues(new Uint32Array(2)), part => part.toString(36)).join('-')
   let base = revision
   let count = 0
   let last: Promise<unknown> = Promise.resolve()
 
-  function write(what: Pick<Write, 'content' | 'handIn'>, forMs: number): Promise<ApiResult<Written>> {
+  function write(what: Pick<PieceWrite, 'content' | 'submit'>, forMs: number): Promise<ApiResult<PieceWriteResult>> {
     const done = last.then(async () => {
-      const body: Write = { ...what, base, writer, count: ++count }
+      const body: PieceWrite = { ...what, baseRevision: base, writer, count: ++count }
       const result = await insist(
-        () => fetchWorkJson<Written>(access, `/own/${itemKey(item)}`, { method: 'PUT', body }),
+        () => fetchWorkJson<PieceWriteResult>(access, `/own/${itemKey(item)}`, { method: 'PUT', body }),
         forMs,
       )
       if (result.ok && result.value.outcome === 'kept') base = result.value.piece.revision
@@ -88,36 +88,37 @@ export function pieceWriter(access: Access, item: Item, revision: number): Piece
   }
 
   return {
-    save: content => write({ content, handIn: false }, 0),
-    handIn: content => write({ content, handIn: true }, TRYING_MS),
+    save: content => write({ content, submit: false }, 0),
+    handIn: content => write({ content, submit: true }, TRYING_MS),
   }
 }
 
 // Requests that need an instructor key.
 
-const pathOf = ({ student, item }: Pick<HandedPiece, 'student' | 'item'>): string =>
+const pathOf = ({ student, item }: Pick<SubmittedPiece, 'student' | 'item'>): string =>
   `/handed/${itemKey(item)}/${encodeURIComponent(student)}`
 
 export const fetchClassWork = (access: Access): Promise<ApiResult<ClassWork>> => fetchWorkJson(access, '')
 
 export const fetchSubmission = (
   access: Access,
-  piece: Pick<HandedPiece, 'student' | 'item'>,
-): Promise<ApiResult<ReadPiece>> => fetchWorkJson(access, pathOf(piece))
+  piece: Pick<SubmittedPiece, 'student' | 'item'>,
+): Promise<ApiResult<SubmittedPieceWithContent>> => fetchWorkJson(access, pathOf(piece))
 
 /** Grades a submission. Retries for a minute while the server is unreachable. */
 export const markPiece = (
   access: Access,
-  piece: Pick<HandedPiece, 'student' | 'item'>,
-  body: WantedMark,
-): Promise<ApiResult<Marked>> => insist(() => fetchWorkJson(access, `${pathOf(piece)}/mark`, { method: 'PUT', body }))
+  piece: Pick<SubmittedPiece, 'student' | 'item'>,
+  body: GradeRequest,
+): Promise<ApiResult<GradeResult>> =>
+  insist(() => fetchWorkJson(access, `${pathOf(piece)}/mark`, { method: 'PUT', body }))
 
 /** Submits work on a student's behalf, from a file or a code. The server validates it like any other submission. */
-export const putIn = (access: Access, item: Item, body: PutIn): Promise<ApiResult<HandedPiece>> =>
+export const putIn = (access: Access, item: WorkItem, body: WorkImport): Promise<ApiResult<SubmittedPiece>> =>
   insist(() => fetchWorkJson(access, `/handed/${itemKey(item)}`, { method: 'POST', body }))
 
 /** Issues a new token to a student who lost theirs, and invalidates the old one. */
-export const renewSeat = (access: Access, student: string): Promise<ApiResult<GivenSeat>> =>
+export const renewSeat = (access: Access, student: string): Promise<ApiResult<StudentCredentials>> =>
   fetchWorkJson(access, `/students/${encodeURIComponent(student)}/seat`, { method: 'POST' })
 
 /** Removes students from the roster, with all their work. Ignores students who are already gone. */

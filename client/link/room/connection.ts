@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals'
 import type { ReadonlySignal } from '@preact/signals'
-import { REFUSED } from '#shared/wire/messages.ts'
+import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import type { JoinOptions, ToClient } from '#shared/wire/messages.ts'
 import { dial as dialRoom, DialError, ProxyError } from './join-room.ts'
 import type { Dial, Wire } from './join-room.ts'
@@ -141,7 +141,7 @@ export function connect(
     leave()
     shutTries = lineShut ? shutTries + 1 : 0
     blocked.value = lineShut && (blocked.value || shutTries >= shutTriesMin)
-    busy.value = failedCode === REFUSED.unavailable
+    busy.value = failedCode === JOIN_ERROR_CODES.unavailable
     const verdict = refusalOf(failedCode, reason)
     if (verdict?.by === 'noClass') noClassTries++
     const onItsWay = verdict?.by === 'noClass' && met && noClassTries < noClassTriesMax
@@ -175,7 +175,7 @@ export function connect(
     }
     dial(
       code,
-      requested.role === 'host' ? requested : { ...requested, load, ...(met ? { returns: true } : {}) },
+      requested.role === 'host' ? requested : { ...requested, pageLoadId: load, ...(met ? { isReconnect: true } : {}) },
       {
         message: (type, message) => inOrder(() => receive(type, message)),
         lobby: live => {

@@ -1,19 +1,19 @@
 import type { InstructorCommand, ToClient } from '#shared/wire/messages.ts'
-import type { Refused } from '#shared/wire/refused.ts'
+import type { Rejection } from '#shared/wire/refused.ts'
 import { connect } from './connection.ts'
 import type { Link } from './connection.ts'
-import { isCode } from '#shared/classroom/class-code.ts'
+import { isClassCode } from '#shared/classroom/class-code.ts'
 
 /** Parses `#CODE.SECRET` or `#CODE`. Returns null for anything else. */
 export function readHash(hash: string): { code: string; secret: string | null } | null {
   const [code = '', ...rest] = hash.replace(/^#/, '').split('.')
   const secret = rest.join('.')
-  return isCode(code.toUpperCase()) ? { code: code.toUpperCase(), secret: secret === '' ? null : secret } : null
+  return isClassCode(code.toUpperCase()) ? { code: code.toUpperCase(), secret: secret === '' ? null : secret } : null
 }
 
 export interface InstructorConnection extends Link {
   /** Sends a command. Resolves to null on success, otherwise to the reason for the refusal. */
-  command(command: InstructorCommand): Promise<string | Refused | null>
+  command(command: InstructorCommand): Promise<string | Rejection | null>
 }
 
 export function connectAsInstructor(

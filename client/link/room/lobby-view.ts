@@ -1,9 +1,9 @@
 import { LEVELS } from '#shared/sim/model/types.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import type { Lobby } from '#shared/wire/lobby.ts'
-import type { Shown } from '#shared/classroom/session/shown.ts'
-import { PHASES, READBACKS } from '#shared/classroom/phase.ts'
-import type { Phase, Readback } from '#shared/classroom/phase.ts'
+import type { ActiveSlide } from '#shared/classroom/session/shown.ts'
+import { PHASES, ROUND_LOAD_STATES } from '#shared/classroom/phase.ts'
+import type { Phase, RoundLoadState } from '#shared/classroom/phase.ts'
 
 export interface LobbyCluster {
   name: string
@@ -27,7 +27,7 @@ export interface LobbyView {
   position?: string | undefined
   paused: boolean
   whyPaused: string
-  readback: Readback
+  readback: RoundLoadState
   speed: number
   elapsedMs: number
   durationMs: number
@@ -36,7 +36,7 @@ export interface LobbyView {
   scoresLive: boolean
   standInAfterS: number
   /** What the class is being shown. If absent, the phase decides. */
-  shown?: Shown
+  shown?: ActiveSlide
   clusters: LobbyCluster[]
   readAtMs: number
 }
@@ -67,7 +67,7 @@ export function lobbyView(state: Lobby, nowMs: number, before: LobbyView | null)
     level: LEVELS.find(each => each === state.level) ?? 'L2',
     paused: state.paused,
     whyPaused: state.whyPaused,
-    readback: READBACKS.find(each => each === state.readback) ?? '',
+    readback: ROUND_LOAD_STATES.find(each => each === state.readback) ?? '',
     speed: state.speed,
     elapsedMs: state.elapsedMs,
     durationMs: state.durationMs,
@@ -75,7 +75,7 @@ export function lobbyView(state: Lobby, nowMs: number, before: LobbyView | null)
     sharedLaptops: state.sharedLaptops,
     scoresLive: state.scoresLive,
     standInAfterS: state.standInAfterS,
-    ...(state.shown ? { shown: JSON.parse(state.shown) as Shown } : {}),
+    ...(state.shown ? { shown: JSON.parse(state.shown) as ActiveSlide } : {}),
     clusters: [...state.clusters].map(cluster => ({
       name: cluster.name,
       seats: [...cluster.seats].map(({ node, student, name, here, playedBy, role }) => ({

@@ -4,11 +4,11 @@ import { faults } from '#shared/faults/index.ts'
 import { RunningPlan } from '#shared/chaos/plan-runner.ts'
 import { watchMetrics } from '#shared/analysis/recent-figures.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
-import { runPlanned } from '#shared/chaos/run-plan.ts'
-import { Pace } from '#shared/classroom/sim-clock.ts'
-import { foreseen } from '#shared/seat/prediction.ts'
+import { runPlanUntil } from '#shared/chaos/run-plan.ts'
+import { SimClock } from '#shared/classroom/sim-clock.ts'
+import { toCrashPredictionInput } from '#shared/seat/prediction.ts'
 import { SeatView } from '#shared/seat/seat-view.ts'
-import { actionOf } from '#shared/seat/action.ts'
+import { parseAction } from '#shared/seat/action.ts'
 import type { SentAction } from '#shared/seat/action.ts'
 import type { Seed, Settings } from '#shared/sim/model/types.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -84,8 +84,8 @@ export function localLink(
       faults,
       sink: fact => {
         leaders.onFact(fact)
-        view.take(fact)
-        metrics.take(fact)
+        view.observe(fact)
+        metrics.onFact(fact)
         onFact(fact)
       },
     },
@@ -100,7 +100,7 @@ export function localLink(
       on[type]?.(message)
     },
   }
-  const pace = new Pace(0, mission.speed(settings.level))
+  const pace = new SimClock(0, mission.speed(settings.level))
   const plan = new RunningPlan(round.steps, { seed: null })
   let timer: ReturnType<typeof setTimeout> | undefined
   let ranMs = now()
@@ -155,7 +155,7 @@ export function localLink(
   const put = (input: Input): void => {
     inputs.push(input)
     sim.submit(input)
-    plan.took(input)
+    plan.markApplied(input)
   }
 
   /** Skips the time that the laptop slept. The clock kept running, but nobody could play. */
@@ -172,8 +172,8 @@ export function localLink(
   /** Advances the simulation to the current time, applying the fault plan on the way. */
   function run(): void {
     skipSleep()
-    const target = Math.min(durationMs, Math.floor(pace.at(now())))
-    runPlanned(sim, leaders, plan, Math.min(durationMs, target + 1), put)
+    const target = Math.min(durationMs, Math.floor(pace.simTimeAt(now())))
+    runPlanUntil(sim, leaders, plan, Math.min(durationMs, target + 1), put)
     if (!sim.world.ended) sim.runUntil(Math.max(sim.world.nowMs, target))
     if (target >= durationMs && !sim.world.ended) put({ kind: 'end', atMs: durationMs })
   }
@@ -188,7 +188,7 @@ export function localLink(
       (settings.level === 'L3' && (now() - metricsSentAtMs >= METRICS_INTERVAL_MS || !pace.running))
     ) {
       metricsSentAtMs = now()
-      page.send('figures', metrics.at(sim.world.nowMs))
+      page.send('figures', metrics.valuesAt(sim.world.nowMs))
     }
     clearTimeout(timer)
     if (sim.world.ended) {
@@ -215,7 +215,7 @@ export function localLink(
 
   const act = (action: SentAction): Answer => {
     run()
-    const read = actionOf({ mission, sim }, seat, action)
+    const read = parseAction({ mission, sim }, seat, action)
     if (!read.ok) return { ok: false, reason: read.refusal }
     // Submit at the instant at which the action was parsed, because homework verification parses it again at that
     // instant.
@@ -226,7 +226,7 @@ export function localLink(
   /** Answers the only question of a local round: the prediction about the node's own crash. */
   const answer = (given: { option: number; confidence: number }): Answer => {
     run()
-    const input = view.sentState === null ? null : foreseen({ mission, sim }, seat, view.sentState, given)
+    const input = view.sentState === null ? null : toCrashPredictionInput({ mission, sim }, seat, view.sentState, given)
     if (input === null) return { ok: false, reason: '' }
     submit(input)
     return { ok: true }

@@ -1,4 +1,4 @@
-import { CLOSED, REFUSED } from '#shared/wire/messages.ts'
+import { CLOSE_CODES, JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import { texts } from '../../texts/common.ts'
 import { translateServerText } from '../../texts/said.ts'
 
@@ -20,22 +20,22 @@ export interface Refusal {
 }
 
 /** The codes with which Colyseus and the server report a missing room. */
-const noClassCodes: readonly number[] = [404, 520, 521, 522, REFUSED.noClass]
+const noClassCodes: readonly number[] = [404, 520, 521, 522, JOIN_ERROR_CODES.noClass]
 
 const codes: { readonly [code: number]: RefusedBy } = {
-  [CLOSED.replaced]: 'replaced',
-  [CLOSED.removed]: 'removed',
-  [CLOSED.flood]: 'flood',
-  [CLOSED.ended]: 'ended',
-  [REFUSED.replaced]: 'replaced',
+  [CLOSE_CODES.replaced]: 'replaced',
+  [CLOSE_CODES.removed]: 'removed',
+  [CLOSE_CODES.flood]: 'flood',
+  [CLOSE_CODES.ended]: 'ended',
+  [JOIN_ERROR_CODES.replaced]: 'replaced',
   // An evicted student's token is no longer known, but the student may join again.
-  [CLOSED.gaveWay]: 'badToken',
-  [REFUSED.ended]: 'ended',
-  [REFUSED.seated]: 'seated',
-  [REFUSED.full]: 'full',
-  [REFUSED.badToken]: 'badToken',
-  [REFUSED.badSecret]: 'badSecret',
-  [REFUSED.malformed]: 'malformed',
+  [CLOSE_CODES.gaveWay]: 'badToken',
+  [JOIN_ERROR_CODES.ended]: 'ended',
+  [JOIN_ERROR_CODES.alreadySeated]: 'seated',
+  [JOIN_ERROR_CODES.full]: 'full',
+  [JOIN_ERROR_CODES.badToken]: 'badToken',
+  [JOIN_ERROR_CODES.badSecret]: 'badSecret',
+  [JOIN_ERROR_CODES.malformed]: 'malformed',
 }
 
 /** The page's own texts, so that a refusal reads the same whether it came from a join or a closed socket. */

@@ -1,10 +1,10 @@
 import type { ToServer } from '#shared/wire/messages.ts'
-import type { Refused } from '#shared/wire/refused.ts'
+import type { Rejection } from '#shared/wire/refused.ts'
 import { texts } from '../../texts/common.ts'
 
 export type RequestType = 'act' | 'play' | 'answer' | 'survey' | 'bet' | 'command'
 /** `reason` is localised text, or the simulation's structured refusal. */
-export type Answer = { ok: true } | { ok: false; reason: string | Refused }
+export type Answer = { ok: true } | { ok: false; reason: string | Rejection }
 /** Limits the requests that can pile up on a dead connection. */
 export const OPEN_REQUESTS_MAX = 64
 

@@ -1,9 +1,9 @@
 import { signal } from '@preact/signals'
 import type { ReadonlySignal } from '@preact/signals'
-import { REFUSED } from '#shared/wire/messages.ts'
+import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import type { ProjectorView } from '#shared/wire/messages.ts'
 import { isDeleted } from '../api/rounds.ts'
-import { isCode } from '#shared/classroom/class-code.ts'
+import { isClassCode } from '#shared/classroom/class-code.ts'
 import { setTabItem, getTabItem } from '../storage/tab.ts'
 import { pathTo } from '../page/paths.ts'
 import { proxyFault } from '../api/proxy-fault.ts'
@@ -29,7 +29,7 @@ type ProjectorState = 'connecting' | 'live' | 'lost' | 'tooMany' | 'wrong' | 'go
 /** Parses `#CODE.KEY`. Returns null for anything else. */
 function readProjectorHash(hash: string): ProjectorKey | null {
   const [code = '', key = ''] = hash.replace(/^#/, '').split('.')
-  return isCode(code.toUpperCase()) && key !== '' ? { code: code.toUpperCase(), key } : null
+  return isClassCode(code.toUpperCase()) && key !== '' ? { code: code.toUpperCase(), key } : null
 }
 
 /**
@@ -72,7 +72,7 @@ export function connectProjector({ code, key }: ProjectorKey): ProjectorConnecti
         signal: AbortSignal.timeout(answerMsMax),
       })
       if (reloadIfOutdated(answer) || (await proxyFault(answer)) !== null) return 'lost'
-      if (answer.status === REFUSED.noClass) return await howGone()
+      if (answer.status === JOIN_ERROR_CODES.noClass) return await howGone()
       if (!answer.ok) return stateOf(answer.status)
       // The response comes from our own server, so its type is trusted.
       const next = (await answer.json()) as ProjectorView

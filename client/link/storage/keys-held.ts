@@ -1,4 +1,4 @@
-import { KEYS_SHOWN_MAX } from '#shared/wire/share.ts'
+import { KEYS_PER_REQUEST_MAX } from '#shared/wire/share.ts'
 import { heldClasses } from './held-classes.ts'
 import { listSavedSeatCodes, loadSeat } from './seats.ts'
 import { KEYS_HEADER } from '#shared/wire/headers.ts'
@@ -14,8 +14,8 @@ export function keysHeld(batch = 0): { [KEYS_HEADER]?: string } {
     return token === null ? [] : [`${code}.${token}`]
   })
   const keys = [...heldClasses().map(({ code, secret }) => `${code}.${secret}`), ...seats].slice(
-    batch * KEYS_SHOWN_MAX,
-    (batch + 1) * KEYS_SHOWN_MAX,
+    batch * KEYS_PER_REQUEST_MAX,
+    (batch + 1) * KEYS_PER_REQUEST_MAX,
   )
   return keys.length === 0 ? {} : { [KEYS_HEADER]: `Bearer ${keys.join(',')}` }
 }

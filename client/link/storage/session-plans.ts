@@ -1,6 +1,6 @@
 import type { SessionPlan } from '#shared/classroom/session/plan.ts'
-import { readSession, SESSION_TEXT_MAX } from '#shared/lesson/sessions/read-plan.ts'
-import type { ReadSession } from '#shared/lesson/sessions/read-plan.ts'
+import { parseSession, SESSION_TEXT_MAX } from '#shared/lesson/sessions/read-plan.ts'
+import type { SessionParseResult } from '#shared/lesson/sessions/read-plan.ts'
 import { attempt } from './attempt.ts'
 import { fragmentOf, textInFragment } from './packed-fragment.ts'
 
@@ -12,7 +12,7 @@ const START = '#session='
 const loadLines = (): string[] => attempt(() => localStorage.getItem(storageKey), null)?.split('\n') ?? []
 
 function planIn(line: string): SessionPlan | null {
-  const read = readSession(line)
+  const read = parseSession(line)
   return read.ok ? read.plan : null
 }
 
@@ -40,17 +40,17 @@ export const dropPlan = ({ title }: SessionPlan): boolean => rewrite(title)
 export const sessionFragment = (plan: SessionPlan): Promise<string | null> => fragmentOf(START, JSON.stringify(plan))
 
 /** Parses the plan in a `#session=` fragment. Returns null if the fragment cannot be decoded. Never rejects. */
-export async function sessionInFragment(hash: string): Promise<ReadSession | null> {
+export async function sessionInFragment(hash: string): Promise<SessionParseResult | null> {
   const text = await textInFragment(START, hash)
-  return text === null ? null : readSession(text)
+  return text === null ? null : parseSession(text)
 }
 
 /** Parses the plan in a local file. Returns null if the file cannot be read. Never rejects. */
-export async function sessionInFile(file: Blob): Promise<ReadSession | null> {
+export async function sessionInFile(file: Blob): Promise<SessionParseResult | null> {
   // One byte over the limit is enough to detect that the file is too large.
   const text = await file
     .slice(0, 4 * SESSION_TEXT_MAX + 1)
     .text()
     .catch(() => null)
-  return text === null ? null : readSession(text)
+  return text === null ? null : parseSession(text)
 }

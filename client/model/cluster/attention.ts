@@ -29,7 +29,7 @@ export type Need = {
 )
 
 const ORDER: readonly Need['kind'][] = ['held-up', 'stuck', 'idle', 'leaders', 'breach', 'awaits', 'away', 'stood-in']
-const longest = (seats: readonly IdleSeat[]): number => Math.max(0, ...seats.map(({ forMs }) => forMs))
+const longest = (seats: readonly IdleSeat[]): number => Math.max(0, ...seats.map(({ idleMs: forMs }) => forMs))
 const weightOf = (need: Need): number => (need.kind === 'stuck' ? need.forMs : longest(need.idle) + need.idle.length)
 
 /**
@@ -53,11 +53,11 @@ export function needsOf(
       const leaders = cluster.leaders()
       const forMs = atMs - cluster.leadersSinceMs
       const here = idle.filter(one => one.cluster === cluster.cluster)
-      const stoodIn = here.filter(one => one.isStoodIn)
+      const stoodIn = here.filter(one => one.hasStandIn)
       const own = {
         cluster: cluster.cluster,
         name: cluster.name,
-        idle: here.filter(one => !one.isStoodIn),
+        idle: here.filter(one => !one.hasStandIn),
       }
       if (cluster.ended) return []
       const milestone = position === undefined ? null : cluster.awaited(position, atMs)

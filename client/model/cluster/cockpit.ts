@@ -2,7 +2,7 @@ import { signal } from '@preact/signals'
 import type { ReadonlySignal } from '@preact/signals'
 import { awaitedMilestone } from '#shared/chaos/awaited.ts'
 import { watchLeaderless } from '#shared/chaos/leaderless.ts'
-import type { Leaderless } from '#shared/chaos/leaderless.ts'
+import type { LeaderlessInterval } from '#shared/chaos/leaderless.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
 import { createMetricFolds, foldMissionMetrics } from '#shared/analysis/figures.ts'
 import { foldMetrics, metricsOf, newMetrics } from '#shared/analysis/metrics.ts'
@@ -12,16 +12,16 @@ import type { PackedFact } from '#shared/recording/compact-facts.ts'
 import { watchEarned } from '#shared/analysis/earned.ts'
 import { foldScore, newScore, scoreOf } from '#shared/analysis/score.ts'
 import type { Score, ScoreState } from '#shared/analysis/score.ts'
-import { worstFirst } from '#shared/analysis/worst-first.ts'
-import { watchTrials } from '#shared/analysis/trials.ts'
-import type { Standing } from '#shared/analysis/trials.ts'
+import { sortWorstFirst } from '#shared/analysis/worst-first.ts'
+import { watchCoverage } from '#shared/analysis/trials.ts'
+import type { InvariantOutcome } from '#shared/analysis/trials.ts'
 import type { StartPosition } from '#shared/sim/model/shown/position.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Badge } from '#shared/sim/model/shown/screen.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Metric } from '#shared/sim/model/figure.ts'
 import type { Level, NodeId, MissionTypes, SimMs } from '#shared/sim/model/types.ts'
-import type { InstructorCluster, PlanBegun, ToClient } from '#shared/wire/messages.ts'
+import type { InstructorCluster, ActivePlan, ToClient } from '#shared/wire/messages.ts'
 import { above } from './observer.ts'
 import type { Above, ObservedViolation } from './observer.ts'
 import { createClusterClock } from './cockpit-clock.ts'
@@ -39,7 +39,7 @@ export const PANELS_EVERY_MS = 100
 export interface Lamp {
   invariant: string
   description: string
-  standing: Standing
+  standing: InvariantOutcome
 }
 export interface MetricReading {
   id: string
@@ -73,13 +73,13 @@ export interface ClusterSeen {
   /** Returns the current leaders. The fault target `leader` resolves to the first. */
   leaders(): readonly NodeId[]
   /** Returns the longest period without a leader up to `nowMs`, or null if there was none. */
-  leaderless(nowMs: SimMs): Leaderless | null
+  leaderless(nowMs: SimMs): LeaderlessInterval | null
   /** When the number of leaders last changed between none, one and several. */
   readonly leadersSinceMs: SimMs
   /** Returns when a student last acted at the node, or null if never. */
   actedMs(node: NodeId): SimMs | null
   /** The fault plans that were started and not cancelled. */
-  readonly plans: readonly PlanBegun[]
+  readonly plans: readonly ActivePlan[]
   /** Returns the start position's milestone that the plans are waiting for, or null. */
   awaited(position: StartPosition, nowMs: SimMs): string | null
   /** Times that instructors bookmarked. */
@@ -120,7 +120,7 @@ interface Folded extends ClusterSeen {
   leadersSinceMs: SimMs
   badges: readonly Badge[]
   ended: boolean
-  plans: readonly PlanBegun[]
+  plans: readonly ActivePlan[]
   marks: readonly SimMs[]
   take(facts: readonly PackedFact[]): boolean
 }
@@ -185,7 +185,7 @@ export function createInstructorModel(mission: Mission, level: Level): Instructo
       const all = clusters.flatMap(({ cluster, name, above: { violations } }) =>
         violations.map(violation => ({ ...violation, cluster, clusterName: name })),
       )
-      return worstFirst(all)
+      return sortWorstFirst(all)
         .slice(0, limit)
         .map((violation): FeedItem => {
           const invariant = mission.invariants[violation.invariant]
@@ -203,11 +203,11 @@ export function createInstructorModel(mission: Mission, level: Level): Instructo
 }
 
 function foldCluster(start: InstructorCluster, mission: Mission, level: Level, wallMs: number): Folded {
-  const { nodes, seed, chosen } = start
+  const { nodes, seed, clusterParams: chosen } = start
   const round = { seed, settings: { nodes: nodes.length, level, chosen } }
   const score: ScoreState = newScore(nodes)
   const earned = watchEarned(mission, round)
-  const trials = watchTrials(mission, round)
+  const trials = watchCoverage(mission, round)
   const missionMetrics = createMetricFolds(mission, round)
   const metrics = newMetrics(nodes)
   const leaders = watchLeaders(mission)
@@ -229,11 +229,11 @@ function foldCluster(start: InstructorCluster, mission: Mission, level: Level, w
     plans: start.plans,
     awaited: ({ milestones }, nowMs) =>
       awaitedMilestone(folded.plans, nowMs, name => milestones?.[name]?.isReached(disks) ?? true),
-    marks: start.marks,
+    marks: start.bookmarks,
     ended: false,
     hasClients: missionHasClients(mission, nodes.length),
     led: mission.leading !== undefined,
-    leaders: () => leaders.now(),
+    leaders: () => leaders.current(),
     leaderless: nowMs => leaderless.longest(nowMs),
     leadersSinceMs: 0,
     actedMs: node => acted.get(node) ?? null,
@@ -250,15 +250,15 @@ function foldCluster(start: InstructorCluster, mission: Mission, level: Level, w
       folded.above.add(fresh)
       for (const fact of fresh) {
         leaders.onFact(fact)
-        leaderless.take(fact)
-        const leadNow = Math.min(2, leaders.now().length)
+        leaderless.observe(fact)
+        const leadNow = Math.min(2, leaders.current().length)
         if (leadNow !== leading) folded.leadersSinceMs = fact.atMs
         leading = leadNow
         if (fact.kind === 'acted' && fact.rule === null) acted.set(fact.node, fact.atMs)
         if (fact.kind === 'stored') disks[nodes.indexOf(fact.node)] = fact.disk
         foldScore(score, fact, mission)
         earned.onFact(fact)
-        trials.take(fact)
+        trials.onFact(fact)
         foldMetrics(metrics, fact, mission)
         recent[fact.n % RECENT_FACTS_MAX] = fact
         foldMissionMetrics(missionMetrics, fact)
@@ -266,7 +266,7 @@ function foldCluster(start: InstructorCluster, mission: Mission, level: Level, w
       }
       return true
     },
-    score: () => scoreOf(score, trials.isSafetyTried()),
+    score: () => scoreOf(score, trials.isSafetyExercised()),
     earned: nowMs => earned.result(nowMs),
     metrics: () => metricsOf(metrics, mission),
     fact: n => {
@@ -277,7 +277,7 @@ function foldCluster(start: InstructorCluster, mission: Mission, level: Level, w
       Object.entries(mission.invariants).map(([invariant, { statement }]) => ({
         invariant,
         description: statement,
-        standing: trials.standing(invariant, nowMs),
+        standing: trials.outcomeOf(invariant, nowMs),
       })),
     missionMetrics: nowMs =>
       missionMetrics.map(({ id, metric, state }) => ({

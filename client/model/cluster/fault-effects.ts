@@ -4,7 +4,7 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { texts } from '../../texts/cockpit.ts'
 import { offsetText } from './figure-words.ts'
-import { secondsText } from '#shared/i18n/format.ts'
+import { formatSecondsWithUnit } from '#shared/i18n/format.ts'
 
 /** A fault with the nodes and links that it affects, and its end time once it has ended. */
 export interface FaultSeen extends Omit<ActiveFault, 'phase' | 'clockShiftsMs'> {
@@ -150,7 +150,7 @@ function describeLinkEffect(fault: FaultSeen, measured: Measured): string | null
   if (effect?.reorder !== undefined) return texts.done.overtakenOf(heldTotal, sent)
   return effect?.latency === undefined || measured.arriving === 0
     ? null
-    : texts.done.got(secondsText(measured.travelMs / measured.arriving, 'tenths'))
+    : texts.done.got(formatSecondsWithUnit(measured.travelMs / measured.arriving, 'tenths'))
 }
 
 /** Describes the handling delay on slow nodes. Returns null for other faults. */
@@ -159,7 +159,7 @@ function describeNodeEffect(fault: FaultSeen, measured: Measured): string | null
   const slow = first !== undefined && (nodeEffectOf(fault, first, { ids: fault.nodes, phase: 0 })?.workMs ?? 0) > 0
   return !slow || measured.handled === 0
     ? null
-    : texts.done.handled(measured.handled, secondsText(measured.handledMs / measured.handled, 'tenths'))
+    : texts.done.handled(measured.handled, formatSecondsWithUnit(measured.handledMs / measured.handled, 'tenths'))
 }
 
 /** Describes a fault's effects for its chip, e.g. `3 of 14 lost`. Returns null if there is nothing to report. */

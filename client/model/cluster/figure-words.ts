@@ -1,13 +1,13 @@
 import type { Metric } from '#shared/sim/model/figure.ts'
 import { texts } from '../../texts/common.ts'
-import { secondsText } from '#shared/i18n/format.ts'
+import { formatSecondsWithUnit } from '#shared/i18n/format.ts'
 import type { EarnedSum } from '#shared/analysis/public-figures.ts'
 
 /** Formats a metric, e.g. `12 s`, `3` or `40%`. Returns `fallback` if it has no value. */
 export function formatMetric({ unit, value }: { unit: Metric['unit']; value: number | null }, none: string): string {
   if (value === null) return none
   return unit === 'ms'
-    ? secondsText(value, 'running')
+    ? formatSecondsWithUnit(value, 'running')
     : unit === 'percent'
       ? `${Math.round(value)}%`
       : String(Math.round(value * 10) / 10)
@@ -22,7 +22,7 @@ export function objectiveText({ unit, objective }: Pick<Metric, 'unit' | 'object
 /** Formats an offset with its sign, e.g. `+1.0 s`. A value that rounds to zero gets a plus. */
 export function offsetText(ms: number): string {
   const tenthsMs = Math.round(ms / 100) * 100
-  return `${tenthsMs < 0 ? '−' : '+'}${secondsText(Math.abs(tenthsMs), 'tenths')}`
+  return `${tenthsMs < 0 ? '−' : '+'}${formatSecondsWithUnit(Math.abs(tenthsMs), 'tenths')}`
 }
 
 /** Formats a result as a sum, e.g. `11 right − 20 for a mistake − 3 by bots`. */

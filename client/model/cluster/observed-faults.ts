@@ -1,7 +1,7 @@
-import { keepsDown, linkEffectOf, nodeEffectOf } from '#shared/faults/effects.ts'
+import { isNodeDownBy, linkEffectOf, nodeEffectOf } from '#shared/faults/effects.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
-import { clockText, lengthText } from '#shared/i18n/format.ts'
+import { formatClock, formatDuration } from '#shared/i18n/format.ts'
 import type { StageCut } from '../../stage/scene.ts'
 import { texts } from '../../texts/cockpit.ts'
 import { measures } from './fault-effects.ts'
@@ -118,7 +118,8 @@ export function faultsSeen(nodes: readonly NodeId[]): FaultsSeen {
           : toMs !== null && toMs <= nowMs
             ? 1 - (nowMs - toMs) / tearMs
             : Math.min(1, (nowMs - fromMs) / tearMs)
-        const heals = endsAtMs === null ? texts.stage.untilHealed : texts.stage.healsIn(lengthText(endsAtMs - nowMs))
+        const heals =
+          endsAtMs === null ? texts.stage.untilHealed : texts.stage.healsIn(formatDuration(endsAtMs - nowMs))
         return [
           {
             key: `${cut.fault.id}.${index}`,
@@ -126,7 +127,7 @@ export function faultsSeen(nodes: readonly NodeId[]): FaultsSeen {
             oneWay: cut.oneWay,
             progress,
             // Only the first of a fault's partitions is labelled.
-            label: cut.first ? texts.stage.cutSince(clockText(fromMs, 'mm:ss')) : '',
+            label: cut.first ? texts.stage.cutSince(formatClock(fromMs, 'mm:ss')) : '',
             sublabel: !cut.first ? '' : cut.oneWay ? texts.stage.oneWay(heals) : heals,
           },
         ]
@@ -143,7 +144,7 @@ export function faultsSeen(nodes: readonly NodeId[]): FaultsSeen {
       for (const fault of all) {
         const turn = { ids: nodes, phase: 0 }
         const keeps =
-          effect === 'crash' ? keepsDown(fault, node, turn) : nodeEffectOf(fault, node, turn)?.power === 'pause'
+          effect === 'crash' ? isNodeDownBy(fault, node, turn) : nodeEffectOf(fault, node, turn)?.power === 'pause'
         if (!active(fault, nowMs) || !keeps) continue
         if (fault.endsAtMs === null) return null
         end = Math.max(end ?? 0, fault.endsAtMs)

@@ -4,7 +4,7 @@ import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { FactNo, Json, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import type { StageNode, StagePacket, StageScene } from '../../stage/scene.ts'
 import { texts } from '../../texts/cockpit.ts'
-import { clocksSeen } from '#shared/analysis/clock-skew.ts'
+import { trackClocks } from '#shared/analysis/clock-skew.ts'
 import { faultsSeen } from './observed-faults.ts'
 import type { CutSpan } from './observed-faults.ts'
 import type { FaultSeen, Measured } from './fault-effects.ts'
@@ -101,7 +101,7 @@ export function above(
 ): Above {
   const inFlight = flights(mission)
   const broken = faultsSeen(nodes)
-  const clocks = clocksSeen(nodes, clockOffsetsMs)
+  const clocks = trackClocks(nodes, clockOffsetsMs)
   const power = new Map<NodeId, PowerChange[]>(nodes.map(id => [id, [{ atMs: 0, power: 'ok', lostWrite: false }]]))
   const violations: ObservedViolation[] = []
   let version = 0
@@ -197,7 +197,7 @@ export function above(
     faults: broken.all,
     cutSpans: broken.cutSpans,
     offsetMs: (node, nowMs) => clocks.offsetMs(node, nowMs),
-    bentMs: (node, nowMs) => clocks.bentMs(node, nowMs),
+    bentMs: (node, nowMs) => clocks.faultOffsetMs(node, nowMs),
     add(facts) {
       for (const fact of facts) take(fact)
       const endMs = facts[facts.length - 1]?.atMs

@@ -1,5 +1,5 @@
-import type { Standing } from '#shared/analysis/trials.ts'
-import { lengthText } from '#shared/i18n/format.ts'
+import type { InvariantOutcome } from '#shared/analysis/trials.ts'
+import { formatDuration } from '#shared/i18n/format.ts'
 import { texts } from '../../texts/common.ts'
 
 /** Formats a safety score out of 100. Null means that safety was not exercised. */
@@ -10,14 +10,14 @@ export const isTried = (clusters: readonly { score(): { safety: number | null } 
   clusters.some(one => one.score().safety !== null)
 
 /** Formats an invariant's status. A deadline is shown relative to `nowMs`. */
-export function standingText(standing: Standing, nowMs: number): string {
+export function standingText(standing: InvariantOutcome, nowMs: number): string {
   switch (standing.state) {
     case 'kept':
       return texts.lamp.kept(standing.times)
     case 'broken':
       return texts.lamp.broken(standing.times)
     case 'due':
-      return standing.atMs === null ? texts.lamp.due : texts.lamp.dueIn(lengthText(standing.atMs - nowMs))
+      return standing.atMs === null ? texts.lamp.due : texts.lamp.dueIn(formatDuration(standing.atMs - nowMs))
     case 'untried':
       return texts.lamp.untried
   }

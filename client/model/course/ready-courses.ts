@@ -1,5 +1,5 @@
-import { minutesOf } from '#shared/lesson/sessions/clock.ts'
-import { readyPlans } from '#shared/lesson/sessions/ready.ts'
+import { plannedMinutes } from '#shared/lesson/sessions/clock.ts'
+import { presetPlans } from '#shared/lesson/sessions/ready.ts'
 import type { Stop } from '#shared/missions/place.ts'
 
 export const COURSES = ['hour', 'weeks', 'term'] as const
@@ -22,4 +22,4 @@ export const nextStop = (stops: readonly Stop[], { course, played }: Progress): 
   stopsIn(stops, course).find(stop => !played.has(stop.id)) ?? null
 
 /** Returns the duration of a stop's session plan. */
-export const classMinutes = (stop: Stop): number => minutesOf(readyPlans[stop.plan])
+export const classMinutes = (stop: Stop): number => plannedMinutes(presetPlans[stop.plan])

@@ -1,4 +1,4 @@
-import type { Knowledge } from '#shared/analysis/causality/causal-past.ts'
+import type { CausalHistory } from '#shared/analysis/causality/causal-past.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { FactNo, NodeId } from '#shared/sim/model/types.ts'
 
@@ -15,7 +15,7 @@ export interface Lit {
 }
 
 /** Computes both cones with a few binary searches per node. The fact itself belongs to both. */
-export function litBy(fact: FactNo, facts: readonly Fact[], nodes: readonly NodeId[], knowledge: Knowledge): Lit {
+export function litBy(fact: FactNo, facts: readonly Fact[], nodes: readonly NodeId[], knowledge: CausalHistory): Lit {
   const pastUntil = nodes.map(() => -1)
   const take = (cause: FactNo): void => {
     const one = facts[cause]
@@ -28,7 +28,7 @@ export function litBy(fact: FactNo, facts: readonly Fact[], nodes: readonly Node
       pastUntil[seat] = Math.max(pastUntil[seat] ?? -1, last ?? -1)
   }
   take(fact)
-  return { fact, pastUntil, futureFrom: nodes.map(node => knowledge.firstKnew(node, fact) ?? Infinity) }
+  return { fact, pastUntil, futureFrom: nodes.map(node => knowledge.firstAwareAt(node, fact) ?? Infinity) }
 }
 
 /** Returns whether a fact at a seat lies in either cone. */

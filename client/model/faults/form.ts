@@ -1,11 +1,11 @@
-import { isTargetWord, resolve, selectorsForRoles } from '#shared/chaos/targets.ts'
-import type { Cast, TargetWord } from '#shared/chaos/targets.ts'
+import { isNodeSelector, resolveSelectors, selectorsForRoles } from '#shared/chaos/targets.ts'
+import type { SelectorContext, NodeSelector } from '#shared/chaos/targets.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 import type { Seed, Json, NodeId } from '#shared/sim/model/types.ts'
 import type { Fault, FaultField, FaultParams, FaultPreset } from '#shared/sim/model/fault.ts'
 import { texts } from '../../texts/cockpit.ts'
 import { language } from '../../texts/language.ts'
-import { lengthText, secondsText } from '#shared/i18n/format.ts'
+import { formatDuration, formatSecondsWithUnit } from '#shared/i18n/format.ts'
 
 /** A value in a fault's form. A node may be a selector such as `leader`, which is resolved when the fault starts. */
 export type FormValue = number | string | readonly string[]
@@ -57,15 +57,15 @@ export function defaultFormValues(fault: Fault): FormValues {
 
 /** Excludes role selectors: the instructor picks a role's node directly on the stage. */
 const allTargetSelectors = selectorsForRoles([])
-const whereSomebodyLeads: readonly TargetWord[] = ['any', 'leaders-minority', 'leaders-majority']
+const whereSomebodyLeads: readonly NodeSelector[] = ['any', 'leaders-minority', 'leaders-majority']
 /**
  * Returns the node selectors that the form offers, in display order. In a leaderless mission, `leader` means any node.
  */
-export const targetSelectorsFor = (unled: boolean): readonly TargetWord[] =>
+export const targetSelectorsFor = (unled: boolean): readonly NodeSelector[] =>
   unled ? allTargetSelectors.filter(word => !whereSomebodyLeads.includes(word)) : allTargetSelectors
 
 /** Creates the context for resolving selectors in a cluster. The same seed picks the same nodes. */
-export const castOf = (ids: readonly NodeId[], leader: NodeId, drawn: Seed, cluster = 0): Cast => ({
+export const castOf = (ids: readonly NodeId[], leader: NodeId, drawn: Seed, cluster = 0): SelectorContext => ({
   ids,
   leader,
   pick: (what, min, max) => drawBetween(drawn, `target ${what}`, cluster, 0, min, max),
@@ -75,16 +75,16 @@ export const castOf = (ids: readonly NodeId[], leader: NodeId, drawn: Seed, clus
 export function paramsFor(
   fault: Fault,
   values: { readonly [name: string]: Json | FormValue },
-  cast: Cast,
+  cast: SelectorContext,
 ): FaultParams {
-  const known = (one: Json): boolean => isTargetWord(one) || cast.ids.some(id => id === one)
+  const known = (one: Json): boolean => isNodeSelector(one) || cast.ids.some(id => id === one)
   const given = Object.entries(fault.fields).map(([name, field]): [string, Json] => {
     const value = values[name]
     if (field.type === 'nodes') return [name, Array.isArray(value) ? value.filter(known) : []]
     if (field.type === 'node') return [name, typeof value === 'string' && known(value) ? value : '']
     return [name, typeof value === 'number' || typeof value === 'string' ? value : null]
   })
-  return resolve(fault, Object.fromEntries(given), cast)
+  return resolveSelectors(fault, Object.fromEntries(given), cast)
 }
 
 /** Returns whether the values resolve to different nodes depending on which node is the leader. */
@@ -185,5 +185,5 @@ export function numberText(field: Extract<FaultField, { type: 'integer' }>, valu
 /** Formats a fault's duration, e.g. `0.5 s`, `1:30` or `until healed`. */
 export function lastsText(ms: number | null): string {
   if (ms === null) return texts.faults.untilHealed
-  return ms < 1_000 ? secondsText(ms, 'exact') : lengthText(ms)
+  return ms < 1_000 ? formatSecondsWithUnit(ms, 'exact') : formatDuration(ms)
 }

@@ -1,4 +1,4 @@
-import { isTargetWord } from '#shared/chaos/targets.ts'
+import { isNodeSelector } from '#shared/chaos/targets.ts'
 import type { Fault } from '#shared/sim/model/fault.ts'
 import { texts } from '../../texts/cockpit.ts'
 import { castOf, paramsFor, defaultFormValues } from './form.ts'
@@ -14,7 +14,7 @@ export function faultName(type: string): string | null {
 
 /** Returns the form's label for a node selector. A node id is returned unchanged. */
 export const targetName = (word: string, unled = false): string =>
-  isTargetWord(word) ? texts.targets[unled && word === 'leader' ? 'any' : word] : word
+  isNodeSelector(word) ? texts.targets[unled && word === 'leader' ? 'any' : word] : word
 
 /** A sample cluster to which a fault is applied in order to classify it. */
 const trialNodes = ['A', 'B', 'C', 'D', 'E']

@@ -1,12 +1,12 @@
 // Edits the steps that are still pending in a cluster's fault plans. The result is a single plan that replaces the
 // running ones and contains no past steps.
 
-import { idOf } from '#shared/chaos/plan-runner.ts'
+import { stepId } from '#shared/chaos/plan-runner.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
-import type { ChaosPlan } from '#shared/chaos/plan.ts'
+import type { FaultPlan } from '#shared/chaos/plan.ts'
 import type { PlannedFault, PlanStep } from '#shared/sim/model/plan.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
-import type { PlanBegun } from '#shared/wire/messages.ts'
+import type { ActivePlan } from '#shared/wire/messages.ts'
 import type { FaultSeen } from '../cluster/fault-effects.ts'
 import { toCome } from './plan-script.ts'
 import type { StepToCome } from './plan-script.ts'
@@ -31,7 +31,7 @@ const keyOf = ({ plan, id, atMs }: StepToCome): string => `${plan.name} ${plan.f
 
 /** Returns the pending steps in time order. */
 export const comingOf = (
-  begun: readonly PlanBegun[],
+  begun: readonly ActivePlan[],
   faults: readonly FaultSeen[],
   nowMs: SimMs,
   endMs: SimMs,
@@ -93,8 +93,8 @@ export function restOf(
   coming: readonly Coming[],
   faults: readonly FaultSeen[],
   fromMs: SimMs,
-): ChaosPlan {
-  const halts = coming.flatMap(({ step }, place) => (step.do === 'halt' ? [idOf(step, place)] : []))
+): FaultPlan {
+  const halts = coming.flatMap(({ step }, place) => (step.do === 'halt' ? [stepId(step, place)] : []))
   const named: { old: string; id: string }[] = []
   for (const { id, plan } of coming)
     named.push({ old: nameIn(plan, id), id: unlike([...halts, ...named.map(one => one.id)], id) })

@@ -1,11 +1,11 @@
 // Lists the upcoming steps of a cluster's fault plans, and exports its past and upcoming faults as a plan.
 
-import { idOf } from '#shared/chaos/plan-runner.ts'
+import { stepId } from '#shared/chaos/plan-runner.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
-import type { ChaosPlan } from '#shared/chaos/plan.ts'
+import type { FaultPlan } from '#shared/chaos/plan.ts'
 import type { PlannedFault, PlanStep } from '#shared/sim/model/plan.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
-import type { PlanBegun } from '#shared/wire/messages.ts'
+import type { ActivePlan } from '#shared/wire/messages.ts'
 import type { FaultSeen } from '../cluster/fault-effects.ts'
 
 /** A step that has not run yet, with its id within its plan. `atMs` is relative to the start of the round. */
@@ -13,7 +13,7 @@ export interface StepToCome {
   step: PlanStep
   id: string
   atMs: SimMs
-  plan: PlanBegun
+  plan: ActivePlan
 }
 
 /**
@@ -24,12 +24,12 @@ const UPCOMING_STEPS_MAX = 24
 const titleLengthMax = 80
 
 /** Returns whether the fault was started by step `id` of the plan. */
-const isStep = (fault: FaultSeen, id: string, { name, fromMs }: PlanBegun): boolean =>
+const isStep = (fault: FaultSeen, id: string, { name, fromMs }: ActivePlan): boolean =>
   fault.startedMs >= fromMs && fault.id === (name === '' ? id : `${name}.${id}`)
 
 /** Returns the next steps that have not started, in time order. A step with a condition remains until it starts. */
 export function toCome(
-  begun: readonly PlanBegun[],
+  begun: readonly ActivePlan[],
   faults: readonly FaultSeen[],
   nowMs: SimMs,
   endMs: SimMs,
@@ -37,7 +37,7 @@ export function toCome(
   return begun
     .flatMap(plan =>
       plan.steps.flatMap((step, place): StepToCome[] => {
-        const id = idOf(step, place)
+        const id = stepId(step, place)
         const atMs = plan.fromMs + step.atMs
         const waits = step.when !== undefined
         // A halt creates no fault. It has run once no fault that started before it is still active.
@@ -66,10 +66,10 @@ export function scriptOf(
   title: string,
   mission: string,
   faults: readonly FaultSeen[],
-  begun: readonly PlanBegun[],
+  begun: readonly ActivePlan[],
   nowMs: SimMs,
   endMs: SimMs,
-): ChaosPlan {
+): FaultPlan {
   const ran = faults.filter(fault => fault.startedMs <= nowMs)
   const coming = toCome(begun, ran, nowMs, endMs)
   const done = ran.map((fault, at): PlannedFault => ({
@@ -80,7 +80,7 @@ export function scriptOf(
     params: fault.params,
     durationMs: lastedMs(fault),
   }))
-  const nameOf = (id: string, plan: PlanBegun): string | null => {
+  const nameOf = (id: string, plan: ActivePlan): string | null => {
     const before = ran.findIndex(fault => isStep(fault, id, plan))
     if (before >= 0) return done[before]?.id ?? null
     const at = coming.findIndex(one => one.id === id && one.plan === plan)
@@ -104,7 +104,7 @@ export function scriptOf(
 }
 
 /** Returns the time until the last known end of a plan's faults. */
-export function lengthMs(plan: Pick<ChaosPlan, 'steps'>): number {
+export function lengthMs(plan: Pick<FaultPlan, 'steps'>): number {
   return Math.max(0, ...plan.steps.map(step => step.atMs + (step.do === 'fault' ? (step.durationMs ?? 0) : 0)))
 }
 

@@ -1,4 +1,4 @@
-import type { Knowledge } from '#shared/analysis/causality/causal-past.ts'
+import type { CausalHistory } from '#shared/analysis/causality/causal-past.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { FactNo, NodeId } from '#shared/sim/model/types.ts'
 
@@ -15,7 +15,7 @@ export type News = { way: readonly FactNo[] } & (
 
 /** Determines whether and how `node` could have learned of a fact. Returns null if the fact does not exist. */
 export function newsOf(
-  knowledge: Knowledge,
+  knowledge: CausalHistory,
   facts: readonly Fact[],
   nodes: readonly NodeId[],
   node: NodeId,
@@ -25,17 +25,17 @@ export function newsOf(
   if (fact === undefined) return null
   // A violation happens at no node. A node could know of it once it knows of the whole witness.
   if (fact.kind === 'breached' && fact.because.length > 0) {
-    const all = knowledge.firstKnewAll(node, fact.because)
-    if (all !== null) return { kind: 'all', way: knowledge.wayTo(node, all.last) ?? [] }
+    const all = knowledge.firstAwareOfAll(node, fact.because)
+    if (all !== null) return { kind: 'all', way: knowledge.causalPathTo(node, all.lastLearned) ?? [] }
     return {
       kind: 'part',
       way: [],
-      known: fact.because.filter(one => knowledge.firstKnew(node, one) !== null).length,
+      known: fact.because.filter(one => knowledge.firstAwareAt(node, one) !== null).length,
       of: fact.because.length,
     }
   }
   if (fact.node === node) return { kind: 'own', way: [] }
-  const way = knowledge.wayTo(node, about)
+  const way = knowledge.causalPathTo(node, about)
   if (way !== null) return { kind: 'came', way }
-  return { kind: nodes.every(one => knowledge.firstKnew(one, about) === null) ? 'nobody' : 'never', way: [] }
+  return { kind: nodes.every(one => knowledge.firstAwareAt(one, about) === null) ? 'nobody' : 'never', way: [] }
 }

@@ -1,6 +1,6 @@
-import type { Knowledge } from '#shared/analysis/causality/causal-past.ts'
-import { cursorOf } from '#shared/recording/cursor.ts'
-import type { Cursor } from '#shared/recording/cursor.ts'
+import type { CausalHistory } from '#shared/analysis/causality/causal-past.ts'
+import { createCursor } from '#shared/recording/cursor.ts'
+import type { ReplayCursor } from '#shared/recording/cursor.ts'
 import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import type { StageNode, StageScene } from '../../stage/scene.ts'
 import type { Round } from './replay.ts'
@@ -18,20 +18,20 @@ const REMEMBERED_MAX = 500
  */
 export class KnownScene {
   readonly #round: Round
-  readonly #knowledge: Knowledge
-  readonly #cursor: Cursor
+  readonly #knowledge: CausalHistory
+  readonly #cursor: ReplayCursor
   /** Keyed by node and its last known fact. */
   readonly #looked = new Map<string, string>()
 
-  constructor(round: Round, knowledge: Knowledge) {
+  constructor(round: Round, knowledge: CausalHistory) {
     this.#round = round
     this.#knowledge = knowledge
-    this.#cursor = cursorOf(round.replayed, round.mission)
+    this.#cursor = createCursor(round.replayed, round.mission)
   }
 
   /** Returns `scene`, the true state at or shortly after fact `until`, as `node` could know it. */
   at(scene: StageScene, node: NodeId, until: FactNo): StageScene {
-    const last = this.#knowledge.lastOf(node, until)
+    const last = this.#knowledge.lastFactOf(node, until)
     const horizon = this.#knowledge.horizon(node, until)
     const isKnown = (one: StageNode): boolean => {
       const its = horizon.find(known => known.node === one.id)

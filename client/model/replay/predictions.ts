@@ -1,5 +1,5 @@
-import { CRASH_QUESTIONS_FROM, predictionOf } from '#shared/seat/prediction.ts'
-import type { Prediction } from '#shared/seat/prediction.ts'
+import { CRASH_QUESTIONS_FROM, crashQuestionOf } from '#shared/seat/prediction.ts'
+import type { CrashQuestion } from '#shared/seat/prediction.ts'
 import { inputsOf } from '#shared/recording/format.ts'
 import { missionOf } from '#shared/recording/replay.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
@@ -13,7 +13,7 @@ import type { Round } from './replay.ts'
 export interface Foreseen {
   atMs: SimMs
   node: NodeId
-  asks: Prediction['asks'] | null
+  asks: CrashQuestion['target'] | null
   answer: string
   right: boolean | null
   surePercent: number
@@ -37,12 +37,12 @@ export function foreseenIn({ replayed, mission, cursor }: Pick<Round, 'replayed'
       const [recordedQuestion, own] =
         self === undefined
           ? []
-          : [missionOf(header), mission].map(mission => predictionOf(mission.view(self).statePanel))
+          : [missionOf(header), mission].map(mission => crashQuestionOf(mission.view(self).statePanel))
       const at = recordedQuestion?.options.indexOf(answer) ?? -1
       return {
         atMs,
         node,
-        asks: recordedQuestion?.asks ?? null,
+        asks: recordedQuestion?.target ?? null,
         answer: own?.options[at] ?? answer,
         right: at < 0 ? null : answer === recordedQuestion?.answer,
         surePercent: confidence,

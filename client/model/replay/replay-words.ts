@@ -1,6 +1,6 @@
 import { faultTitle } from '../../localized/fact-words.ts'
-import { isVouched, REPLAY_FACTS_MAX, versionsOf } from '#shared/recording/replay.ts'
-import type { Replayed, Versions } from '#shared/recording/replay.ts'
+import { isVerified, REPLAY_FACTS_MAX, versionsOf } from '#shared/recording/replay.ts'
+import type { ReplayResult, Versions } from '#shared/recording/replay.ts'
 import { texts } from '../../texts/replay.ts'
 
 /** Returns the label for a fault's band on the scrubber. */
@@ -11,7 +11,7 @@ export function bandWord(type: string): string {
 
 /** Describes, for the top bar, whether the replay matches the recorded digest. */
 export function describeDigest(
-  replayed: Pick<Replayed, 'digest' | 'digestOk' | 'digestsCompared' | 'facts' | 'fromCache'>,
+  replayed: Pick<ReplayResult, 'digest' | 'digestOk' | 'digestsCompared' | 'facts' | 'fromCache'>,
 ): string {
   const facts = replayed.facts.length
   if (!replayed.digestOk) return texts.notRecorded(replayed.digest)
@@ -20,14 +20,14 @@ export function describeDigest(
 }
 
 /** Describes the versions that made a recording, and those of this page. */
-export function describeVersions({ recorded, here }: Versions): [made: string, here: string] {
+export function describeVersions({ recorded, current: here }: Versions): [made: string, here: string] {
   return [texts.madeWith(recorded.simulation, recorded.mission), texts.madeWith(here.simulation, here.mission)]
 }
 
 /** Returns the reasons not to trust a replay; empty for an intact recording. */
 export function warnings(
   replayed: Pick<
-    Replayed,
+    ReplayResult,
     | 'divergedAtFact'
     | 'digestOk'
     | 'digestsCompared'
@@ -47,7 +47,7 @@ export function warnings(
     replayed.damage === null ? '' : texts.damaged(replayed.damage),
     replayed.fromCache
       ? texts.fromCache(...versions)
-      : replayed.version === 'same' || isVouched(replayed)
+      : replayed.version === 'same' || isVerified(replayed)
         ? ''
         : texts.otherVersion(...versions),
     replayed.closed || replayed.damage !== null ? '' : texts.unfinished,

@@ -1,11 +1,11 @@
 import { describeViolation, describeFact } from '../../localized/fact-words.ts'
-import { worstFirst } from '#shared/analysis/worst-first.ts'
+import { sortWorstFirst } from '#shared/analysis/worst-first.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
-import { watchTrials } from '#shared/analysis/trials.ts'
-import { cursorOf } from '#shared/recording/cursor.ts'
-import type { Cursor } from '#shared/recording/cursor.ts'
+import { watchCoverage } from '#shared/analysis/trials.ts'
+import { createCursor } from '#shared/recording/cursor.ts'
+import type { ReplayCursor } from '#shared/recording/cursor.ts'
 import { missionOf } from '#shared/recording/replay.ts'
-import type { Replayed } from '#shared/recording/replay.ts'
+import type { ReplayResult } from '#shared/recording/replay.ts'
 import type { Fact, FactOf, Severity } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
@@ -31,10 +31,10 @@ export interface ViolationWalkthrough {
 
 /** A replayed round that can be inspected at any time. */
 export interface Round {
-  replayed: Replayed
+  replayed: ReplayResult
   mission: Mission
   above: Above
-  cursor: Cursor
+  cursor: ReplayCursor
   violations: readonly ViolationWalkthrough[]
   /** Whether any safety invariant was exercised. If not, the absence of violations proves nothing. */
   isTried: boolean
@@ -49,23 +49,23 @@ export const BAND_ROWS_MAX = 3
 const FACTS_PER_SLICE = 2_000
 
 /** Builds a round from a replayed recording, yielding after every slice of facts. */
-export function* roundSteps(replayed: Replayed): Generator<void, Round, void> {
+export function* roundSteps(replayed: ReplayResult): Generator<void, Round, void> {
   const { header } = replayed.recording
   const mission = missions[header.scenario] ?? missionOf(header)
-  const trials = watchTrials(mission, header)
+  const trials = watchCoverage(mission, header)
   const seen = above(header.nodes, mission, Infinity, header.settings.clockOffsetsMs)
   for (let at = 0; at < replayed.facts.length; at += FACTS_PER_SLICE) {
     const slice = replayed.facts.slice(at, at + FACTS_PER_SLICE)
     seen.add(slice)
-    for (const fact of slice) trials.take(fact)
+    for (const fact of slice) trials.onFact(fact)
     yield
   }
   return {
     replayed,
     mission,
     above: seen,
-    isTried: trials.isSafetyTried(),
-    cursor: cursorOf(replayed, mission),
+    isTried: trials.isSafetyExercised(),
+    cursor: createCursor(replayed, mission),
     endMs: replayed.endMs,
     violations: replayed.violations.map(violation => walkOf(violation, replayed.facts, mission)),
     bands: bandsOf(seen, replayed.endMs),
@@ -80,7 +80,7 @@ export function leaderAt({ replayed, mission }: Round, atMs: SimMs): NodeId {
     if (fact.atMs > atMs) break
     leaders.onFact(fact)
   }
-  return leaders.now()[0] ?? replayed.recording.header.nodes[0] ?? ''
+  return leaders.current()[0] ?? replayed.recording.header.nodes[0] ?? ''
 }
 
 function walkOf(violation: FactOf<'breached'>, facts: readonly Fact[], mission: Mission): ViolationWalkthrough {
@@ -190,7 +190,7 @@ export function factsAround(
 
 /** Returns indices into `violations`, most severe first. The list itself is in time order. */
 export const byWorst = ({ violations }: Pick<Round, 'violations'>): number[] =>
-  worstFirst(violations.map(({ severity, atMs }, at) => ({ severity, atMs, at }))).map(({ at }) => at)
+  sortWorstFirst(violations.map(({ severity, atMs }, at) => ({ severity, atMs, at }))).map(({ at }) => at)
 
 /** Returns the index of the next violation after a fact, wrapping around, or null if there are none. */
 export function nextViolation(round: Pick<Round, 'violations'>, afterFact: FactNo): number | null {

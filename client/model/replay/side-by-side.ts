@@ -1,8 +1,8 @@
 import { reportSteps } from '#shared/report/index.ts'
-import { qualityTogether, valueText } from '#shared/report/lines.ts'
-import type { Line } from '#shared/report/lines.ts'
+import { totalQuality, formatMetricValue } from '#shared/report/lines.ts'
+import type { MetricRow } from '#shared/report/lines.ts'
 import type { Report } from '#shared/report/report.ts'
-import { P99_SAMPLES_MIN, inTimePercent } from '#shared/analysis/score.ts'
+import { P99_SAMPLES_MIN, toOnTimePercent } from '#shared/analysis/score.ts'
 import { describeViolation } from '../../localized/fact-words.ts'
 import { texts as all } from '../../texts/replay.ts'
 import { formatMetric } from '../cluster/figure-words.ts'
@@ -45,15 +45,16 @@ export function* compareMetrics(round: Round, other: Round): Generator<void, Met
   })
   const line = (
     key: keyof typeof texts.metrics,
-    unit: Line['unit'],
+    unit: MetricRow['unit'],
     valueOf: (report: Report) => number | null | undefined,
-  ): MetricComparison => row(key, texts.metrics[key], report => valueText({ value: valueOf(report) ?? null, unit }))
+  ): MetricComparison =>
+    row(key, texts.metrics[key], report => formatMetricValue({ value: valueOf(report) ?? null, unit }))
   const few = reports.some(({ metrics }) => (metrics.clients?.answered ?? 0) < P99_SAMPLES_MIN)
   return [
     line('broke', 'count', ({ violations }) => violations.length),
-    line('inTime', 'percent', ({ metrics }) => inTimePercent(metrics.clients?.inTimeShare ?? null)),
+    line('inTime', 'percent', ({ metrics }) => toOnTimePercent(metrics.clients?.onTimeShare ?? null)),
     few
-      ? line('slowest', 'ms', ({ metrics }) => metrics.clients?.tookMs.at(-1))
+      ? line('slowest', 'ms', ({ metrics }) => metrics.clients?.sortedLatenciesMs.at(-1))
       : line('p99', 'ms', ({ metrics }) => metrics.clients?.latencyMs['99']),
     ...reports[0].missionMetrics.map(({ id, title }) =>
       row(id, title, ({ missionMetrics }) => {
@@ -62,8 +63,8 @@ export function* compareMetrics(round: Round, other: Round): Generator<void, Met
       }),
     ),
     line('quality', 'percent', report => {
-      const judged = qualityTogether([report])
-      return judged === null || judged.offered === 0 ? null : (100 * judged.agreed) / judged.offered
+      const judged = totalQuality([report])
+      return judged === null || judged.decisionCount === 0 ? null : (100 * judged.soundCount) / judged.decisionCount
     }),
   ].filter(({ values }) => values.some(value => value !== null))
 }

@@ -1,4 +1,4 @@
-import { lengthOf } from '#shared/recording/format.ts'
+import { plannedDurationMs } from '#shared/recording/format.ts'
 import { signal } from '@preact/signals'
 import { watchMetrics } from '#shared/analysis/recent-figures.ts'
 import type { MetricsWatcher } from '#shared/analysis/recent-figures.ts'
@@ -26,7 +26,7 @@ const OWN = 'own'
 export function eyesOf(round: Round, node: NodeId): Eyes {
   const { header } = round.replayed.recording
   const { nodes, settings } = header
-  const durationMs = lengthOf(round.replayed.recording)
+  const durationMs = plannedDurationMs(round.replayed.recording)
   const replay = new SeatReplay(round.replayed, nodes.indexOf(node))
   const metrics = settings.level === 'L3' ? new MetricsReplay(round) : null
   let nowMs = 0
@@ -80,10 +80,10 @@ export function eyesOf(round: Round, node: NodeId): Eyes {
   game.theme.value = 'dark'
   hear.welcome?.({ student: OWN, token: '', nextSeq: 1 })
   const page: TimedPage = {
-    at: ms => {
+    setTime: ms => {
       nowMs = ms
     },
-    anew: moment => game.student.replayed(moment),
+    reset: moment => game.student.replayed(moment),
     send: <K extends keyof ToClient>(type: K, message: ToClient[K]): void => {
       hear[type]?.(message)
     },
@@ -92,7 +92,7 @@ export function eyesOf(round: Round, node: NodeId): Eyes {
     game,
     lobby: () => lobby.value,
     to(ms) {
-      const playedBy = replay.to(ms, page)
+      const playedBy = replay.seek(ms, page)
       const {
         clusters: [own],
       } = lobby.value
@@ -152,7 +152,7 @@ class MetricsReplay {
     }
     this.#atMs = ms
     for (let fact = this.#facts[this.#next]; fact !== undefined && fact.atMs <= ms; fact = this.#facts[++this.#next])
-      this.#watch.take(fact)
-    return this.#watch.at(ms)
+      this.#watch.onFact(fact)
+    return this.#watch.valuesAt(ms)
   }
 }

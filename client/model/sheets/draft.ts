@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import type { SheetId } from '#shared/lesson/sheets/ids.ts'
-import { readWork } from '#shared/lesson/sheets/sheet-work.ts'
+import { parseSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import { checksumHex } from '#shared/sim/engine/hash.ts'
 
@@ -21,7 +21,7 @@ export interface Draft {
 
 /** Parses an untrusted value as work on this sheet. Returns null if it is anything else. */
 export function workIn(value: unknown, sheet: SheetId): SheetWork | null {
-  const read = readWork(value)
+  const read = parseSheetWork(value)
   return read.ok && read.work.sheet === sheet ? read.work : null
 }
 

@@ -1,7 +1,7 @@
 import { batch, computed, signal } from '@preact/signals'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import type { Json } from '#shared/sim/model/types.ts'
-import type { OwnHead, OwnPiece, Written } from '#shared/wire/work.ts'
+import type { OwnPieceSummary, OwnPiece, PieceWriteResult } from '#shared/wire/work.ts'
 import type { ApiResult } from '../../link/api/http.ts'
 import type { PieceWriter } from '../../link/api/work.ts'
 import type { DraftSlot } from '../../link/storage/drafts.ts'
@@ -28,7 +28,7 @@ export type SaveState = 'untouched' | 'saving' | 'server' | 'browser' | 'nowhere
 export class SheetKeeper {
   readonly work
   /** The server's metadata for the worksheet; null outside a class. */
-  readonly head = signal<OwnHead | null>(null)
+  readonly head = signal<OwnPieceSummary | null>(null)
   /** A conflicting version from elsewhere. Nothing is sent until `resolveConflict` is called. */
   readonly rival = signal<SheetWork | null>(null)
   /** Why the last write failed; null if it succeeded. */
@@ -184,7 +184,9 @@ export class SheetKeeper {
   }
 
   /** Returns whether the server stored the work. */
-  private async send(write: (writer: PieceWriter, work: SheetWork) => Promise<ApiResult<Written>>): Promise<boolean> {
+  private async send(
+    write: (writer: PieceWriter, work: SheetWork) => Promise<ApiResult<PieceWriteResult>>,
+  ): Promise<boolean> {
     if (this.remote === null || this.rival.value !== null) return false
     const work = this.work.value
     const print = fingerprint(work)

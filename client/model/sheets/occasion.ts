@@ -1,11 +1,11 @@
-import { isFilledBy } from '#shared/lesson/sheets/ids.ts'
+import { canPrefillFrom } from '#shared/lesson/sheets/ids.ts'
 import type { SheetId } from '#shared/lesson/sheets/ids.ts'
 import type { PlayedRound } from '#shared/wire/rounds.ts'
-import { readOccasion } from '#shared/wire/work.ts'
-import type { OwnHead, OwnWork } from '#shared/wire/work.ts'
+import { parseOccasion } from '#shared/wire/work.ts'
+import type { OwnPieceSummary, OwnWork } from '#shared/wire/work.ts'
 
 /** Returns a student's saved work on one worksheet, for all occasions. */
-export const piecesOf = ({ pieces }: Pick<OwnWork, 'pieces'>, sheet: SheetId): OwnHead[] =>
+export const piecesOf = ({ pieces }: Pick<OwnWork, 'pieces'>, sheet: SheetId): OwnPieceSummary[] =>
   pieces.filter(({ item }) => item.kind === 'sheet' && item.name === sheet)
 
 /**
@@ -19,11 +19,11 @@ export function roundMeant(
 ): number {
   const [latest] = piecesOf(own, sheet)
     .flatMap(({ item, handed }) => {
-      const occasion = readOccasion(item.occasion)
+      const occasion = parseOccasion(item.occasion)
       return occasion !== null && 'round' in occasion ? [{ round: occasion.round, handed }] : []
     })
     .toSorted((a, b) => b.round - a.round)
   if (latest === undefined) return own.round
-  const hasPlayedSince = played.some(({ round, mission }) => round > latest.round && isFilledBy(sheet, mission))
+  const hasPlayedSince = played.some(({ round, mission }) => round > latest.round && canPrefillFrom(sheet, mission))
   return latest.handed !== null && hasPlayedSince ? own.round : latest.round
 }

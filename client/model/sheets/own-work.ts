@@ -1,16 +1,16 @@
 // Lists a student's open and graded work for the class page.
 
 import type { Exercise } from '#shared/classroom/exercises.ts'
-import { isSheetId, sheetsAfter } from '#shared/lesson/sheets/ids.ts'
+import { isSheetId, sheetsForMission } from '#shared/lesson/sheets/ids.ts'
 import type { SheetId } from '#shared/lesson/sheets/ids.ts'
 import { roundItemOf } from '#shared/wire/homework.ts'
-import { itemKey, occasionOf, readOccasion } from '#shared/wire/work.ts'
-import type { Item, Mark, Occasion, OwnHead, OwnWork } from '#shared/wire/work.ts'
+import { itemKey, formatOccasion, parseOccasion } from '#shared/wire/work.ts'
+import type { WorkItem, Grade, Occasion, OwnPieceSummary, OwnWork } from '#shared/wire/work.ts'
 
 /** How long unsubmitted homework stays listed after its deadline. */
 const OVERDUE_MS = 14 * 86_400_000
 
-const isHanded = ({ pieces }: Pick<OwnWork, 'pieces'>, item: Item): boolean =>
+const isHanded = ({ pieces }: Pick<OwnWork, 'pieces'>, item: WorkItem): boolean =>
   pieces.some(piece => piece.handed !== null && itemKey(piece.item) === itemKey(item))
 
 /** Returns the homework to list at `nowMs` (Unix time). `lateMs` is negative before the deadline. */
@@ -25,22 +25,22 @@ export function homeworkOf(
 
 /** Returns the worksheet for the latest round, whose mission is given, or null if there is none or it was submitted. */
 export function sheetToDo(own: Pick<OwnWork, 'pieces' | 'round'>, mission: string): SheetId | null {
-  const [name] = sheetsAfter(mission)
-  const occasion = occasionOf({ round: own.round })
+  const [name] = sheetsForMission(mission)
+  const occasion = formatOccasion({ round: own.round })
   return name === undefined || isHanded(own, { kind: 'sheet', name, occasion }) ? null : name
 }
 
 export interface MarkedSheet {
   sheet: SheetId
   occasion: Occasion
-  mark: Mark
+  mark: Grade
 }
 
 /** Returns the graded worksheets, most recently graded first. */
 export function markedSheets({ pieces }: Pick<OwnWork, 'pieces'>): MarkedSheet[] {
   return pieces
     .flatMap(({ item, mark }) => {
-      const occasion = readOccasion(item.occasion)
+      const occasion = parseOccasion(item.occasion)
       return item.kind === 'sheet' && isSheetId(item.name) && occasion !== null && mark !== null
         ? [{ sheet: item.name, occasion, mark }]
         : []
@@ -49,5 +49,5 @@ export function markedSheets({ pieces }: Pick<OwnWork, 'pieces'>): MarkedSheet[]
 }
 
 /** Returns whether the grade applies to the current work: nothing was edited or resubmitted since. */
-export const isMarkedAsItStands = ({ mark, handed, hasDraft }: OwnHead): boolean =>
+export const isMarkedAsItStands = ({ mark, handed, hasDraft }: OwnPieceSummary): boolean =>
   mark !== null && mark.of === handed?.n && !hasDraft

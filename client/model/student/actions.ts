@@ -7,7 +7,7 @@ import { describeRefusal } from '../../localized/refusals.ts'
 import { texts } from '../../texts/play.ts'
 import { dialsOf } from './sliders.ts'
 import { dueTimers } from '#shared/analysis/decisions/waiting.ts'
-import { waitingRules } from '#shared/analysis/decisions/pending-rules.ts'
+import { pendingRules } from '#shared/analysis/decisions/pending-rules.ts'
 
 /** Most buttons on screen at once. */
 export const KEYS_MAX = 6
@@ -211,7 +211,7 @@ export function deskOf(mission: Mission, self: Self, level: Level, before: Picke
 /** Returns the manual routines whose timer has fired, such as the next heartbeat at L0. */
 const dueChores = (mission: Mission, level: Level, self: Self): string[] =>
   dueTimers(mission, self)
-    .flatMap(timer => waitingRules(mission, level, self, timer))
+    .flatMap(timer => pendingRules(mission, level, self, timer))
     .flatMap(([id, rule]) => (rule.sort === 'chore' ? [id] : []))
 
 /**

@@ -4,7 +4,7 @@
 import type { Level, Self, SimMs } from '#shared/sim/model/types.ts'
 import { QUIET_MS } from '#shared/seat/bet.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { openQuestions } from '#shared/analysis/decisions/open-questions.ts'
+import { pendingTasks } from '#shared/analysis/decisions/open-questions.ts'
 
 /** A student with this many prompts in the last minute, or with an action pending, gets the longer quiet period. */
 const BUSY_COUNT = 6
@@ -65,7 +65,7 @@ export function watchBets(mission: Mission, fromMs: SimMs, endMs: () => SimMs): 
         return null
       }
       prompt &&= followed(mission, prompt, self, nowMs)
-      const questions = openQuestions(mission, level, self).filter(({ isHandWork }) => !isHandWork)
+      const questions = pendingTasks(mission, level, self).filter(({ isMechanical: isHandWork }) => !isHandWork)
       const isNew = questions.some(({ key }) => !open.includes(key))
       const recentMs = thingsMs.filter(ms => nowMs - ms < 60_000)
       const isBusy = recentMs.length >= BUSY_COUNT || questions.some(({ action }) => action !== null)

@@ -1,4 +1,4 @@
-import type { Seen } from '#shared/seat/visibility.ts'
+import type { VisibleFact } from '#shared/seat/visibility.ts'
 import { departShownMs } from '../../stage/flight.ts'
 import type { StagePacket } from '../../stage/scene.ts'
 import type { Seat } from './known.ts'
@@ -7,7 +7,7 @@ export const ANIMATED_PACKETS_MAX = 48
 
 /** The packets on a student's stage, which are shown only as they leave or approach the student's node. */
 export interface Flights {
-  add(here: Seat, one: Extract<Seen, { kind: 'sent' | 'delivered' }>, atMs: number): void
+  add(here: Seat, one: Extract<VisibleFact, { kind: 'sent' | 'delivered' }>, atMs: number): void
   at(nowMs: number): StagePacket[]
   clear(): void
 }

@@ -175,9 +175,9 @@ export function startGame(code: string, storedSeat: SavedSeat): Game {
   // A mission is loaded when its round begins. Server messages are queued until then.
   const needs = (name: string, message: unknown): Promise<unknown> | null =>
     name === 'self' ? missionToCome((message as ToClient['self']).mission) : null
-  const proof = (): { token?: string; beside?: string } => {
+  const proof = (): { token?: string; existingToken?: string } => {
     const beside = loadSeat(code)?.token ?? null
-    return seat.token !== null ? { token: seat.token } : beside === null ? {} : { beside }
+    return seat.token !== null ? { token: seat.token } : beside === null ? {} : { existingToken: beside }
   }
   const game = makeGame({
     code,

@@ -1,7 +1,7 @@
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Level, NodeEvent, Self } from '#shared/sim/model/types.ts'
 import { saidAt } from '#shared/missions/said-at.ts'
-import { waitingRules } from '#shared/analysis/decisions/pending-rules.ts'
+import { pendingRules } from '#shared/analysis/decisions/pending-rules.ts'
 import { dueTimers } from '#shared/analysis/decisions/waiting.ts'
 import type { Desk } from './desk.ts'
 
@@ -26,7 +26,7 @@ function eventsOf(mission: Mission, self: Self, desk: Desk): NodeEvent[] {
 export function hintsOf(mission: Mission, level: Level, self: Self, desk: Desk): string[] {
   if (desk.view.hint !== undefined) return [desk.view.hint]
   const fitting = eventsOf(mission, self, desk).flatMap(event =>
-    waitingRules(mission, level, self, event)
+    pendingRules(mission, level, self, event)
       .slice(0, 1)
       .map(([, rule]) => rule),
   )

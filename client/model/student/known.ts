@@ -1,6 +1,6 @@
 import type { ReadonlySignal, Signal } from '@preact/signals'
 import type { QualitySummary, Score } from '#shared/analysis/public-figures.ts'
-import type { Moment } from '#shared/recording/seat-replay.ts'
+import type { PageState } from '#shared/recording/seat-replay.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { ClockMs, Level, Self, MissionTypes } from '#shared/sim/model/types.ts'
 import type { MetricsUpdate, ToClient } from '#shared/wire/messages.ts'
@@ -87,7 +87,7 @@ export interface Student {
     ]: (message: ToClient[K]) => void
   }
   /** Shows another moment of a finished round. */
-  replayed(moment: Moment): void
+  replayed(moment: PageState): void
   /** Sets the simulation speed; 0 while the round is paused. */
   pace(speed: number): void
   notify(text: string, kind: StudentNotice['kind']): void

@@ -1,7 +1,7 @@
 import type { ClockMs } from '#shared/sim/model/types.ts'
 import { texts } from '../../texts/play.ts'
 import type { Desk } from './desk.ts'
-import { capital, secondsText } from '#shared/i18n/format.ts'
+import { capitalize, formatSecondsWithUnit } from '#shared/i18n/format.ts'
 
 const partsMax = 2
 const ended = (text: string): string => (/[.?!]$/.test(text) ? text : `${text}.`)
@@ -22,7 +22,7 @@ export function nowLine(desk: Desk, clockMs: ClockMs): { seen: string[]; spoken:
   if (ticket !== undefined)
     add(
       ticket.countdown ??
-        capital(
+        capitalize(
           texts.runsOutIn(ticket.command, Math.max(0, Math.ceil((ticket.request.deadlineAtMs - clockMs) / 1_000))),
         ),
       texts.waitsSpoken(ticket.command),
@@ -43,7 +43,7 @@ export function nowLine(desk: Desk, clockMs: ClockMs): { seen: string[]; spoken:
     add(
       ring === null || leftMs <= 0
         ? texts.nothingWaits
-        : `${texts.nothingWaits} ${texts.ringRunsOut(ring.label, secondsText(leftMs, 'left'))}`,
+        : `${texts.nothingWaits} ${texts.ringRunsOut(ring.label, formatSecondsWithUnit(leftMs, 'left'))}`,
       texts.nothingWaits,
     )
   }

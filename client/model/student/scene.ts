@@ -3,7 +3,7 @@ import type { ClockMs, NodeId } from '#shared/sim/model/types.ts'
 import type { StageNode, StagePacket, StageScene } from '../../stage/scene.ts'
 import type { RunningTimer } from './timers.ts'
 import { texts } from '../../texts/play.ts'
-import { secondsText } from '#shared/i18n/format.ts'
+import { formatSecondsWithUnit } from '#shared/i18n/format.ts'
 
 const share = (part: number, whole: number): number => (whole <= 0 ? 0 : Math.min(1, Math.max(0, part / whole)))
 
@@ -56,16 +56,16 @@ function peerNode(id: NodeId, view: StudentView, now: SceneNow): StageNode {
       state: 'suspected',
       ring: null,
       freshness: 0,
-      lines: [texts.suspected, texts.silentFor(secondsText(silentMs, 'running'))],
+      lines: [texts.suspected, texts.silentFor(formatSecondsWithUnit(silentMs, 'running'))],
     }
   }
   // Even without suspecting a silent peer, a node does not know that it is alive.
   const statusLines =
     silentMs > peer.suspectAfterMs
-      ? [texts.silentFor(secondsText(silentMs, 'running')), texts.threeCauses]
+      ? [texts.silentFor(formatSecondsWithUnit(silentMs, 'running')), texts.threeCauses]
       : [
           ...(silentMs > (peer.aliveMs ?? Infinity) ? [] : [texts.alive]),
-          texts.heardAgo(secondsText(silentMs, 'running')),
+          texts.heardAgo(formatSecondsWithUnit(silentMs, 'running')),
         ]
   // A low frame fits only the first line. For a responsive peer, its note is more useful than "alive".
   const inFrame = (note: string): string[] =>
@@ -102,8 +102,12 @@ export function sceneOf(own: NodeId, peers: readonly NodeId[], view: StudentView
       : [
           ...(ring === null
             ? [view.role]
-            : [leftMs > 0 ? texts.ringIn(ring.label, secondsText(leftMs, 'running')) : texts.ringNow(ring.label)]),
-          ...now.timers.map(timer => texts.ringIn(timer.label, secondsText(timer.leftMs, 'running'))),
+            : [
+                leftMs > 0
+                  ? texts.ringIn(ring.label, formatSecondsWithUnit(leftMs, 'running'))
+                  : texts.ringNow(ring.label),
+              ]),
+          ...now.timers.map(timer => texts.ringIn(timer.label, formatSecondsWithUnit(timer.leftMs, 'running'))),
         ].slice(0, now.framed === true ? 2 : undefined),
   }
   return {

@@ -6,7 +6,7 @@ import type { NodeId, Self, MissionTypes } from '#shared/sim/model/types.ts'
 import type { MetricsUpdate } from '#shared/wire/messages.ts'
 import { texts } from '../../texts/play.ts'
 import type { Action, Hands, Dial } from './desk.ts'
-import { secondsText } from '#shared/i18n/format.ts'
+import { formatSecondsWithUnit } from '#shared/i18n/format.ts'
 
 /** A value is sent once its slider has not moved for this long. */
 export const REST_MS = 300
@@ -83,7 +83,7 @@ export function dialsOf(mission: Mission, self: Self, target: NodeId | null): Di
 }
 
 export const valueText = (value: number, unit: string): string =>
-  unit === 'ms' ? secondsText(value) : unit === '' ? String(value) : `${value} ${unit}`
+  unit === 'ms' ? formatSecondsWithUnit(value) : unit === '' ? String(value) : `${value} ${unit}`
 
 /** The input state of the sliders. */
 export interface Dials {

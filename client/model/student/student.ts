@@ -5,8 +5,8 @@ import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { ClockMs, Self } from '#shared/sim/model/types.ts'
 import { missionNow } from '../../localized/missions.ts'
 import { describeRefusal } from '../../localized/refusals.ts'
-import type { Moment } from '#shared/recording/seat-replay.ts'
-import type { Seen } from '#shared/seat/visibility.ts'
+import type { PageState } from '#shared/recording/seat-replay.ts'
+import type { VisibleFact } from '#shared/seat/visibility.ts'
 import type { MetricsUpdate } from '#shared/wire/messages.ts'
 import type { QuestionView } from '#shared/wire/question.ts'
 import type { StudentSurveyView } from '#shared/wire/survey.ts'
@@ -86,7 +86,7 @@ export function makeStudent(
   }
 
   /** Applies a visible fact. Only live facts are animated and announced, not the history in a snapshot. */
-  function take(here: Seat, one: Seen, live: boolean): void {
+  function take(here: Seat, one: VisibleFact, live: boolean): void {
     switch (one.kind) {
       case 'requested': {
         const { command } = here.mission.describeRequest(here.self, {
@@ -130,7 +130,7 @@ export function makeStudent(
     }
   }
 
-  function anew(snapshot: SelfSnapshot, selfAt: Moment['selfAt'] = new Map()): void {
+  function anew(snapshot: SelfSnapshot, selfAt: PageState['selfAt'] = new Map()): void {
     const mission = missionOf(snapshot.mission)
     if (mission === null) return notify(texts.unknownMission, 'warning')
     const known = seat.value
@@ -144,17 +144,17 @@ export function makeStudent(
     answered.clear()
     flights.clear()
     outcomes.value = []
-    onDid(snapshot.asleep === undefined ? 'nothing left' : { waiting: snapshot.asleep.pressed })
+    onDid(snapshot.pause === undefined ? 'nothing left' : { waiting: snapshot.pause.queuedActions })
     const here: Seat = { round: snapshot.round, mission, level: snapshot.level, self: snapshot.self }
-    for (const one of snapshot.seen) take({ ...here, self: selfAt.get(one) ?? here.self }, one, false)
+    for (const one of snapshot.visibleFacts) take({ ...here, self: selfAt.get(one) ?? here.self }, one, false)
     for (const one of snapshot.self.requests)
       if (!operations.has(one.n)) operations.set(one.n, mission.describeRequest(snapshot.self, one).command)
     if (crash.value !== null && snapshot.crashed === null && known?.round === snapshot.round)
       notify(texts.restarted, 'info')
-    crash.value = snapshot.crashed === null ? null : { backInMs: snapshot.crashed.backInMs, receivedAtMs: now() }
+    crash.value = snapshot.crashed === null ? null : { backInMs: snapshot.crashed.restartInMs, receivedAtMs: now() }
     frozen.value = false
     woke.value = null
-    freeze(snapshot.frozen, snapshot.asleep?.forMs)
+    freeze(snapshot.frozen, snapshot.pause?.forMs)
     clock.sync(snapshot.self.clockMs, now())
     setPace()
     seat.value = here
@@ -184,14 +184,14 @@ export function makeStudent(
       freeze(false)
       const here = { ...before, self }
       clock.sync(message.clockMs, now())
-      for (const one of message.seen) take(here, one, true)
-      if (message.seen.some(one => one.kind === 'restarted')) crash.value = null
+      for (const one of message.visibleFacts) take(here, one, true)
+      if (message.visibleFacts.some(one => one.kind === 'restarted')) crash.value = null
       setPace()
       seat.value = here
     },
     frozen: message => freeze(message.frozen),
     crashed(message) {
-      crash.value = { backInMs: message.backInMs, receivedAtMs: now() }
+      crash.value = { backInMs: message.restartInMs, receivedAtMs: now() }
       flights.clear()
       onDid('nothing left')
       freeze(false)

@@ -1,5 +1,5 @@
-import { wrongFork } from '#shared/fork/change.ts'
-import type { Change, ForkPlan, InputNo } from '#shared/fork/change.ts'
+import { validateFork } from '#shared/fork/change.ts'
+import type { ForkChange, ForkPlan, InputIndex } from '#shared/fork/change.ts'
 import { inputsOf } from '#shared/recording/format.ts'
 import type { RecordedAction } from '#shared/sim/model/inputs.ts'
 import { inboxMessageId } from '#shared/sim/engine/inbox.ts'
@@ -18,7 +18,7 @@ const texts = all.whatIf
 export interface Alternative {
   key: string
   label: string
-  changes: readonly Change[]
+  changes: readonly ForkChange[]
 }
 
 /** Returns a node's state at a time, or null if it is unknown. */
@@ -33,7 +33,7 @@ export const ALL_GOOD = 'good'
 
 /** A recorded fault that is active at the fork time or starts later. */
 export interface FaultThen {
-  no: InputNo
+  no: InputIndex
   atMs: SimMs
   acts: boolean
   description: string
@@ -86,24 +86,24 @@ export function alternativesAt(round: Round, atMs: SimMs, picked: NodeId | null,
           {
             key: ALL_GOOD,
             label: texts.allGood,
-            changes: nodes.map((_, at): Change => ({ kind: 'play', seat: at, belief: null })),
+            changes: nodes.map((_, at): ForkChange => ({ kind: 'play', seat: at, misconception: null })),
           },
         ]
       : [
           {
             key: `good ${seat}`,
             label: texts.good(picked ?? ''),
-            changes: [{ kind: 'play' as const, seat, belief: null }],
+            changes: [{ kind: 'play' as const, seat, misconception: null }],
           },
         ]),
   ]
-    .filter(({ changes }) => wrongFork(round.mission, recording, round.endMs, { atMs, changes }) === null)
+    .filter(({ changes }) => validateFork(round.mission, recording, round.endMs, { atMs, changes }) === null)
     .slice(0, ALTERNATIVES_MAX)
 }
 
 /** A student's decision after the fork time, with its alternatives. */
 export interface Decision {
-  input: InputNo
+  input: InputIndex
   node: NodeId
   atMs: SimMs
   /** The button's label and the action's values. */
@@ -203,9 +203,9 @@ function onOf(round: Round, self: Self, action: RecordedAction): InboxMessage | 
 export function planAt(round: Round, { changes }: Pick<Alternative, 'changes'>, atMs: SimMs): ForkPlan | null {
   const plan = {
     atMs,
-    changes: changes.map((change): Change =>
+    changes: changes.map((change): ForkChange =>
       change.kind === 'add-fault' ? { ...change, fault: { ...change.fault, atMs } } : change,
     ),
   }
-  return wrongFork(round.mission, round.replayed.recording, round.endMs, plan) === null ? plan : null
+  return validateFork(round.mission, round.replayed.recording, round.endMs, plan) === null ? plan : null
 }

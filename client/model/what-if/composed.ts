@@ -1,5 +1,5 @@
-import { wrongFork } from '#shared/fork/change.ts'
-import type { Change, InputNo } from '#shared/fork/change.ts'
+import { validateFork } from '#shared/fork/change.ts'
+import type { ForkChange, InputIndex } from '#shared/fork/change.ts'
 import { inputsOf } from '#shared/recording/format.ts'
 import type { Fault, FaultParams } from '#shared/sim/model/fault.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
@@ -42,12 +42,12 @@ export function otherPlayer(round: Round, node: NodeId, belief: string | null): 
   return {
     key: `play ${seat} ${belief ?? ''}`,
     label: belief === null ? texts.good(node) : texts.believes(node, idea),
-    changes: [{ kind: 'play', seat, belief }],
+    changes: [{ kind: 'play', seat, misconception: belief }],
   }
 }
 
 /** Returns a key for what a change affects. Changes with equal keys conflict. */
-const aboutOf = (change: Change): string =>
+const aboutOf = (change: ForkChange): string =>
   change.kind === 'play'
     ? `seat ${change.seat}`
     : change.kind === 'add-fault'
@@ -70,7 +70,7 @@ export function withPart(parts: readonly Alternative[], part: Alternative): Alte
 }
 
 /** Returns the recorded faults that the parts remove. */
-export const goneIn = (parts: readonly Alternative[]): ReadonlySet<InputNo> =>
+export const goneIn = (parts: readonly Alternative[]): ReadonlySet<InputIndex> =>
   new Set(
     parts.flatMap(({ changes }) => changes.flatMap(change => (change.kind === 'drop-fault' ? [change.input] : []))),
   )
@@ -79,7 +79,7 @@ export const goneIn = (parts: readonly Alternative[]): ReadonlySet<InputNo> =>
 export function withoutFaults(
   parts: readonly Alternative[],
   faults: readonly FaultThen[],
-  gone: ReadonlySet<InputNo>,
+  gone: ReadonlySet<InputIndex>,
 ): Alternative[] {
   const rest = parts.filter(part => goneIn([part]).size === 0)
   const taken = faults.filter(({ no }) => gone.has(no))
@@ -91,5 +91,5 @@ export function withoutFaults(
 
 /** Returns why the alternative is invalid at that time, or null if it is valid. */
 export function refusalOf(round: Round, { changes }: Alternative, atMs: SimMs): string | null {
-  return wrongFork(round.mission, round.replayed.recording, round.endMs, { atMs, changes })
+  return validateFork(round.mission, round.replayed.recording, round.endMs, { atMs, changes })
 }

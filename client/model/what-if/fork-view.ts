@@ -1,9 +1,9 @@
-import { forkSteps, originOf, recordingOf } from '#shared/fork/run.ts'
+import { forkSteps, forkOriginOf, forkToRecording } from '#shared/fork/run.ts'
 import { describeRefusal } from '../../localized/refusals.ts'
-import type { Forked } from '#shared/fork/run.ts'
-import { lived } from '#shared/fork/watch.ts'
+import type { ForkResult } from '#shared/fork/run.ts'
+import { comparisonKey } from '#shared/fork/watch.ts'
 import { inputsOf } from '#shared/recording/format.ts'
-import { cursorOf } from '#shared/recording/cursor.ts'
+import { createCursor } from '#shared/recording/cursor.ts'
 import { replaySteps } from '#shared/recording/replay.ts'
 import type { Fact, FactKind } from '#shared/sim/model/facts.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
@@ -36,7 +36,13 @@ interface Forking {
   replayedCount: number
   taken: readonly NodeId[]
   /** Recorded decisions that no longer apply in the fork. */
-  dropped: readonly { node: NodeId; atMs: SimMs; did: string; cause: Forked['dropped'][number]['cause']; why: string }[]
+  dropped: readonly {
+    node: NodeId
+    atMs: SimMs
+    did: string
+    cause: ForkResult['dropped'][number]['cause']
+    why: string
+  }[]
 }
 
 /**
@@ -68,11 +74,11 @@ export function* branchSteps(
   if (plan === null) return null
   const { nodes } = round.replayed.recording.header
   const inputs = inputsOf(round.replayed.recording)
-  const origin = originOf(round.mission, round.replayed, atMs)
+  const origin = forkOriginOf(round.mission, round.replayed, atMs)
   const forked = yield* quietly(forkSteps(origin, plan))
-  const replayed = yield* quietly(replaySteps(recordingOf(origin, forked)))
+  const replayed = yield* quietly(replaySteps(forkToRecording(origin, forked)))
   const other = yield* roundSteps(replayed)
-  const cursor = cursorOf(replayed)
+  const cursor = createCursor(replayed)
   const did = ({ atMs: doneMs, seat, action }: Extract<Input, { kind: 'act' }>): string => {
     const self = cursor.at(doneMs).selves[seat]
     return self === undefined ? action.kind : (round.mission.actions[action.kind]?.label(self) ?? action.kind)
@@ -144,7 +150,7 @@ function firstDecision(round: Round, other: Round): Beside['decision'] {
   const its = theirs[place]
   const [act, whose] =
     its !== undefined && (own === undefined || its.atMs <= own.atMs) ? [its, other] : [own as Act, round]
-  const self = cursorOf(whose.replayed).at(act.atMs).selves[act.seat]
+  const self = createCursor(whose.replayed).at(act.atMs).selves[act.seat]
   return {
     node: whose.replayed.recording.header.nodes[act.seat] ?? '',
     atMs: act.atMs,
@@ -176,7 +182,7 @@ function* happenings(facts: readonly Fact[], fromMs: SimMs): Generator<Fact, und
 
 /** Returns a key for what happened, ignoring who decided it. A changed latency shows at the delivery, not the send. */
 function outcomeKey(fact: Fact): string {
-  return lived(
+  return comparisonKey(
     fact.kind === 'sent' ? { ...fact, arrivals: [] } : fact.kind === 'acted' ? { ...fact, rule: null } : fact,
   )
 }

@@ -1,5 +1,5 @@
-import { foundBy, originOf } from '#shared/fork/run.ts'
-import type { InputNo } from '#shared/fork/change.ts'
+import { simulationBeforeInput, forkOriginOf } from '#shared/fork/run.ts'
+import type { InputIndex } from '#shared/fork/change.ts'
 import { inputsOf } from '#shared/recording/format.ts'
 import { formatLogicalTimestamp } from '#shared/sim/model/fields.ts'
 import type { RecordedAction } from '#shared/sim/model/inputs.ts'
@@ -99,10 +99,10 @@ function valueOf(field: OpenField['field'], value: Json): string {
  * Returns a function that checks a replacement for a recorded action, and gives the refusal that the student would have
  * seen, or null. The cluster is simulated up to that input only once.
  */
-export function refuserAt(round: Round, no: InputNo): (action: RecordedAction) => string | null {
+export function refuserAt(round: Round, no: InputIndex): (action: RecordedAction) => string | null {
   const input = inputsOf(round.replayed.recording)[no]
   if (input?.kind !== 'act') return () => null
-  const found = foundBy(originOf(round.mission, round.replayed, input.atMs), no)
+  const found = simulationBeforeInput(forkOriginOf(round.mission, round.replayed, input.atMs), no)
   return action => {
     if (JSON.stringify(action) === JSON.stringify(input.action)) return texts.compose.asDone
     const why = found.refusalOf(input.seat, action)

@@ -1,8 +1,8 @@
 // Compares the futures of an alternative with those of the round as played.
 
-import type { Shares } from '#shared/fork/futures.ts'
-import { luckOf } from '#shared/fork/futures.ts'
-import { originOf, runFork } from '#shared/fork/run.ts'
+import type { FutureCounts } from '#shared/fork/futures.ts'
+import { futureSeed } from '#shared/fork/futures.ts'
+import { forkOriginOf, runFork } from '#shared/fork/run.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import type { Round } from '../replay/replay.ts'
@@ -22,7 +22,7 @@ export interface InvariantDifference {
 const LUCK_PERCENT = 10
 
 /** Returns the invariants whose violation rate differs, largest difference first. */
-export function invariantDifferences(asPlayed: Shares, other: Shares): InvariantDifference[] {
+export function invariantDifferences(asPlayed: FutureCounts, other: FutureCounts): InvariantDifference[] {
   return [...new Set([...Object.keys(asPlayed.byInvariant), ...Object.keys(other.byInvariant)])]
     .map(invariant => ({
       invariant,
@@ -35,13 +35,13 @@ export function invariantDifferences(asPlayed: Shares, other: Shares): Invariant
 
 /** Returns when two alternatives diverge under the same seed, or null if they never do. */
 export function partingMs(round: Round, asPlayed: Alternative, other: Alternative, atMs: SimMs): SimMs | null {
-  const origin = { ...originOf(round.mission, round.replayed, atMs), facts: null }
-  const luck = luckOf(origin.header.seed, 1)
+  const origin = { ...forkOriginOf(round.mission, round.replayed, atMs), facts: null }
+  const luck = futureSeed(origin.header.seed, 1)
   const future = (one: Alternative): Fact[] | null => {
     const plan = planAt(round, one, atMs)
     const facts: Fact[] = []
     if (plan === null) return null
-    runFork(origin, plan, { luck, undigested: true, sink: fact => facts.push(fact) })
+    runFork(origin, plan, { forkSeed: luck, skipDigest: true, sink: fact => facts.push(fact) })
     return facts
   }
   const ours = future(asPlayed)

@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals'
 import type { ReadonlySignal } from '@preact/signals'
-import { NO_SHARES, counted, pointOfNoReturn } from '#shared/fork/futures.ts'
-import type { Shares } from '#shared/fork/futures.ts'
+import { NO_FUTURES, countFuture, pointOfNoReturn } from '#shared/fork/futures.ts'
+import type { FutureCounts } from '#shared/fork/futures.ts'
 import type { ForkPlan } from '#shared/fork/change.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { planAt } from './alternatives.ts'
@@ -24,7 +24,7 @@ const URGENCY = { chosen: 0, shape: 1, exact: 2, other: 3, finer: 4 }
 
 export interface CurvePoint {
   atMs: SimMs
-  shares: Shares
+  shares: FutureCounts
 }
 /** The remaining futures of one pass at one fork time. */
 interface Left {
@@ -36,12 +36,15 @@ interface Left {
 /**
  * Returns the percentage of futures that violate an invariant (any, if it is null), or null if there are no futures.
  */
-export function percentOf({ of, any, byInvariant }: Shares, invariant: string | null): number | null {
+export function percentOf(
+  { total: of, violating: any, byInvariant }: FutureCounts,
+  invariant: string | null,
+): number | null {
   return of === 0 ? null : (100 * (invariant === null ? any : (byInvariant[invariant] ?? 0))) / of
 }
 
 /** Returns the invariants that any of these futures violate. */
-export function violatedInvariants(all: readonly Shares[]): ReadonlySet<string> {
+export function violatedInvariants(all: readonly FutureCounts[]): ReadonlySet<string> {
   return new Set(all.flatMap(({ byInvariant }) => Object.keys(byInvariant)))
 }
 
@@ -59,7 +62,7 @@ export function coarseToFine(count: number): number[] {
 export class WhatIf {
   readonly #round: Round
   readonly #crew: Crew
-  readonly #shares = signal<ReadonlyMap<string, Shares>>(new Map())
+  readonly #shares = signal<ReadonlyMap<string, FutureCounts>>(new Map())
   readonly #curve = signal<readonly CurvePoint[]>([])
   readonly #done = signal<number | null>(null)
   readonly #stopped = signal(false)
@@ -76,7 +79,7 @@ export class WhatIf {
   }
 
   /** The results at the cursor, by alternative key. */
-  get shares(): ReadonlySignal<ReadonlyMap<string, Shares>> {
+  get shares(): ReadonlySignal<ReadonlyMap<string, FutureCounts>> {
     return this.#shares
   }
   /** The curve's points in time order. */
@@ -105,8 +108,8 @@ export class WhatIf {
       const plan = planAt(this.#round, one, atMs)
       if (plan === null) continue
       const count = (broken: string[][]): void => {
-        const before = this.#shares.value.get(one.key) ?? NO_SHARES
-        this.#shares.value = new Map([...this.#shares.value, [one.key, broken.reduce(counted, before)]])
+        const before = this.#shares.value.get(one.key) ?? NO_FUTURES
+        this.#shares.value = new Map([...this.#shares.value, [one.key, broken.reduce(countFuture, before)]])
       }
       const isChosen = one.key === chosen
       this.#run(
@@ -153,14 +156,14 @@ export class WhatIf {
     const { signal: aborted } = (this.#drawing = new AbortController())
     const all = this.#times * FUTURES
     const points = new Map(this.#curve.value.map(({ atMs, shares }) => [atMs, shares]))
-    let played = this.#curve.value.reduce((sum, { shares }) => sum + shares.of, 0)
+    let played = this.#curve.value.reduce((sum, { shares }) => sum + shares.total, 0)
     this.#stopped.value = false
     this.#left = this.#left.filter(({ futures }) => futures.length > 0)
     for (const left of this.#left) {
       this.#run(
         this.#crew.run(left.plan, left.futures, left.urgency, aborted, (broken, these) => {
           left.futures = left.futures.filter(n => !these.includes(n))
-          points.set(left.plan.atMs, broken.reduce(counted, points.get(left.plan.atMs) ?? NO_SHARES))
+          points.set(left.plan.atMs, broken.reduce(countFuture, points.get(left.plan.atMs) ?? NO_FUTURES))
           played += broken.length
           this.#curve.value = [...points]
             .map(([atMs, shares]) => ({ atMs, shares }))

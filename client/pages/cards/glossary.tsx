@@ -1,18 +1,18 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { and } from '#shared/i18n/format.ts'
-import { glossaryOf, lookUp } from '#shared/lesson/reading/glossary.ts'
+import { formatList } from '#shared/i18n/format.ts'
+import { buildGlossary, searchGlossary } from '#shared/lesson/reading/glossary.ts'
 import { CardLinks } from '../../components/cards/card-links.tsx'
-import { stops, getCourseEntryText } from '../../localized/course.ts'
+import { courseStops, getCourseEntryText } from '../../localized/course.ts'
 import { loadAll } from '../../localized/missions.ts'
 import { readingText } from '../../localized/reading.ts'
 import { texts } from '../../texts/cards.ts'
 import { language } from '../../texts/language.ts'
 
-type OfMissions = Parameters<typeof glossaryOf>[1]
+type OfMissions = Parameters<typeof buildGlossary>[1]
 
 const missionNames = (ids: readonly string[]): string =>
-  and(
-    stops.filter(({ id }) => ids.includes(id)).map(stop => texts.notes.quoted(getCourseEntryText(stop).name)),
+  formatList(
+    courseStops.filter(({ id }) => ids.includes(id)).map(stop => texts.notes.quoted(getCourseEntryText(stop).name)),
     language === 'es' ? 'y' : 'and',
   )
 
@@ -28,8 +28,8 @@ export function Glossary() {
       () => setOfMissions('failed'),
     )
   }, [])
-  const found = lookUp(
-    glossaryOf(readingText.terms, typeof ofMissions === 'string' ? {} : ofMissions, language),
+  const found = searchGlossary(
+    buildGlossary(readingText.terms, typeof ofMissions === 'string' ? {} : ofMissions, language),
     typed,
     language,
   )

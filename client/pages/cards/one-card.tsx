@@ -1,7 +1,7 @@
 import { useRef, useState } from 'preact/hooks'
 import { CARD_IDS } from '#shared/lesson/cards/ids.ts'
 import type { CardId } from '#shared/lesson/cards/ids.ts'
-import { cardPlaces } from '#shared/lesson/cards/registry.ts'
+import { cardRegistry } from '#shared/lesson/cards/registry.ts'
 import { CardNotes } from '../../components/cards/card-notes.tsx'
 import { ConceptCard } from '../../components/cards/concept-card.tsx'
 import { Button, KeyButton } from '../../components/controls.tsx'
@@ -63,7 +63,7 @@ export function OneCard({ id }: { id: CardId }) {
         <aside key={id} aria-label={texts.notes.title} tabIndex={0}>
           <CardNotes id={id} />
           <h3>{texts.views.reading}</h3>
-          <Readings part={cardPlaces[id].part} />
+          <Readings part={cardRegistry[id].part} />
         </aside>
       )}
       {!hasNotes.value && <Answer key={id} id={id} />}

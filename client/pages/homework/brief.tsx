@@ -50,7 +50,7 @@ export function Brief({ homework, onPlay }: { homework: Homework; onPlay: () => 
               <dd>
                 <b>{sheetTitle(sheet, language)}</b>
                 <br />
-                {getSheetText(sheet).takes} {getSheetText(sheet).task}
+                {getSheetText(sheet).prefillDescription} {getSheetText(sheet).task}
               </dd>
             </>
           ))}
@@ -105,7 +105,7 @@ function Tries({ homework }: { homework: Homework }) {
             checked={code === homework.chosen.value?.code}
             onChange={() => homework.save({ chosen: code })}
           />
-          <b>{texts.earned(solution.claimed.earned, par?.total ?? null)}</b>
+          <b>{texts.earned(solution.reported.earned, par?.total ?? null)}</b>
         </label>
       ))}
     </fieldset>

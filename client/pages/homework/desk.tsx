@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import { sheetItemOf } from '#shared/wire/homework.ts'
-import type { OwnHead } from '#shared/wire/work.ts'
+import type { OwnPieceSummary } from '#shared/wire/work.ts'
 import { Segmented } from '../../components/controls.tsx'
 import { sheetTitles } from '../../components/homework/exercise-words.ts'
 import { TopBar } from '../../components/panels.tsx'
@@ -77,7 +77,7 @@ export function Desk({ homework, atSheets, onPlay }: Props) {
 interface WorksheetProps {
   title: string
   work: SheetWork
-  head: OwnHead | undefined
+  head: OwnPieceSummary | undefined
   onChange: (work: SheetWork) => void
 }
 

@@ -1,8 +1,8 @@
 import { useState } from 'preact/hooks'
 import { cleanName } from '#shared/classroom/names.ts'
-import { codeOf } from '#shared/lesson/homework/code/solution.ts'
-import { resultOf } from '#shared/lesson/homework/result.ts'
-import { answersOf } from '#shared/lesson/homework/sheets.ts'
+import { encodeSolution } from '#shared/lesson/homework/code/solution.ts'
+import { homeworkResultOf } from '#shared/lesson/homework/result.ts'
+import { serializeAnswers } from '#shared/lesson/homework/sheets.ts'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import { roundItemOf } from '#shared/wire/homework.ts'
 import { CopyText } from '../../components/class/copy-link.tsx'
@@ -37,7 +37,7 @@ interface Made {
 export function HandIn({ homework, sheets, own }: { homework: Homework; sheets: SheetWork[] | null; own: OwnPieces }) {
   const { task } = homework
   const chosen = homework.chosen.value
-  const answers = sheets?.map(answersOf) ?? []
+  const answers = sheets?.map(serializeAnswers) ?? []
   const content = JSON.stringify([chosen?.code, answers])
   const handed = own.pieceOf(roundItemOf(task.exercise))?.handed ?? null
   const [isSending, setSending] = useState(false)
@@ -50,7 +50,7 @@ export function HandIn({ homework, sheets, own }: { homework: Homework; sheets: 
   const makeCode = (why: string | null): void => {
     if (chosen === null || name === null) return
     const pass = homework.seat.peek()?.pass ?? null
-    const code = codeOf(task, { ...chosen.solution, name, pass, madeAtMs: Date.now(), sheets: answers })
+    const code = encodeSolution(task, { ...chosen.solution, name, pass, createdAtMs: Date.now(), sheets: answers })
     setMade({ code, name, why, hasSheets: answers.some(one => one !== '') })
   }
   const handIn = async (): Promise<void> => {
@@ -63,7 +63,7 @@ export function HandIn({ homework, sheets, own }: { homework: Homework; sheets: 
     } else makeCode(failed)
     setSending(false)
   }
-  const result = handed && resultOf(task.exercise, handed)
+  const result = handed && homeworkResultOf(task.exercise, handed)
   const blank = answers.filter(one => one === '').length
   const statusSentences = [
     handed === null || result === null

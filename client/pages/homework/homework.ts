@@ -1,8 +1,8 @@
 import { computed, signal } from '@preact/signals'
 import type { ReadonlySignal } from '@preact/signals'
-import { reportedResultOf, readSolution, roundCodeOf } from '#shared/lesson/homework/code/solution.ts'
+import { reportedResultOf, decodeSolution, encodeAttempt } from '#shared/lesson/homework/code/solution.ts'
 import type { Solution } from '#shared/lesson/homework/code/solution.ts'
-import { movesIn } from '#shared/lesson/homework/play.ts'
+import { extractMoves } from '#shared/lesson/homework/play.ts'
 import { fetchOwnPass } from '../../link/api/homework.ts'
 import type { ApiResult } from '../../link/api/http.ts'
 import { enrol } from '../../link/api/work.ts'
@@ -50,7 +50,7 @@ export function makeHomework(opened: Opened): Homework {
   const codes = computed(() => stored.value.tries)
   const tries = computed(() =>
     codes.value.flatMap(one => {
-      const read = readSolution(one, [task])
+      const read = decodeSolution(one, [task])
       return read.ok ? [{ code: one, solution: read.solution }] : []
     }),
   )
@@ -66,11 +66,11 @@ export function makeHomework(opened: Opened): Homework {
 
   function saveAttempt(solo: Solo): string {
     const claimed = reportedResultOf({ earned: solo.score().earned, digest: solo.link.sim.digest() })
-    const made = roundCodeOf(task, { moves: movesIn(task.mission, solo.soFar()), claimed })
+    const made = encodeAttempt(task, { moves: extractMoves(task.mission, solo.soFar()), reported: claimed })
     const others = tries.peek().filter(one => one.code !== made)
     const [poorest] = others
       .filter(one => others.length >= TRIES_MAX && one.code !== stored.peek().chosen)
-      .toSorted((a, b) => a.solution.claimed.earned - b.solution.claimed.earned)
+      .toSorted((a, b) => a.solution.reported.earned - b.solution.reported.earned)
     save({ tries: [...others.filter(one => one !== poorest).map(one => one.code), made] })
     return made
   }

@@ -1,5 +1,5 @@
-import { readCode } from '#shared/classroom/class-code.ts'
-import type { Task } from '#shared/lesson/homework/code/solution.ts'
+import { parseClassCode } from '#shared/classroom/class-code.ts'
+import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
 import type { OwnPass } from '#shared/wire/homework.ts'
 import { fetchOwnPass, openExercise } from '../../link/api/homework.ts'
 import { loadSeat } from '../../link/storage/seats.ts'
@@ -15,14 +15,14 @@ export type OwnSeat = OwnPass & { token: string }
 export interface Opened {
   code: string
   title: string
-  task: Task
+  task: HomeworkTask
   seat: OwnSeat | null
 }
 
 /** Loads the exercise named in the query string, or returns a displayable reason for the failure. */
 export async function open(search: string): Promise<{ ok: true; value: Opened } | { ok: false; reason: string }> {
   const params = new URLSearchParams(search)
-  const code = readCode(params.get('class') ?? '')
+  const code = parseClassCode(params.get('class') ?? '')
   const id = params.get('exercise') ?? ''
   if (code === null || !/^\w+$/.test(id)) return { ok: false, reason: texts.unopened.address }
   const token = loadSeat(code)?.token ?? ''

@@ -1,5 +1,5 @@
 import { playSteps } from '#shared/lesson/homework/play.ts'
-import { answersOf, blankSheetSteps, withAnswers } from '#shared/lesson/homework/sheets.ts'
+import { serializeAnswers, blankSheetSteps, withAnswers } from '#shared/lesson/homework/sheets.ts'
 import { sheetOf } from '#shared/lesson/sheets/registry.ts'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import { checksumHex } from '#shared/sim/engine/hash.ts'
@@ -30,6 +30,7 @@ export function useSheets(homework: Homework): { sheets: SheetWork[] | null; wri
   const blanks = useSteps(() => chosen && blankSteps(homework, chosen), [chosen?.code])
   return {
     sheets: blanks?.map(blank => withAnswers(blank, answers[formOf(blank)] ?? '') ?? blank) ?? null,
-    write: work => homework.save({ answers: { ...homework.stored.peek().answers, [formOf(work)]: answersOf(work) } }),
+    write: work =>
+      homework.save({ answers: { ...homework.stored.peek().answers, [formOf(work)]: serializeAnswers(work) } }),
   }
 }

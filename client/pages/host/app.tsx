@@ -163,7 +163,7 @@ function Refused({ session }: { session: Session }) {
     if (by === 'noClass')
       void fetchClassRetention(session.code, session.secret).then(response => {
         setIsGone(!response.ok && response.gone)
-        setCanComeBack(response.ok && response.value.backUntilMs !== null)
+        setCanComeBack(response.ok && response.value.restorableUntilMs !== null)
       })
   }, [by])
   if (canComeBack) return <DeletedByDate session={session} />

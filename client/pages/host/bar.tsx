@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks'
-import { speedsAt } from '#shared/wire/messages.ts'
+import { allowedSpeeds } from '#shared/wire/messages.ts'
 import { Button, Icon, QrCode, Segmented, Wordmark, spaced } from '../../components/index.ts'
 import { leftAt } from '../../link/room/connection.ts'
 import { joinUrl } from '../../link/api/origins.ts'
@@ -8,7 +8,7 @@ import { texts as all } from '../../texts/cockpit.ts'
 import { texts as directTexts } from '../../texts/direct.ts'
 import { followTime, selectedCluster } from './state/session.ts'
 import type { InRound, Session } from './state/session.ts'
-import { lengthText } from '#shared/i18n/format.ts'
+import { formatDuration } from '#shared/i18n/format.ts'
 
 const texts = all.bar
 
@@ -66,7 +66,7 @@ export function Bar({ session, lobby }: InRound) {
           onChange={speed => {
             void session.command({ kind: 'speed', speed })
           }}
-          options={speedsAt(lobby.level).map(value => ({ value, label: `${value}x` }))}
+          options={allowedSpeeds(lobby.level).map(value => ({ value, label: `${value}x` }))}
         />
         <Button icon="step" refusal={lobby.paused ? null : texts.stepRefused} onClick={() => step(session)}>
           {texts.step}
@@ -132,7 +132,7 @@ function TimeLeft({ session, lobby }: InRound) {
     <span class="bar-lines bar-time">
       <span title={name}>{name}</span>
       <span>
-        <b>{lengthText(leftAt(lobby, performance.now()))}</b> {texts.left}
+        <b>{formatDuration(leftAt(lobby, performance.now()))}</b> {texts.left}
       </span>
     </span>
   )

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { cleanName, proposeName } from '#shared/classroom/names.ts'
+import { cleanName, suggestName } from '#shared/classroom/names.ts'
 import { CODE_LENGTH } from '#shared/classroom/limits.ts'
-import type { ClassGlance } from '#shared/wire/messages.ts'
+import type { ClassSummary } from '#shared/wire/messages.ts'
 import { Wordmark } from '../../components/stage/brand.tsx'
 import { CodeBoxes } from '../../components/class/code-boxes.tsx'
 import { Button } from '../../components/controls.tsx'
@@ -15,7 +15,7 @@ import { texts } from '../../texts/join.ts'
 import { Art } from './art.tsx'
 import { TeachForm } from './teach-form.tsx'
 import { translateServerText } from '../../texts/said.ts'
-import type { LeftOut } from '#shared/classroom/class-code.ts'
+import type { DroppedChars } from '#shared/classroom/class-code.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { showAddress } from '../../link/page/history-entry.ts'
 import { setTabItem } from '../../link/storage/tab.ts'
@@ -24,10 +24,10 @@ import { setTabItem } from '../../link/storage/tab.ts'
 type Looked =
   | { state: 'nothing' | 'looking' | 'none' }
   | { state: 'silent'; why: string }
-  | { state: 'found'; found: ClassGlance }
+  | { state: 'found'; found: ClassSummary }
 
 const lookAgainMs = 3_000
-const aName = (): string => proposeName(Math.floor(Math.random() * 1_000_000), language)
+const aName = (): string => suggestName(Math.floor(Math.random() * 1_000_000), language)
 
 /** Looks up a class code once it is complete, and retries until the server responds. */
 function useLook(code: string): Looked {
@@ -58,7 +58,7 @@ function useLook(code: string): Looked {
   return looked
 }
 
-function LookedLine({ looked, lost }: { looked: Looked; lost: LeftOut | null }) {
+function LookedLine({ looked, lost }: { looked: Looked; lost: DroppedChars | null }) {
   const open = looked.state === 'found' && looked.found.phase !== 'closed'
   const held = looked.state === 'found' ? loadSeat(looked.found.code) : null
   return (
@@ -67,7 +67,7 @@ function LookedLine({ looked, lost }: { looked: Looked; lost: LeftOut | null }) 
         <>
           <Icon name="check" />
           <span>
-            <b>{looked.found.title}</b> <span>{texts.found(looked.found.here)}</span>
+            <b>{looked.found.title}</b> <span>{texts.found(looked.found.connectedCount)}</span>
           </span>
         </>
       )}
@@ -88,7 +88,7 @@ function LookedLine({ looked, lost }: { looked: Looked; lost: LeftOut | null }) 
         ) : (
           <>
             <Icon name="help" />
-            <span>{texts[lost.why](lost.chars)}</span>
+            <span>{texts[lost.reason](lost.chars)}</span>
           </>
         ))}
       {looked.state === 'looking' && <span>{texts.looking}</span>}
@@ -118,7 +118,7 @@ function StudentForm({ start }: { start: string }) {
   const [error, setError] = useState<string | null>(null)
   const [, drawAnew] = useState({})
   const [isSomebodyElse, setIsSomebodyElse] = useState(false)
-  const [lost, setLost] = useState<LeftOut | null>(null)
+  const [lost, setLost] = useState<DroppedChars | null>(null)
   const nameField = useRef<HTMLInputElement>(null)
   const form = useRef<HTMLFormElement>(null)
   /** True if Join was pressed before the lookup finished. */

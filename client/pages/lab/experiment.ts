@@ -1,4 +1,4 @@
-import { expectedShare, labCurve, labStrips, LESSON } from '#shared/lab/heartbeat.ts'
+import { expectedSuspicionRate, measureTimeouts, labStrips, LESSON_SETTINGS } from '#shared/lab/heartbeat.ts'
 import type { LabPoint, LabSettings, LabStrip } from '#shared/lab/heartbeat.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
 
@@ -29,7 +29,9 @@ export function labOf(settings: LabSettings, seed: Seed): Lab {
     timeoutS,
   } = settings
   const meanS = intervalS + (slowShare * (min + max)) / 2
-  const lessonS = LESSON.intervalS + (LESSON.slowShare * (LESSON.extraS[0] + LESSON.extraS[1])) / 2
+  const lessonS =
+    LESSON_SETTINGS.intervalS +
+    (LESSON_SETTINGS.slowShare * (LESSON_SETTINGS.extraS[0] + LESSON_SETTINGS.extraS[1])) / 2
   // Shorter intervals cost more per run, so scale the runs to simulate about as many heartbeats as the lesson's
   // settings do.
   const runs = Math.max(RUNS_MIN, Math.min(RUNS_MAX, Math.round((RUNS_MAX * meanS) / lessonS)))
@@ -39,12 +41,12 @@ export function labOf(settings: LabSettings, seed: Seed): Lab {
     { length: STEPS + 1 },
     (_, at) => Math.round((from + ((to - from) * at) / STEPS) * 1_000) / 1_000,
   )
-  const points = labCurve(settings, [...timeouts, timeoutS], runs, RUN_S, seed)
+  const points = measureTimeouts(settings, [...timeouts, timeoutS], runs, RUN_S, seed)
   return {
     settings,
     curve: points.slice(0, -1),
     here: points.at(-1) as LabPoint,
-    expected: expectedShare(settings),
+    expected: expectedSuspicionRate(settings),
     strips: labStrips(settings, seed, STRIP_S),
     runs,
   }

@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'preact/hooks'
-import { LESSON } from '#shared/lab/heartbeat.ts'
+import { LESSON_SETTINGS } from '#shared/lab/heartbeat.ts'
 import type { LabPoint, LabSettings } from '#shared/lab/heartbeat.ts'
 import { Wordmark } from '../../components/stage/brand.tsx'
 import { Button, Slider } from '../../components/controls.tsx'
@@ -7,15 +7,15 @@ import { labOf, RUN_S, STRIP_S } from './experiment.ts'
 import { texts } from '../../texts/lab.ts'
 import { Curve } from './curve.tsx'
 import { Strips } from './strips.tsx'
-import { inPercent, inSeconds } from '#shared/i18n/format.ts'
+import { formatPercent, formatSeconds } from '#shared/i18n/format.ts'
 import { pathTo } from '../../link/page/paths.ts'
 
-const secondsLabel = (seconds: number): string => texts.seconds(inSeconds(seconds * 1_000, 'hundredths'))
-const percentLabel = (share: number, decimals = 1): string => texts.percent(inPercent(share, decimals))
+const secondsLabel = (seconds: number): string => texts.seconds(formatSeconds(seconds * 1_000, 'hundredths'))
+const percentLabel = (share: number, decimals = 1): string => texts.percent(formatPercent(share, decimals))
 
 /** `/lab`: the failure-detector timeout experiment. The charts are recomputed as the sliders move. */
 export function LabPage() {
-  const [settings, setSettings] = useState<LabSettings>(LESSON)
+  const [settings, setSettings] = useState<LabSettings>(LESSON_SETTINGS)
   const [seed, setSeed] = useState(1)
   const lab = useMemo(() => labOf(settings, seed), [settings, seed])
   const { curve, here, expected, strips, runs } = lab
@@ -92,7 +92,7 @@ export function LabPage() {
         <div class="lab-buttons">
           <Button
             onClick={() => {
-              setSettings(LESSON)
+              setSettings(LESSON_SETTINGS)
               setSeed(1)
             }}
           >

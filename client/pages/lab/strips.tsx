@@ -21,13 +21,15 @@ export function Strips({ strips, seconds }: { strips: readonly LabStrip[]; secon
       viewBox={`0 0 ${width} ${row * strips.length + foot}`}
       role="img"
       aria-label={strips
-        .map(({ beatsS, suspectedS }, at) => texts.stripSpoken(ids[at] ?? '', beatsS.length, suspectedS.length))
+        .map(({ heartbeatsS: beatsS, suspectedS }, at) =>
+          texts.stripSpoken(ids[at] ?? '', beatsS.length, suspectedS.length),
+        )
         .join('. ')}
     >
       <pattern id="wrongly" width="7" height="7" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
         <rect width="2.5" height="7" class="strip-hatch" />
       </pattern>
-      {strips.map(({ beatsS, suspectedS }, at) => {
+      {strips.map(({ heartbeatsS: beatsS, suspectedS }, at) => {
         const middle = at * row + row / 2
         return (
           <g key={at}>

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks'
-import { readCode } from '#shared/classroom/class-code.ts'
+import { parseClassCode } from '#shared/classroom/class-code.ts'
 import { HeldList } from '../../components/class/held-list.tsx'
 import { MarksLink } from '../../components/class/marks-link.tsx'
 import { useLoaded } from '../../components/hooks/use-loaded.ts'
@@ -24,7 +24,7 @@ const tabIds = Object.keys(allTabs)
  * Returns the class in the URL with its stored secret. A browser without storage has the secret in the URL fragment.
  */
 function accessInAddress(): Access | null {
-  const code = readCode(new URLSearchParams(location.search).get('class') ?? '')
+  const code = parseClassCode(new URLSearchParams(location.search).get('class') ?? '')
   const key = code === null ? '' : (heldClass(code)?.secret ?? location.hash.slice(1))
   return code === null || key === '' ? null : { code, key }
 }

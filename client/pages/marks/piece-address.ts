@@ -1,10 +1,10 @@
 import { itemKey } from '#shared/wire/work.ts'
-import type { HandedPiece } from '#shared/wire/work.ts'
+import type { SubmittedPiece } from '#shared/wire/work.ts'
 import { showAddress } from '../../link/page/history-entry.ts'
 
 /** Identifies a piece of work in the page's URL, so that its tab opens at that piece. */
 
-type Named = Pick<HandedPiece, 'student' | 'item'>
+type Named = Pick<SubmittedPiece, 'student' | 'item'>
 
 export function addressOf({ student, item }: Named): string {
   const address = new URL(location.href)

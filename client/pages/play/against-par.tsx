@@ -1,10 +1,10 @@
-import type { Range } from '#shared/report/par.ts'
+import type { ScoreRange } from '#shared/report/par.ts'
 import { texts } from '../../texts/play.ts'
 import type { Score } from '#shared/analysis/public-figures.ts'
 import { sumText } from '../../model/cluster/figure-words.ts'
 
 /** Once par is computed, shows how the score adds up and whether it differs from par by more than chance. */
-export function AgainstPar({ score: { earned, sum }, par }: { score: Score; par: Range | null }) {
+export function AgainstPar({ score: { earned, sum }, par }: { score: Score; par: ScoreRange | null }) {
   const t = texts.againstPar
   return (
     <p class="against-par" aria-live="polite">

@@ -2,7 +2,7 @@
 // frozen screen for a broken page, pressed keys repeatedly and reloaded.
 
 import { useEffect, useState } from 'preact/hooks'
-import { secondsText } from '#shared/i18n/format.ts'
+import { formatSecondsWithUnit } from '#shared/i18n/format.ts'
 import { PAUSE_MS_MAX } from '#shared/sim/model/limits.ts'
 import { KeyButton } from '../../components/controls.tsx'
 import { setTabItem, getTabItem } from '../../link/storage/tab.ts'
@@ -59,8 +59,8 @@ export function Asleep({ game, seat, forMs }: { game: Game; seat: Seat; forMs: n
           ))}
         </div>
         <p>
-          <b>{secondsText(forMs, 'whole')}</b> {t.soFar}
-          {t.atMost(secondsText(PAUSE_MS_MAX, 'whole'))}
+          <b>{formatSecondsWithUnit(forMs, 'whole')}</b> {t.soFar}
+          {t.atMost(formatSecondsWithUnit(PAUSE_MS_MAX, 'whole'))}
         </p>
       </div>
       <div role="alert">

@@ -10,7 +10,7 @@ import { useTick } from '../../components/hooks/use-tick.ts'
 import type { LobbyView } from '../../link/room/lobby-view.ts'
 import { STEADY_MS } from '../../model/student/selection.ts'
 import { elapsedAt } from '../../link/room/lobby-view.ts'
-import { secondsText } from '#shared/i18n/format.ts'
+import { formatSecondsWithUnit } from '#shared/i18n/format.ts'
 import { watchBets } from '../../model/student/bets.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 
@@ -54,7 +54,13 @@ export function BetCard({ game, lobby, seat }: { game: Game; lobby: LobbyView; s
   }
   return (
     <section class="bet" aria-label={texts.bet.title}>
-      <p>{prompt.isPast && agoMs >= 1_000 ? <b>{texts.bet.when(secondsText(agoMs, 'whole'))}</b> : texts.bet.title}</p>
+      <p>
+        {prompt.isPast && agoMs >= 1_000 ? (
+          <b>{texts.bet.when(formatSecondsWithUnit(agoMs, 'whole'))}</b>
+        ) : (
+          texts.bet.title
+        )}
+      </p>
       <h3>{bet.question(prompt.values)}</h3>
       <div class="bet-keys">
         {bet.answers.map((answer, at) => (

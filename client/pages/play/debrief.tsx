@@ -119,7 +119,7 @@ export function Debrief({ game, lobby }: { game: Game; lobby: LobbyView }) {
             {recording !== null && <ToSheets code={game.code} mission={played} />}
             {quality !== null && seat !== null && (
               <Decisions
-                quality={isRevealed ? { ...quality, missed: [] } : quality}
+                quality={isRevealed ? { ...quality, mistakes: [] } : quality}
                 mission={seat.mission}
                 level={seat.level}
                 selfAt={() => seat.self}

@@ -3,7 +3,7 @@ import { saidAt } from '#shared/missions/said-at.ts'
 import type { Level, Self, SimMs } from '#shared/sim/model/types.ts'
 import type { QualitySummary } from '#shared/analysis/public-figures.ts'
 import { texts } from '../../texts/play.ts'
-import { clockText } from '#shared/i18n/format.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 
 /** Maximum number of questionable decisions listed, earliest first. */
 export const MISSED_SHOWN = 3
@@ -23,7 +23,7 @@ function describeTrigger(mission: Mission, about: string): string {
  * returns the node's state at that time, or its last known state.
  */
 export function Decisions({
-  quality: { offered, agreed, missed },
+  quality: { decisionCount: offered, soundCount: agreed, mistakes: missed },
   mission,
   level,
   selfAt,
@@ -41,11 +41,11 @@ export function Decisions({
         <>
           <h3>{texts.lookAgain}</h3>
           <ul>
-            {missed.slice(0, MISSED_SHOWN).map(({ atMs, fact, about, choice, would }) => {
+            {missed.slice(0, MISSED_SHOWN).map(({ atMs, fact, about, choice, applicableRules: would }) => {
               const rule = would.map(id => mission.rules[id]?.sentence).find(sentence => sentence !== undefined)
               return (
                 <li key={fact}>
-                  <b>{texts.decidedAt(clockText(atMs, 'm:ss'))}</b>{' '}
+                  <b>{texts.decidedAt(formatClock(atMs, 'm:ss'))}</b>{' '}
                   <span class="mono">{describeTrigger(mission, about)}</span>:{' '}
                   {choice === 'nothing' ? texts.didNothing : (mission.actions[choice]?.label(selfAt(atMs)) ?? choice)}
                   {rule !== undefined && (

@@ -4,7 +4,7 @@ import { codeInAddress, loadSeat, loadTheme, seatInAddress } from '../../link/st
 import { startGame } from '../../model/student/game.ts'
 import { PlayPage } from './play-page.tsx'
 import { mount } from '../../components/mount.ts'
-import { isCode } from '#shared/classroom/class-code.ts'
+import { isClassCode } from '#shared/classroom/class-code.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import type { SavedSeat } from '../../link/storage/seats.ts'
 import { WhenShown } from './shown/when-shown.tsx'
@@ -28,7 +28,7 @@ function play(seat: SavedSeat | null): void {
   )
 }
 
-if (!isCode(code)) play(null)
+if (!isClassCode(code)) play(null)
 // A name without a token requests a new seat only if this browser has none stored, or if the student chose "I am
 // somebody else" in this tab.
 else if (carried === null || carried.token === null)

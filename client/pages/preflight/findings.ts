@@ -1,5 +1,5 @@
 import { texts } from '../../texts/preflight.ts'
-import { inSeconds } from '#shared/i18n/format.ts'
+import { formatSeconds } from '#shared/i18n/format.ts'
 import { texts as boot } from '../../texts/boot.ts'
 import { OLDEST } from '../../boot/oldest.ts'
 
@@ -97,12 +97,17 @@ export function lineFinding(
   const median = sorted[sorted.length >> 1]
   const worstMs = Math.max(waitsMs, sorted.at(-1) ?? 0)
   const details = median === undefined ? null : t.metrics(String(Math.round(median)), String(Math.round(worstMs)))
-  const cut = finding('bad', t.cut(inSeconds(cutAfterMs ?? openMs, 'whole')), t.droppedAdvice(serverAddress), details)
+  const cut = finding(
+    'bad',
+    t.cut(formatSeconds(cutAfterMs ?? openMs, 'whole')),
+    t.droppedAdvice(serverAddress),
+    details,
+  )
   switch (state) {
     // A connection that has not opened by the end counts as blocked.
     case 'opening':
       if (cutAfterMs !== null)
-        return done ? cut : finding('measuring', t.tryingAgain(inSeconds(cutAfterMs, 'whole')), null, details)
+        return done ? cut : finding('measuring', t.tryingAgain(formatSeconds(cutAfterMs, 'whole')), null, details)
       return done ? finding('bad', t.shut, t.blockedAdvice(serverAddress)) : finding('measuring', t.opening)
     case 'silent':
       return finding('bad', t.silent, t.silentAdvice(serverAddress))
@@ -118,11 +123,11 @@ export function lineFinding(
           ? finding('bad', t.mute, t.muteAdvice(serverAddress))
           : finding('measuring', t.opening)
       if (worstMs > stallMsMax)
-        return finding('fair', t.stalls(inSeconds(worstMs, 'whole')), t.slowNetworkAdvice, details)
+        return finding('fair', t.stalls(formatSeconds(worstMs, 'whole')), t.slowNetworkAdvice, details)
       if (cutAfterMs !== null)
         return finding(
           done ? 'fair' : 'measuring',
-          t.back(inSeconds(cutAfterMs, 'whole')),
+          t.back(formatSeconds(cutAfterMs, 'whole')),
           done ? t.reconnectedAdvice : null,
           details,
         )
@@ -169,12 +174,13 @@ export function pictureFinding({ renderer, framesPerSecond, failed }: PictureSee
 
 export function clockFinding({ aheadMs, jumpedMs, heldUpMs, wasAway }: ClockSeen, done: boolean): Finding {
   const t = texts.clock
-  const details = aheadMs === null ? t.unknown : t.metrics(inSeconds(Math.abs(aheadMs), 'whole'))
+  const details = aheadMs === null ? t.unknown : t.metrics(formatSeconds(Math.abs(aheadMs), 'whole'))
   if (!done) return finding('measuring', t.watching, null, aheadMs === null ? null : details)
   if (wasAway) return finding('fair', t.away, t.awayAdvice, details)
   // Check for a jump first: a laptop that slept also stalls its timers, and the jump is more informative.
-  if (jumpedMs > jumpMsMax) return finding('fair', t.jumped(inSeconds(jumpedMs, 'whole')), t.jumpedAdvice, details)
-  if (heldUpMs > heldUpMsMax) return finding('fair', t.heldUp(inSeconds(heldUpMs, 'whole')), t.heldUpAdvice, details)
+  if (jumpedMs > jumpMsMax) return finding('fair', t.jumped(formatSeconds(jumpedMs, 'whole')), t.jumpedAdvice, details)
+  if (heldUpMs > heldUpMsMax)
+    return finding('fair', t.heldUp(formatSeconds(heldUpMs, 'whole')), t.heldUpAdvice, details)
   if (aheadMs !== null && Math.abs(aheadMs) > wrongMsMax) return finding('fair', t.wrong, t.wrongAdvice, details)
   return finding('good', t.good, null, details)
 }

@@ -1,10 +1,10 @@
 import { texts as common } from '../../texts/common.ts'
 import { dial, DialError, ProxyError } from '../../link/room/join-room.ts'
 import type { Wire } from '../../link/room/join-room.ts'
-import { missions } from '#shared/missions/registry.ts'
+import { missionRegistry } from '#shared/missions/registry.ts'
 import type { JoinSeen } from './findings.ts'
-import { TRIAL_PLACE } from '#shared/wire/preflight.ts'
-import { cleanName, proposeName } from '#shared/classroom/names.ts'
+import { PREFLIGHT_RESERVATION } from '#shared/wire/preflight.ts'
+import { cleanName, suggestName } from '#shared/classroom/names.ts'
 import { keepsNothing } from '../../link/storage/attempt.ts'
 import { lacking } from '../../boot/lacking.ts'
 import { language } from '../../texts/language.ts'
@@ -15,7 +15,7 @@ const joinMsMax = 20_000
 
 /** Joins a test room and loads a mission with the same functions as a student's page. Rejects with their errors. */
 async function join(givenUp: AbortSignal): Promise<void> {
-  const named = cleanName(proposeName(0, language))
+  const named = cleanName(suggestName(0, language))
   if (!named.ok) throw new Error(named.reason)
   let wire: Promise<Wire> | undefined
   await new Promise<void>((heard, failed) => {
@@ -24,7 +24,7 @@ async function join(givenUp: AbortSignal): Promise<void> {
     // The room's message follows its state, so a browser that cannot decode the state has thrown by then.
     let hasLobby = false
     wire = dial(
-      TRIAL_PLACE.roomId,
+      PREFLIGHT_RESERVATION.roomId,
       { role: 'student', name: named.name },
       {
         lobby: state => (hasLobby = lobbyView(state, 0, null).phase === 'lobby'),
@@ -42,7 +42,7 @@ async function join(givenUp: AbortSignal): Promise<void> {
         () => undefined,
       ),
   )
-  await Promise.all(Object.keys(missions).slice(0, 1).map(loadMission))
+  await Promise.all(Object.keys(missionRegistry).slice(0, 1).map(loadMission))
 }
 
 /** Starts a test join. Returns a getter for the result so far, and a function that stops the test. */

@@ -10,7 +10,7 @@ import { findingsOf, lineNeedsMs, NOTHING_SEEN, overallOf, reportOf } from './fi
 import type { Finding, Seen } from './findings.ts'
 import { texts } from '../../texts/preflight.ts'
 import { watchClock, watchPicture } from './watch.ts'
-import { inSeconds } from '#shared/i18n/format.ts'
+import { formatSeconds } from '#shared/i18n/format.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { tryJoin } from './join.ts'
 
@@ -95,7 +95,7 @@ function Trial({ lengthMs, onAgain }: { lengthMs: number; onAgain: () => void })
             <p>{texts.lead}</p>
             <div class="preflight-time">
               <progress max={lengthMs} value={lengthMs - leftMs} aria-label={texts.title} />
-              <span class="mono">{texts.left(inSeconds(leftMs, 'left'))}</span>
+              <span class="mono">{texts.left(formatSeconds(leftMs, 'left'))}</span>
             </div>
           </>
         )}

@@ -1,4 +1,4 @@
-import { CLOSED_BUSY, numberOf, PREFLIGHT_PATH, questionOf } from '#shared/wire/preflight.ts'
+import { CLOSE_CODE_BUSY, decodeProbeNumber, PREFLIGHT_PATH, encodeProbe } from '#shared/wire/preflight.ts'
 import type { LineSeen } from './findings.ts'
 import { endpoint } from '../../link/room/join-room.ts'
 import { pathTo } from '../../link/page/paths.ts'
@@ -68,7 +68,7 @@ export function tryLine(): { seen(): LineSeen; stop(): void } {
   const ping = (): void => {
     if (pendingPings.size >= unansweredMax) return
     pendingPings.set(++n, performance.now())
-    line?.send(questionOf(n))
+    line?.send(encodeProbe(n))
   }
   const open = (): void => {
     line = new WebSocket(endpoint().replace(/^http/, 'ws') + PREFLIGHT_PATH)
@@ -81,13 +81,13 @@ export function tryLine(): { seen(): LineSeen; stop(): void } {
       pingTimer = setInterval(ping, everyMs)
     }
     line.onmessage = ({ data }) => {
-      const number = data instanceof ArrayBuffer ? numberOf(data) : 0
+      const number = data instanceof ArrayBuffer ? decodeProbeNumber(data) : 0
       const sentMs = pendingPings.get(number)
       if (sentMs !== undefined) roundTripsMs.push(performance.now() - sentMs)
       pendingPings.delete(number)
     }
     line.onclose = ({ code }) => {
-      if (code === CLOSED_BUSY) end('busy')
+      if (code === CLOSE_CODE_BUSY) end('busy')
       else if (state === 'open' && cutAfterMs === null) again()
       else end(state === 'open' || cutAfterMs !== null ? 'cut' : 'shut')
     }

@@ -10,8 +10,8 @@ import { chooseLanguage, language, LANGUAGES } from '../../texts/language.ts'
 import type { Language } from '../../texts/language.ts'
 import { texts as common } from '../../texts/common.ts'
 import { texts } from '../../texts/privacy.ts'
-import { isCode } from '#shared/classroom/class-code.ts'
-import type { ServerKeeps } from '#shared/wire/keeping.ts'
+import { isClassCode } from '#shared/classroom/class-code.ts'
+import type { RetentionPolicy } from '#shared/wire/keeping.ts'
 import { pathTo } from '../../link/page/paths.ts'
 
 const { server, until, who, browser } = texts
@@ -21,7 +21,7 @@ const { server, until, who, browser } = texts
  * here.
  */
 export function PrivacyPage() {
-  const [keeps, setKeeps] = useState<ServerKeeps | null>(null)
+  const [keeps, setKeeps] = useState<RetentionPolicy | null>(null)
   useEffect(() => {
     void fetchRetentionPolicy().then(response => {
       if (response.ok) setKeeps(response.value)
@@ -99,7 +99,7 @@ export function PrivacyPage() {
 /** Lists the classes whose secrets this browser holds, expanding the one named in the URL fragment. */
 function Classes() {
   const [classes, setClasses] = useState(heldClasses)
-  const [open, setOpen] = useState(() => (isCode(location.hash.slice(1)) ? location.hash.slice(1) : ''))
+  const [open, setOpen] = useState(() => (isClassCode(location.hash.slice(1)) ? location.hash.slice(1) : ''))
   const [statusText, setStatusText] = useState('')
   // Scroll to the class in the fragment. The browser cannot, because the element has only just been rendered.
   useEffect(() => {

@@ -1,9 +1,9 @@
 import { config } from 'zod'
 import { RECORDING_CHARS_MAX } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
-import { fromCache, readFacts } from '#shared/recording/cached-facts.ts'
-import { isVouched, readRecording, replaySteps, versionOf } from '#shared/recording/replay.ts'
-import type { Replayed } from '#shared/recording/replay.ts'
+import { replayFromCache, parseCachedFacts } from '#shared/recording/cached-facts.ts'
+import { isVerified, parseRecording, replaySteps, compareVersion } from '#shared/recording/replay.ts'
+import type { ReplayResult } from '#shared/recording/replay.ts'
 import { isGzip, unpacked } from '../../link/storage/gzip.ts'
 import { keysFor } from '../../link/api/recording-info.ts'
 import { inSlices } from '../../model/what-if/in-slices.ts'
@@ -152,7 +152,7 @@ async function show(
   signal: AbortSignal,
   id: string | null = null,
 ): Promise<void> {
-  const read = readRecording(text)
+  const read = parseRecording(text)
   if (!read.ok) throw new Failed(`${texts.failed.broken} ${read.error}`)
   const replayed = await replayedOf(read, id, onState, signal)
   const round = await inSlices(roundSteps(replayed), signal, () => undefined)
@@ -168,8 +168,8 @@ async function replayedOf(
   id: string | null,
   onState: (now: Loading) => void,
   signal: AbortSignal,
-): Promise<Replayed> {
-  const isOwn = versionOf(recording.header) === 'same'
+): Promise<ReplayResult> {
+  const isOwn = compareVersion(recording.header) === 'same'
   const again = await inSlices(replaySteps(recording, damage), signal, share =>
     onState({ state: 'replaying', statusText: texts.replaying(share) }),
   ).catch((error: unknown) => {
@@ -177,9 +177,9 @@ async function replayedOf(
     if (isOwn || signal.aborted) throw error
     return null
   })
-  if (again !== null && (isOwn || isVouched(again))) return again
-  const facts = id === null ? null : readFacts((await fetchStoredFacts(id, signal)) ?? '', recording.header)
-  if (facts !== null) return fromCache(recording, damage, facts)
+  if (again !== null && (isOwn || isVerified(again))) return again
+  const facts = id === null ? null : parseCachedFacts((await fetchStoredFacts(id, signal)) ?? '', recording.header)
+  if (facts !== null) return replayFromCache(recording, damage, facts)
   if (again === null) throw new Failed(texts.failed.broken)
   return again
 }

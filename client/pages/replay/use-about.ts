@@ -1,12 +1,12 @@
 import { useEffect, useState } from 'preact/hooks'
-import type { RecordingAbout } from '#shared/wire/about.ts'
+import type { RecordingInfo } from '#shared/wire/about.ts'
 import { fetchRecordingInfo } from '../../link/api/recording-info.ts'
 
 /**
  * Fetches the server's information about a recording. Returns null for a local file, and until the response arrives.
  */
-export function useAbout(id: string | null): RecordingAbout | null {
-  const [about, setAbout] = useState<RecordingAbout | null>(null)
+export function useAbout(id: string | null): RecordingInfo | null {
+  const [about, setAbout] = useState<RecordingInfo | null>(null)
   useEffect(() => {
     let gone = false
     if (id !== null)

@@ -19,7 +19,7 @@ export function useClass(first: Loaded, wanted: boolean): WholeClass {
   )
   const [failed, setFailed] = useState<ReadonlyMap<string, string>>(new Map())
   const [progress, setProgress] = useState<string | null>(null)
-  const clusters = first.about?.clusters ?? []
+  const clusters = first.recordingInfo?.clusters ?? []
   useEffect(() => {
     if (!wanted) return
     const mine = new AbortController()

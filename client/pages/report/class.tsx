@@ -1,6 +1,6 @@
-import { classOf } from '#shared/report/class.ts'
-import { metricGroups, valueText } from '#shared/report/lines.ts'
-import { namedSeats } from '#shared/report/names.ts'
+import { aggregateMetrics } from '#shared/report/class.ts'
+import { metricGroups, formatMetricValue } from '#shared/report/lines.ts'
+import { visibleSeats } from '#shared/report/names.ts'
 import type { Report } from '#shared/report/report.ts'
 import { Notice } from '../../components/index.ts'
 import { reportText } from '../../localized/report-words.ts'
@@ -53,7 +53,7 @@ function rowOf(reports: readonly Report[]): (string | null)[] {
     if (key === 'errors') return together(ERROR_CAUSES)
     if (key === 'breaches') return together(['severe', 'liveness', 'minor'])
     const line = lines.get(key)
-    return line === undefined ? null : valueText(line)
+    return line === undefined ? null : formatMetricValue(line)
   })
 }
 
@@ -77,12 +77,12 @@ export function ClassView({
         isColumnVisible[at] && <td key={columns[at]}>{value ?? <span class="quiet">{all.nothing}</span>}</td>,
     )
   const students = loaded.flatMap(one =>
-    namedSeats(one)
+    visibleSeats(one)
       .filter(({ seat }) => seat.playedBy !== 'bot')
       .map(seat => ({ ...seat, report: one.report })),
   )
   if (first === undefined) return null
-  const together = classOf(reports).clients
+  const together = aggregateMetrics(reports).clients
   return (
     <>
       <Heading

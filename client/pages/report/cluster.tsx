@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact'
-import { metricGroups, qualityTogether, valueText } from '#shared/report/lines.ts'
-import { isStudents, namedSeats } from '#shared/report/names.ts'
+import { metricGroups, totalQuality, formatMetricValue } from '#shared/report/lines.ts'
+import { isStudentViewer, visibleSeats } from '#shared/report/names.ts'
 import type { Par } from '#shared/report/par.ts'
 import type { ReportedViolation, Report } from '#shared/report/report.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
@@ -14,7 +14,7 @@ import { MetricCards, MissionMetrics } from './figures.tsx'
 import type { Loaded } from './load-report.ts'
 import { SeatTable } from './seats.tsx'
 import { LatencyStrip } from './strip.tsx'
-import { clockText } from '#shared/i18n/format.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 import { texts as common } from '../../texts/common.ts'
 import { pathTo } from '../../link/page/paths.ts'
 
@@ -25,7 +25,7 @@ const VIOLATIONS_MAX = 60
 export function ClusterView({ loaded, onSeat }: { loaded: Loaded; onSeat: (node: NodeId) => void }) {
   const { report, id, mission, par } = loaded
   const { nodes, level, seed, endMs } = report
-  const seats = namedSeats(loaded)
+  const seats = visibleSeats(loaded)
   return (
     <>
       <Heading
@@ -52,7 +52,7 @@ export function ClusterView({ loaded, onSeat }: { loaded: Loaded; onSeat: (node:
           {texts.violations} <span class="quiet">{report.violations.length === 0 ? '' : report.violations.length}</span>
         </h2>
         <div class="report-lamps">
-          {report.promises.map(({ invariant, ...standing }) => (
+          {report.invariants.map(({ invariant, ...standing }) => (
             <Lamp key={invariant} state={standing.state} invariant={invariant} note={standingText(standing, endMs)} />
           ))}
         </div>
@@ -63,9 +63,9 @@ export function ClusterView({ loaded, onSeat }: { loaded: Loaded; onSeat: (node:
         />
       </section>
       <section>
-        <h2>{isStudents(loaded) ? texts.ownSeat : texts.seats}</h2>
+        <h2>{isStudentViewer(loaded) ? texts.ownSeat : texts.seats}</h2>
         {seats.length > 0 && <SeatTable rows={seats.map(row => ({ ...row, report }))} onSeat={onSeat} />}
-        {isStudents(loaded) && <p class="quiet">{texts.ownOnly}</p>}
+        {isStudentViewer(loaded) && <p class="quiet">{texts.ownOnly}</p>}
       </section>
       <section>
         <h2>{texts.metrics}</h2>
@@ -100,7 +100,7 @@ export function Heading({
 /** Warns about a damaged, unverified or unfinished recording. */
 export function Warnings({ report }: { report: Report }) {
   const warnings = [
-    report.damage !== null ? texts.damaged(report.damage) : !report.trusted ? texts.untrusted : null,
+    report.damage !== null ? texts.damaged(report.damage) : !report.isVerified ? texts.untrusted : null,
     report.factsOnly ? texts.factsOnly(...describeVersions(report.versions)) : null,
     report.closed ? null : texts.unfinished,
   ].filter(one => one !== null)
@@ -132,7 +132,7 @@ export function Glance({ reports, par = null }: { reports: readonly Report[]; pa
   const lines = new Map(
     metricGroups(reports, reportText).flatMap(group => group.lines.map(line => [line.key, line] as const)),
   )
-  const quality = qualityTogether(reports)
+  const quality = totalQuality(reports)
   const [only] = reports
   const item = (
     label: string,
@@ -140,7 +140,7 @@ export function Glance({ reports, par = null }: { reports: readonly Report[]; pa
     note: string | null = null,
   ): { label: string; value: string; note: string | null } | null => {
     const line = lines.get(key)
-    const value = line === undefined ? null : valueText(line)
+    const value = line === undefined ? null : formatMetricValue(line)
     return value === null ? null : { label, value, note }
   }
   const count = (key: string): number => lines.get(key)?.value ?? 0
@@ -152,10 +152,10 @@ export function Glance({ reports, par = null }: { reports: readonly Report[]; pa
     item(
       texts.leaderless,
       'leaderless',
-      valueText({ value: lines.get('leaderlessShare')?.value ?? null, unit: 'percent' }),
+      formatMetricValue({ value: lines.get('leaderlessShare')?.value ?? null, unit: 'percent' }),
     ),
     { label: texts.broke, value: String(violations), note: null },
-    item(texts.quality, 'quality', quality === null ? null : texts.of(quality.agreed, quality.offered)),
+    item(texts.quality, 'quality', quality === null ? null : texts.of(quality.soundCount, quality.decisionCount)),
     only !== undefined && reports.length === 1
       ? { label: texts.safety, value: safetyText(only.metrics.score.safety), note: null }
       : null,
@@ -188,7 +188,7 @@ export function ViolationList({
           <ViolationItem
             invariant={one.invariant}
             severity={reportText.severities[one.severity]}
-            time={clockText(one.atMs)}
+            time={formatClock(one.atMs)}
             sentence={one.sentence}
           />
           <p class="quiet">
@@ -203,7 +203,7 @@ export function ViolationList({
                 href={pathTo(`/replay/${id}#breach=${one.fact}`)}
                 target="_blank"
                 rel="noreferrer"
-                aria-label={texts.watchViolation(one.invariant, clockText(one.atMs))}
+                aria-label={texts.watchViolation(one.invariant, formatClock(one.atMs))}
               >
                 {texts.watchIt}
               </a>

@@ -1,5 +1,5 @@
 import { useRef, useState } from 'preact/hooks'
-import { classJson, namedSeats, reportJson } from '#shared/report/names.ts'
+import { classReportJson, visibleSeats, reportJson } from '#shared/report/names.ts'
 import type { NamedSeat } from '#shared/report/names.ts'
 import { OWN_SEAT } from '../../link/api/recording-info.ts'
 import { REPORT_TABLES, reportCsv } from '#shared/report/csv.ts'
@@ -21,14 +21,14 @@ export type View = 'cluster' | 'class' | { node: NodeId }
 
 /** Returns the student's own seat if the URL's hash asks for it, otherwise the cluster. */
 export function firstView(hash: string, seats: readonly NamedSeat[]): View {
-  const own = hash === OWN_SEAT ? seats.find(seat => seat.own) : undefined
+  const own = hash === OWN_SEAT ? seats.find(seat => seat.isOwn) : undefined
   return own === undefined ? 'cluster' : { node: own.seat.node }
 }
 
 /** A report with its navigation, print and download controls. */
 export function Document({ loaded }: { loaded: Loaded }) {
-  const { about, id } = loaded
-  const seats = namedSeats(loaded)
+  const { recordingInfo: about, id } = loaded
+  const seats = visibleSeats(loaded)
   const [view, setView] = useState<View>(() => firstView(location.hash, seats))
   const [each, setEach] = useState(false)
   const [saving, setSaving] = useState(false)
@@ -39,7 +39,7 @@ export function Document({ loaded }: { loaded: Loaded }) {
   const shown = view === 'class' ? whole.loaded : [loaded]
   const stem = view === 'class' ? `${loaded.stem}-class` : loaded.stem
   const students = shown.flatMap(one =>
-    namedSeats(one)
+    visibleSeats(one)
       .filter(({ seat }) => seat.playedBy !== 'bot')
       .map(seat => ({ one, seat })),
   )
@@ -76,7 +76,7 @@ export function Document({ loaded }: { loaded: Loaded }) {
               onClick={() =>
                 saveFile(
                   `${stem}-report.json`,
-                  [view === 'class' ? classJson(shown) : reportJson(loaded)],
+                  [view === 'class' ? classReportJson(shown) : reportJson(loaded)],
                   'application/json',
                 )
               }

@@ -1,20 +1,20 @@
-import { metricGroups, valueText } from '#shared/report/lines.ts'
-import type { Line } from '#shared/report/lines.ts'
+import { metricGroups, formatMetricValue } from '#shared/report/lines.ts'
+import type { MetricRow } from '#shared/report/lines.ts'
 import type { MissionMetric, Report } from '#shared/report/report.ts'
-import { capital } from '#shared/i18n/format.ts'
+import { capitalize } from '#shared/i18n/format.ts'
 import { Verdict } from '../../components/verdict.tsx'
 import { formatMetric, objectiveText } from '../../model/cluster/figure-words.ts'
 import { reportText } from '../../localized/report-words.ts'
 import { texts } from '../../texts/report.ts'
 
 /** Lists metrics with their values, or the reason why a value is missing. */
-export function Lines({ lines }: { lines: readonly Line[] }) {
+export function Lines({ lines }: { lines: readonly MetricRow[] }) {
   return (
     <dl class="report-lines">
       {lines.map(line => (
         <div key={line.key}>
           <dt>{line.label}</dt>
-          <dd>{line.value === null ? <i class="quiet">{line.why}</i> : <b>{valueText(line)}</b>}</dd>
+          <dd>{line.value === null ? <i class="quiet">{line.missingReason}</i> : <b>{formatMetricValue(line)}</b>}</dd>
         </div>
       ))}
     </dl>
@@ -27,12 +27,12 @@ export function MetricCards({ reports }: { reports: readonly Report[] }) {
     <div class="report-cards">
       {metricGroups(reports, reportText).map(({ key, title, lines }) => {
         // If all values are missing for the same reason, show it once.
-        const [why] = lines.map(line => line.why)
-        const same = why !== null && why !== undefined && lines.every(line => line.why === why)
+        const [why] = lines.map(line => line.missingReason)
+        const same = why !== null && why !== undefined && lines.every(line => line.missingReason === why)
         return (
           <section key={key} class="report-card">
             <h3>{title}</h3>
-            {same ? <p class="quiet">{capital(why)}.</p> : <Lines lines={lines} />}
+            {same ? <p class="quiet">{capitalize(why)}.</p> : <Lines lines={lines} />}
           </section>
         )
       })}

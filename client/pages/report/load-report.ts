@@ -1,6 +1,6 @@
-import { originOf } from '#shared/fork/run.ts'
+import { forkOriginOf } from '#shared/fork/run.ts'
 import { reportSteps } from '#shared/report/index.ts'
-import type { Named } from '#shared/report/names.ts'
+import type { NamedReport } from '#shared/report/names.ts'
 import { parSteps } from '#shared/report/par.ts'
 import type { Par } from '#shared/report/par.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
@@ -16,7 +16,7 @@ import { loadFile, loadId } from '../replay/load.ts'
 import type { Loading } from '../replay/load.ts'
 
 /** A report ready to be shown. It does not hold on to the round, because a class has many. */
-export interface Loaded extends Named {
+export interface Loaded extends NamedReport {
   /** The recording's id on the server; null for a local file. */
   id: string | null
   mission: Mission
@@ -66,19 +66,19 @@ export async function loadReport(
     const { replayed, mission } = round
     const par =
       withPar && !replayed.fromCache
-        ? await inSlices(parSteps(originOf(mission, replayed, 0)), signal, () => undefined)
+        ? await inSlices(parSteps(forkOriginOf(mission, replayed, 0)), signal, () => undefined)
         : null
     const selfAt = selvesOf(
       round,
       report.seats.flatMap(({ seat, node, quality }) =>
-        (quality?.missed ?? []).slice(0, MISSED_SHOWN).map(({ atMs }) => ({ seat, node, atMs })),
+        (quality?.mistakes ?? []).slice(0, MISSED_SHOWN).map(({ atMs }) => ({ seat, node, atMs })),
       ),
     )
     onState({
       state: 'ready',
       loaded: {
         report,
-        about: await about,
+        recordingInfo: await about,
         id,
         mission,
         par,

@@ -1,4 +1,4 @@
-import { seatLines } from '#shared/report/lines.ts'
+import { seatMetricRows } from '#shared/report/lines.ts'
 import type { NamedSeat } from '#shared/report/names.ts'
 import { NodeGlyph } from '../../components/index.ts'
 import { reportText } from '../../localized/report-words.ts'
@@ -7,7 +7,7 @@ import { Decisions } from '../play/decisions.tsx'
 import { ViolationList, Warnings } from './cluster.tsx'
 import { Lines } from './figures.tsx'
 import type { Loaded } from './load-report.ts'
-import { clockText } from '#shared/i18n/format.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 
 /** As many as fit on a printed page. */
 const VIOLATIONS_MAX = 8
@@ -34,7 +34,7 @@ export function SeatView({ loaded, own: { seat, name } }: { loaded: Loaded; own:
             ? texts.whole(who(spans[0].playedBy))
             : spans
                 .map(({ playedBy, fromMs, toMs }) =>
-                  texts.from(who(playedBy), clockText(fromMs, 'm:ss'), clockText(toMs, 'm:ss')),
+                  texts.from(who(playedBy), formatClock(fromMs, 'm:ss'), formatClock(toMs, 'm:ss')),
                 )
                 .join(', ')}
           .
@@ -70,7 +70,7 @@ export function SeatView({ loaded, own: { seat, name } }: { loaded: Loaded; own:
         </div>
         <section>
           <h2>{texts.nodeMetrics}</h2>
-          <Lines lines={seatLines(seat, report, reportText)} />
+          <Lines lines={seatMetricRows(seat, report, reportText)} />
         </section>
       </div>
     </article>

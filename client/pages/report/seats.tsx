@@ -1,4 +1,4 @@
-import { valueText } from '#shared/report/lines.ts'
+import { formatMetricValue } from '#shared/report/lines.ts'
 import type { NamedSeat } from '#shared/report/names.ts'
 import type { Report } from '#shared/report/report.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
@@ -50,7 +50,7 @@ export function SeatTable({
           </tr>
         </thead>
         <tbody>
-          {rows.map(({ seat, name, own, report }) => (
+          {rows.map(({ seat, name, isOwn: own, report }) => (
             <tr key={`${report.cluster} ${seat.node}`} class={own ? 'is-own' : ''}>
               {clusters && <td>{report.cluster}</td>}
               <th scope="row">
@@ -61,20 +61,25 @@ export function SeatTable({
               </th>
               {names && <td class="report-name">{name ?? ''}</td>}
               <td>{reportText.playedBy[seat.playedBy]}</td>
-              <td>{seat.decided}</td>
+              <td>{seat.manualActions}</td>
               <td>
-                {seat.quality === null || seat.quality.offered === 0 ? (
+                {seat.quality === null || seat.quality.decisionCount === 0 ? (
                   <span class="quiet">{texts.nothing}</span>
                 ) : (
                   <>
-                    <b>{valueText({ value: (100 * seat.quality.agreed) / seat.quality.offered, unit: 'percent' })}</b>{' '}
-                    <small>{texts.of(seat.quality.agreed, seat.quality.offered)}</small>
+                    <b>
+                      {formatMetricValue({
+                        value: (100 * seat.quality.soundCount) / seat.quality.decisionCount,
+                        unit: 'percent',
+                      })}
+                    </b>{' '}
+                    <small>{texts.of(seat.quality.soundCount, seat.quality.decisionCount)}</small>
                   </>
                 )}
               </td>
               <td>{texts.of(seat.messages.handled, seat.messages.received)}</td>
               {hasClients && <td>{texts.of(seat.requests.answered, seat.requests.received)}</td>}
-              <td>{valueText({ value: seat.upShare * 100, unit: 'percent' })}</td>
+              <td>{formatMetricValue({ value: seat.upShare * 100, unit: 'percent' })}</td>
               <td>{seat.violations.length}</td>
               {onSeat !== undefined && (
                 <td class="no-print">

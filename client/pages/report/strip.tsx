@@ -1,4 +1,4 @@
-import { valueText } from '#shared/report/lines.ts'
+import { formatMetricValue } from '#shared/report/lines.ts'
 import type { RequestMetrics } from '#shared/report/report.ts'
 import { PERCENTILES } from '#shared/analysis/load.ts'
 import { texts } from '../../texts/report.ts'
@@ -7,7 +7,7 @@ import { texts } from '../../texts/report.ts'
 const ROOM = 0.07
 
 /** Plots each response's latency as a tick, with markers at the percentiles. */
-export function LatencyStrip({ clients: { tookMs, latencyMs } }: { clients: RequestMetrics }) {
+export function LatencyStrip({ clients: { sortedLatenciesMs: tookMs, latencyMs } }: { clients: RequestMetrics }) {
   const maxMs = tookMs.at(-1) ?? 0
   if (maxMs === 0) return null
   const marks: { at: number; labels: string[]; ms: number }[] = []
@@ -19,7 +19,7 @@ export function LatencyStrip({ clients: { tookMs, latencyMs } }: { clients: Requ
     else marks.push({ at, labels: [`p${percent}`], ms })
   }
   const markerTexts = marks.map(
-    ({ labels, ms }) => `${labels.join(', ')}: ${valueText({ value: ms, unit: 'ms' }) ?? ''}`,
+    ({ labels, ms }) => `${labels.join(', ')}: ${formatMetricValue({ value: ms, unit: 'ms' }) ?? ''}`,
   )
   return (
     <figure class="report-strip">

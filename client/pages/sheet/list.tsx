@@ -2,9 +2,9 @@ import type { ComponentChildren } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { missionsOfSheet, SHEET_IDS, sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import type { SheetId } from '#shared/lesson/sheets/ids.ts'
-import { beginWork, isBlank } from '#shared/lesson/sheets/sheet-work.ts'
+import { createSheetWork, isBlank } from '#shared/lesson/sheets/sheet-work.ts'
 import { exercisePath } from '#shared/wire/homework.ts'
-import { readOccasion } from '#shared/wire/work.ts'
+import { parseOccasion } from '#shared/wire/work.ts'
 import type { Occasion } from '#shared/wire/work.ts'
 import { Button } from '../../components/controls.tsx'
 import { describeSubmission } from '../../components/sheets/desk/hand-in.tsx'
@@ -39,7 +39,7 @@ function Progress({ sheet, sitter }: { sheet: SheetId; sitter: Sitter }) {
   return (
     <>
       {pieces.map(head => {
-        const occasion = readOccasion(head.item.occasion)
+        const occasion = parseOccasion(head.item.occasion)
         return (
           occasion !== null && (
             <div key={head.item.occasion}>
@@ -115,7 +115,7 @@ export function SheetList({
         </div>
       </Frame>
       {(printing?.sheets ?? SHEET_IDS).map(sheet => (
-        <PrintedSheet key={sheet} work={beginWork(sheet)} />
+        <PrintedSheet key={sheet} work={createSheetWork(sheet)} />
       ))}
     </>
   )

@@ -1,9 +1,9 @@
 import type { SheetId } from '#shared/lesson/sheets/ids.ts'
 import { sheetOf } from '#shared/lesson/sheets/registry.ts'
-import { beginWork } from '#shared/lesson/sheets/sheet-work.ts'
+import { createSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
-import { itemKey, occasionOf } from '#shared/wire/work.ts'
-import type { Item, Occasion, OwnWork } from '#shared/wire/work.ts'
+import { itemKey, formatOccasion } from '#shared/wire/work.ts'
+import type { WorkItem, Occasion, OwnWork } from '#shared/wire/work.ts'
 import { fetchRounds } from '../../link/api/rounds.ts'
 import { fetchOwnWork } from '../../link/api/own-work.ts'
 import { fetchOwnPiece, pieceWriter } from '../../link/api/work.ts'
@@ -52,7 +52,7 @@ export interface OpenSheet {
 }
 
 function freshOf(sheet: SheetId, begun: SheetWork | null, question?: number): Pick<OpenSheet, 'fresh' | 'isRoundLost'> {
-  const work = begun ?? beginWork(sheet)
+  const work = begun ?? createSheetWork(sheet)
   return { fresh: { ...work, answers: sheetOf(sheet).blank(work.given, question) }, isRoundLost: begun === null }
 }
 
@@ -64,14 +64,18 @@ export async function openSheet(
 ): Promise<OpenSheet | Unanswered> {
   const handed = address.isHanded === true ? handedOver() : null
   if (sitter.is === 'alone') {
-    const begun = freshOf(sheet, handed === null ? beginWork(sheet) : await beginAlone(sheet, handed), address.question)
+    const begun = freshOf(
+      sheet,
+      handed === null ? createSheetWork(sheet) : await beginAlone(sheet, handed),
+      address.question,
+    )
     return { is: 'open', ...begun, keeper: new SheetKeeper(begun.fresh, draftSlot('', sheet), null), occasion: null }
   }
   const { access, own } = sitter
   const rounds = await fetchRounds(access.code, access.key)
   const played = typeof rounds === 'string' ? null : rounds
   const occasion = address.occasion ?? { round: roundMeant(sheet, own, played ?? []) }
-  const item: Item = { kind: 'sheet', name: sheet, occasion: occasionOf(occasion) }
+  const item: WorkItem = { kind: 'sheet', name: sheet, occasion: formatOccasion(occasion) }
   const work = handed === null ? played && (await beginInClass(sheet, access, played)) : await beginAlone(sheet, handed)
   const begun = freshOf(sheet, work, address.question)
   const remote: Remote = {

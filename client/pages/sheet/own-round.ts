@@ -1,9 +1,9 @@
-import { isFilledBy } from '#shared/lesson/sheets/ids.ts'
+import { canPrefillFrom } from '#shared/lesson/sheets/ids.ts'
 import type { SheetId } from '#shared/lesson/sheets/ids.ts'
-import { beginWork } from '#shared/lesson/sheets/sheet-work.ts'
+import { createSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import type { OwnRound } from '#shared/lesson/sheets/worksheet.ts'
-import type { RecordingAbout } from '#shared/wire/about.ts'
+import type { RecordingInfo } from '#shared/wire/about.ts'
 import { KEYS_HEADER } from '#shared/wire/headers.ts'
 import type { PlayedRound } from '#shared/wire/rounds.ts'
 import { fetchJson } from '../../link/api/http.ts'
@@ -40,23 +40,25 @@ export async function beginInClass(
   { code, key }: Access,
   rounds: readonly PlayedRound[],
 ): Promise<SheetWork | null> {
-  for (const { clusters } of rounds.filter(({ mission }) => isFilledBy(sheet, mission)).slice(0, ROUNDS_TRIED_MAX)) {
+  for (const { clusters } of rounds
+    .filter(({ mission }) => canPrefillFrom(sheet, mission))
+    .slice(0, ROUNDS_TRIED_MAX)) {
     for (const { id } of clusters) {
       // Send only this key. If the browser also sent an instructor's key, no seat would be marked as the student's own.
-      const about = await fetchJson<RecordingAbout>(`/api/recordings/${encodeURIComponent(id)}/about`, {
+      const about = await fetchJson<RecordingInfo>(`/api/recordings/${encodeURIComponent(id)}/about`, {
         headers: { [KEYS_HEADER]: `Bearer ${code}.${key}` },
         answerMsMax,
       })
       if (!about.ok) return null
-      const node = about.value.seats.find(seat => seat.own)?.node
+      const node = about.value.seats.find(seat => seat.isOwn)?.node
       if (node === undefined) continue
       const replayed = await replayOf({ id })
       if (replayed === null) return null
-      const work = beginWork(sheet, { ...replayed, node }, id)
+      const work = createSheetWork(sheet, { ...replayed, node }, id)
       if (work.from !== null) return work
     }
   }
-  return beginWork(sheet)
+  return createSheetWork(sheet)
 }
 
 /** Creates a blank sheet from the recording text of a solo round. Returns null if it cannot be replayed. */
@@ -65,5 +67,5 @@ export async function beginAlone(sheet: SheetId, text: string): Promise<SheetWor
   if (replayed === null) return null
   const { header } = replayed
   const node = header.nodes[header.settings.playedBy.indexOf('student')]
-  return beginWork(sheet, node === undefined ? null : { ...replayed, node })
+  return createSheetWork(sheet, node === undefined ? null : { ...replayed, node })
 }

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact'
-import { lengthText } from '#shared/i18n/format.ts'
+import { formatDuration } from '#shared/i18n/format.ts'
 import { Button } from '../../components/controls.tsx'
 import { useLoaded } from '../../components/hooks/use-loaded.ts'
 import { useTick } from '../../components/hooks/use-tick.ts'
@@ -34,7 +34,7 @@ function TimeLeft({ untilMs }: { untilMs: number }) {
     <span role="status">{texts.timeOver}</span>
   ) : (
     <span role="timer">
-      <b class="sheet-time">{lengthText(leftMs)}</b> <small>{texts.left}</small>
+      <b class="sheet-time">{formatDuration(leftMs)}</b> <small>{texts.left}</small>
     </span>
   )
 }

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import { useMemo, useState } from 'preact/hooks'
-import { worstFirst } from '#shared/analysis/worst-first.ts'
+import { sortWorstFirst } from '#shared/analysis/worst-first.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { Wordmark } from '../../components/stage/brand.tsx'
 import { MissionCards } from '../../components/cards/card-links.tsx'
@@ -55,7 +55,7 @@ export function After({ solo, onAgain, ways, offersSheets = true }: AfterProps) 
     if (failed !== null) setErrorText(texts[failed])
   }
   const save = (): void => saveFile(`netsplit-${mission.id}-${solo.choice.seed}.jsonl`, [text()], 'application/jsonl')
-  const broke = worstFirst(solo.violations)
+  const broke = sortWorstFirst(solo.violations)
   const violatedInvariants = [...new Set(broke.map(({ claim: invariant }) => invariant))]
   return (
     <div class="play solo-over">
@@ -117,7 +117,7 @@ export function After({ solo, onAgain, ways, offersSheets = true }: AfterProps) 
                 <Scores score={solo.score()} hasClients={missionHasClients(mission, nodes)} par={par} over />
                 {quality !== null && seat !== null && (
                   <Decisions
-                    quality={{ ...quality, missed: [] }}
+                    quality={{ ...quality, mistakes: [] }}
                     mission={mission}
                     level={solo.choice.level}
                     selfAt={() => seat.self}

@@ -5,7 +5,7 @@ import { CLUES_MIN, ideasOf } from '../../solo/hidden-idea.ts'
 import type { BotLogEntry } from '#shared/reveal/diaries.ts'
 import type { Hidden } from '../../solo/hidden-idea.ts'
 import type { Solo } from '../../solo/solo-game.ts'
-import { clockText } from '#shared/i18n/format.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 
 const LATEST_SHOWN = 3
 
@@ -14,7 +14,7 @@ function BotLogList({ entries }: { entries: readonly BotLogEntry[] }) {
     <ul class="diaries">
       {entries.map(({ atMs, node, text }, at) => (
         <li key={at}>
-          <time class="mono">{clockText(atMs, 'm:ss')}</time> <b>{node}:</b> {text}
+          <time class="mono">{formatClock(atMs, 'm:ss')}</time> <b>{node}:</b> {text}
         </li>
       ))}
     </ul>

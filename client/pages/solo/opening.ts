@@ -3,7 +3,7 @@ import type { Mission } from '#shared/sim/model/scenario.ts'
 import { followed } from '../../components/course/followed.ts'
 import { loadPractisedMissions } from '../../link/storage/course.ts'
 import { getTabItem } from '../../link/storage/tab.ts'
-import { stopOf, stops } from '../../localized/course.ts'
+import { stopOf, courseStops } from '../../localized/course.ts'
 import { loadMission } from '../../localized/missions.ts'
 import { nextStop } from '../../model/course/ready-courses.ts'
 import type { Progress } from '../../model/course/ready-courses.ts'
@@ -25,7 +25,7 @@ export const progressHere = (): Progress => ({ course: followed.value, played: l
 /** Loads the mission named in the URL, or else the next one in the course. Rejects on a network failure. */
 export async function loadOpening(): Promise<Mission> {
   const requested = stopOf(new URLSearchParams(location.search).get('mission') ?? '')
-  const stop = requested ?? nextStop(stops, progressHere()) ?? stops[0]
+  const stop = requested ?? nextStop(courseStops, progressHere()) ?? courseStops[0]
   // A round saved in this tab resumes immediately, so it needs the round module now.
   const [mission] = await Promise.all([loadMission(stop?.id ?? ''), getTabItem('practice') !== null && loadRounds()])
   assert(mission !== null, 'the course has a mission')

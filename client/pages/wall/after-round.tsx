@@ -11,7 +11,7 @@ import { ParAxis } from './par-axis.tsx'
 import type { ProjectorView } from '#shared/wire/messages.ts'
 import { RESULT_PARTS } from '#shared/classroom/session/shown.ts'
 import type { ResultPart } from '#shared/classroom/session/shown.ts'
-import { clockText } from '#shared/i18n/format.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 import { highlightSteps } from '#shared/reveal/highlight.ts'
 import { usePars } from '../../components/hooks/use-pars.ts'
 import { useRecordings } from '../../components/hooks/use-recordings.ts'
@@ -100,7 +100,7 @@ export function AfterRound({
       <header class="wall-head">
         <Mark sizePx={42} />
         <h1>{caption?.title ?? texts.lifting}</h1>
-        {highlight !== null && <span>{texts.projector.at(clockText(highlight.map.atMs, 'm:ss'))}</span>}
+        {highlight !== null && <span>{texts.projector.at(formatClock(highlight.map.atMs, 'm:ss'))}</span>}
       </header>
       {caption?.promise !== undefined && <p class="wall-promise">{caption.promise}</p>}
       {highlight === null ? <div class="highlight" /> : <HighlightPicture highlight={highlight} mission={mission} />}

@@ -13,7 +13,7 @@ interface ProjectorPollProps {
 
 /** Shows a poll's question, options and number of answers, and then as much of the result as the instructor reveals. */
 export function ProjectorPoll({ question, head, card = null }: ProjectorPollProps) {
-  const { open, first, tally } = question
+  const { open, firstVote: first, tally } = question
   return (
     <main class={card === null ? 'wall wall-asking' : 'wall wall-asking has-card'}>
       {head}
@@ -35,7 +35,7 @@ export function ProjectorPoll({ question, head, card = null }: ProjectorPollProp
         </section>
       </div>
       <p class="wall-count" role="status">
-        <span>{texts.answeredOf(question.answered, question.participantCount)}</span>
+        <span>{texts.answeredOf(question.answerCount, question.participantCount)}</span>
         {tally === null && <b>{open ? first !== null && texts.talk : texts.voteOver}</b>}
       </p>
     </main>

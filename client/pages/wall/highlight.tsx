@@ -6,10 +6,10 @@ import { TrueMapPicture } from '../../components/stage/true-map.tsx'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { PacketGlyph } from '../../components/stage/glyphs.tsx'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import type { TrueMap } from '#shared/reveal/truth.ts'
-import { clockText, secondsText } from '#shared/i18n/format.ts'
+import type { ClusterMap } from '#shared/reveal/truth.ts'
+import { formatClock, formatSecondsWithUnit } from '#shared/i18n/format.ts'
 import { headlineOf } from '../../localized/reveal-words.ts'
-import { isParted } from '#shared/reveal/truth.ts'
+import { isPartitioned } from '#shared/reveal/truth.ts'
 import { useSize } from '../../components/hooks/use-size.ts'
 import type { Spot } from '../../stage/scene.ts'
 import { between } from '../../stage/layout.ts'
@@ -33,25 +33,25 @@ export function describeHighlight(
     case 'leaderless': {
       const { fromMs, forMs, unserved, sent } = highlight
       return {
-        title: t.leaderless(secondsText(forMs, 'whole')),
+        title: t.leaderless(formatSecondsWithUnit(forMs, 'whole')),
         question: t.leaderlessQuestion,
-        answer: t.waited(clockText(fromMs, 'm:ss'), unserved, sent),
+        answer: t.waited(formatClock(fromMs, 'm:ss'), unserved, sent),
       }
     }
     case 'blind':
       return {
         title: t.blind,
         question: t.blindSpotQuestion(highlight.node),
-        answer: headlineOf(highlight.sight).join(' '),
+        answer: headlineOf(highlight.snapshot).join(' '),
       }
   }
 }
 
 /** Lays out the nodes in two rows with connected nodes adjacent, so that a partition is drawn as a single line. */
-function spotsOf(map: TrueMap, width: number, height: number): Record<NodeId, Spot> {
+function spotsOf(map: ClusterMap, width: number, height: number): Record<NodeId, Spot> {
   const ids = map.nodes.map(({ id }) => id)
   const r = Math.min(height / 7.6, width / ids.length / 3)
-  const sideOf = (id: NodeId): number => ids.findIndex(other => !isParted(map, id, other))
+  const sideOf = (id: NodeId): number => ids.findIndex(other => !isPartitioned(map, id, other))
   return Object.fromEntries(
     ids
       .toSorted((a, b) => sideOf(a) - sideOf(b))
@@ -101,7 +101,7 @@ export function HighlightPicture({ highlight, mission }: { highlight: Highlight;
                   />
                 </g>
                 <text x={x} y={y - 30}>
-                  {spec.name} {clockText(atMs, 'm:ss')}
+                  {spec.name} {formatClock(atMs, 'm:ss')}
                 </text>
               </g>
             )

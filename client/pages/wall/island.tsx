@@ -4,15 +4,15 @@ import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { ProjectorCluster } from '#shared/wire/messages.ts'
 import { texts as common } from '../../texts/common.ts'
 import { texts } from '../../texts/wall.ts'
-import { meets } from '#shared/analysis/figures.ts'
+import { meetsObjective } from '#shared/analysis/figures.ts'
 import { Icon } from '../../components/icon.tsx'
 import { formatMetric, objectiveText, sumText } from '../../model/cluster/figure-words.ts'
 import { missionHasClients } from '../../model/cluster/has-clients.ts'
-import { inSeconds } from '#shared/i18n/format.ts'
+import { formatSeconds } from '#shared/i18n/format.ts'
 import { hasRoom, howManyFit, fontSizePx, rimOf, sizeIn } from './places.ts'
 import type { Place } from './places.ts'
 
-type Outcome = NonNullable<ProjectorCluster['play']>['last'][number]
+type Outcome = NonNullable<ProjectorCluster['play']>['recentOutcomes'][number]
 
 /** Draws a client request as a ticket: filled if answered, hollow if it timed out, torn if the answer was wrong. */
 export function Ticket({ outcome }: { outcome: Outcome }) {
@@ -36,7 +36,7 @@ interface Problem {
  * repeated violations.
  */
 export function wrongIn(
-  { broken, metrics }: Pick<ProjectorCluster, 'broken' | 'metrics'>,
+  { violations: broken, metrics }: Pick<ProjectorCluster, 'violations' | 'metrics'>,
   mission: Mission | undefined,
 ): Problem[] {
   const violations = broken.map((violation, at) => ({
@@ -46,7 +46,7 @@ export function wrongIn(
   }))
   const missed = Object.entries(mission?.metrics ?? {}).flatMap(([id, metric]): Problem[] => {
     const value = metrics?.[id] ?? null
-    return meets(metric, value) === false
+    return meetsObjective(metric, value) === false
       ? [
           {
             kind: 'is-missed',
@@ -75,7 +75,7 @@ export function Wrong({
   )
   return (
     <div class="island-broken">
-      {cluster.broken.length === 0 && <p>{cluster.score?.safety === null ? texts.untried : texts.nothingBroke}</p>}
+      {cluster.violations.length === 0 && <p>{cluster.score?.safety === null ? texts.untried : texts.nothingBroke}</p>}
       {problems.slice(0, visibleCount).map(({ kind, text }) => (
         <p class={kind}>
           {kind === 'is-missed' && <Icon name="cross" sizePx={16} label={common.missed} />} {text}
@@ -103,7 +103,7 @@ export function Island({
   par?: number | undefined
   mission: Mission | undefined
 }) {
-  const { play, score, broken } = cluster
+  const { play, score, violations: broken } = cluster
   const rim = rimOf(cluster.seats.length, place)
   const tellsMore = over && hasRoom(place)
   return (
@@ -146,20 +146,20 @@ export function Island({
       )}
       {play !== null &&
         (mission === undefined || missionHasClients(mission, cluster.seats.length)) &&
-        (play.inTime === null ? (
+        (play.onTimePercent === null ? (
           <p>{texts.noneAnswered}</p>
         ) : (
           <p class={score !== null && open ? '' : 'island-figure'}>
-            <b>{play.inTime}%</b> <span>{texts.inTime}</span>
+            <b>{play.onTimePercent}%</b> <span>{texts.inTime}</span>
           </p>
         ))}
       {tellsMore && score?.sum !== undefined && <p>{sumText(score.sum)}</p>}
       {tellsMore && score?.sum === undefined && score?.p99Ms !== null && score !== null && (
-        <p>{(score.few ? texts.slowest : texts.p99)(inSeconds(score.p99Ms, 'tenths'))}</p>
+        <p>{(score.hasFewSamples ? texts.slowest : texts.p99)(formatSeconds(score.p99Ms, 'tenths'))}</p>
       )}
-      {play !== null && !over && play.last.length > 0 && (
+      {play !== null && !over && play.recentOutcomes.length > 0 && (
         <p class="island-tickets" role="group" aria-label={texts.lastClients}>
-          {play.last.map(outcome => (
+          {play.recentOutcomes.map(outcome => (
             <Ticket outcome={outcome} />
           ))}
         </p>

@@ -13,7 +13,7 @@ import { Sea } from './sea.tsx'
 export function ProjectorLobby({ view }: { view: ProjectorView }) {
   const [open, address, type] = texts.open(bare(ownAddress()))
   const seats = view.clusters.reduce((sum, { seats: all }) => sum + all.length, 0)
-  const [here, ofAll] = texts.here(view.here, seats)
+  const [here, ofAll] = texts.here(view.connectedCount, seats)
   return (
     <main class="wall wall-lobby">
       <header class="wall-head">
@@ -57,7 +57,7 @@ function Crowd({ name, seats, place }: { name: string; seats: ProjectorCluster['
   return (
     <section class="wall-crowd" aria-label={name} style={{ left: `${place.x}px`, top: `${place.y}px` }}>
       <h2 style={{ top: `${nameY}px`, fontSize: `${Math.max(15, 0.8 * radiusPx)}px` }}>{name}</h2>
-      {seats.map(({ node, here }, at) => (
+      {seats.map(({ node, connected: here }, at) => (
         <span style={{ left: `${spots[at]?.x ?? 0}px`, top: `${spots[at]?.y ?? 0}px` }}>
           <NodeGlyph letter={node} state={here ? 'ok' : 'silent'} sizePx={radiusPx * GLYPH} />
         </span>

@@ -13,14 +13,14 @@ interface ProjectorSlideProps extends Pick<SlideViewProps, 'slide'> {
 }
 
 /** Shows a slide at full size, with the class code below it for latecomers. */
-export function ProjectorSlide({ slide, view: { title, code, shown }, link }: ProjectorSlideProps) {
+export function ProjectorSlide({ slide, view: { title, code, activeSlide: shown }, link }: ProjectorSlideProps) {
   useTick(250)
-  const forMs = (): number => (shown?.forMs ?? 0) + performance.now() - link.readAtMs.peek()
+  const forMs = (): number => (shown?.elapsedMs ?? 0) + performance.now() - link.readAtMs.peek()
   return (
     <main class="wall wall-slide" data-theme={slide.kind === 'blank' ? 'dark' : undefined}>
       <h1 class="sr-only">{title}</h1>
       <SlideBox>
-        <SlideView slide={slide} code={code} forMs={forMs} handedIn={shown?.handedIn ?? null} />
+        <SlideView slide={slide} code={code} forMs={forMs} handedIn={shown?.submissionCount ?? null} />
       </SlideBox>
       <p>
         {texts.join(bare(ownAddress()))} <b class="mono">{spaced(code)}</b>

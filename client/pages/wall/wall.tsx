@@ -15,7 +15,7 @@ import { Island, Ticket } from './island.tsx'
 import { ProjectorLobby } from './lobby.tsx'
 import { ProjectorSlide } from './shown.tsx'
 import { Sea } from './sea.tsx'
-import { lengthText } from '#shared/i18n/format.ts'
+import { formatDuration } from '#shared/i18n/format.ts'
 import { ProjectorPoll } from './asking.tsx'
 import { AfterRound } from './after-round.tsx'
 import type { Par } from '#shared/report/par.ts'
@@ -58,7 +58,7 @@ export function ProjectorPage({ link }: { link: ProjectorConnection }) {
     )
   if (state === 'deleted') return <ProjectorNotice title={texts.over} note={common.rounds.deleted} />
   if (view.phase === 'closed' || state === 'gone') return <ProjectorNotice title={texts.over} note={texts.overNote} />
-  const slide = view.shown?.isBlanked === true ? BLANK : (view.shown?.slide ?? null)
+  const slide = view.activeSlide?.isBlanked === true ? BLANK : (view.activeSlide?.slide ?? null)
   return (
     <>
       {view.question !== null ? (
@@ -71,8 +71,8 @@ export function ProjectorPage({ link }: { link: ProjectorConnection }) {
         <ProjectorLobby view={view} />
       ) : slide !== null && slide.kind !== 'result' ? (
         <ProjectorSlide slide={slide} view={view} link={link} />
-      ) : view.readback !== '' ? (
-        <ProjectorNotice title={texts.round(view.round)} note={common.readback[view.readback]} />
+      ) : view.loadState !== '' ? (
+        <ProjectorNotice title={texts.round(view.round)} note={common.readback[view.loadState]} />
       ) : view.phase === 'lobby' ? (
         <ProjectorLobby view={view} />
       ) : view.phase === 'briefing' ? (
@@ -189,7 +189,7 @@ function Islands({
   return (
     <main class="wall wall-islands">
       <Head view={view}>
-        {!over && <time class="wall-timer">{lengthText((view.durationMs - elapsedMs) / view.speed)}</time>}
+        {!over && <time class="wall-timer">{formatDuration((view.durationMs - elapsedMs) / view.speed)}</time>}
       </Head>
       <Sea count={view.clusters.length} fog={!over}>
         {places =>

@@ -1,6 +1,6 @@
 import type { english } from '../reveal.ts'
 import type { Translation } from '../language.ts'
-import { and } from '#shared/i18n/format.ts'
+import { formatList } from '#shared/i18n/format.ts'
 
 export const texts: Translation<typeof english> = {
   lifting: 'La niebla se levanta.',
@@ -8,10 +8,10 @@ export const texts: Translation<typeof english> = {
     nearly: 'No todo era como pensabas.',
     alone: ['No se habían ido ellos.', 'Eras tú.'],
     unheard: ['Ellos te alcanzaban.', 'Tú no alcanzabas a nadie.'],
-    hidden: nodes => `${and(nodes, 'y')} ${nodes.length > 1 ? 'seguían vivos' : 'seguía vivo'}.`,
+    hidden: nodes => `${formatList(nodes, 'y')} ${nodes.length > 1 ? 'seguían vivos' : 'seguía vivo'}.`,
     behindCut: 'La red estaba cortada.',
-    trusted: nodes => `${and(nodes, 'y')} parecía${nodes.length > 1 ? 'n' : ''} vivir.`,
-    dead: nodes => `${and(nodes, 'y')} se había${nodes.length > 1 ? 'n' : ''} caído.`,
+    trusted: nodes => `${formatList(nodes, 'y')} parecía${nodes.length > 1 ? 'n' : ''} vivir.`,
+    dead: nodes => `${formatList(nodes, 'y')} se había${nodes.length > 1 ? 'n' : ''} caído.`,
     none: 'Era como pensabas.',
     stopped: 'Tu nodo no estaba en marcha.',
   },
@@ -73,7 +73,7 @@ export const texts: Translation<typeof english> = {
     forfeited: points => `Jugaron bots: ${points} menos.`,
     parIs: 'El par es lo que logran aquí buenos bots.',
     missedBy: (title, value, objective) => `${title}, ${value} (${objective})`,
-    missed: titles => `Objetivo no cumplido: ${and(titles, 'y')}.`,
+    missed: titles => `Objetivo no cumplido: ${formatList(titles, 'y')}.`,
   },
   keys: {
     again: 'La misma red otra vez',

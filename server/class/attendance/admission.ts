@@ -1,8 +1,8 @@
 import { randomInt } from 'node:crypto'
-import { cleanName, proposeName } from '#shared/classroom/names.ts'
-import { hasSeat, seatOf } from '#shared/classroom/seats.ts'
+import { cleanName, suggestName } from '#shared/classroom/names.ts'
+import { canSeatNewStudent, seatOf } from '#shared/classroom/seats.ts'
 import type { ClassRecord, Student } from '#shared/classroom/class-record.ts'
-import { REFUSED } from '#shared/wire/messages.ts'
+import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import { INSTRUCTOR_PAGES_MAX, STUDENTS_MAX } from '#shared/classroom/limits.ts'
 import type { JoinOptions } from '#shared/wire/messages.ts'
 import { fits, idOf } from '../../infra/secrets.ts'
@@ -16,7 +16,7 @@ export type Admission =
   | { ok: true; who: Who | { role: 'newcomer'; name: string } }
   | { ok: false; code: number; reason: string }
 
-/** A refused join. `code` is one of `REFUSED`, and the message is shown to the user. */
+/** A refused join. `code` is one of `JOIN_ERROR_CODES`, and the message is shown to the user. */
 export class JoinRefused extends Error {
   override name = 'JoinRefused'
   readonly code: number
@@ -68,7 +68,7 @@ export interface Inside {
  */
 function sitsAlready(
   record: ClassRecord,
-  { beside, load }: { beside?: string; load?: string },
+  { existingToken: beside, pageLoadId: load }: { existingToken?: string; pageLoadId?: string },
   inside: Inside,
 ): boolean {
   const first = beside === undefined ? null : studentOf(record, beside)
@@ -86,16 +86,16 @@ export function admits(
   options: JoinOptions,
   inside: Inside,
 ): Admission {
-  if (record.phase === 'closed') return no(REFUSED.ended, 'This class has ended.')
+  if (record.phase === 'closed') return no(JOIN_ERROR_CODES.ended, 'This class has ended.')
   if (options.role === 'host') {
     const { secret, device = '' } = options
     const rank = rankOf(record, instructorSecretHash, secret)
-    if (rank === null) return no(REFUSED.badSecret, "This is not the instructor's key of this class.")
+    if (rank === null) return no(JOIN_ERROR_CODES.badSecret, "This is not the instructor's key of this class.")
     const name = rank === 'co' ? CO_PREFIX + device : device
     const others = inside.devices.filter(one => one !== name && one.startsWith(CO_PREFIX) === (rank === 'co'))
     if (others.length >= INSTRUCTOR_PAGES_MAX)
       return no(
-        REFUSED.full,
+        JOIN_ERROR_CODES.full,
         `This class is open on ${INSTRUCTOR_PAGES_MAX} pages with this key. Close one, then try again.`,
       )
     return { ok: true, who: { role: 'host', device: name, rank } }
@@ -103,17 +103,18 @@ export function admits(
   if (options.token !== undefined) {
     const student = studentOf(record, options.token)
     if (student === null)
-      return no(REFUSED.badToken, 'Your seat is not known here any more. Join again with your name.')
+      return no(JOIN_ERROR_CODES.badToken, 'Your seat is not known here any more. Join again with your name.')
     // An automatic reconnect, as from a laptop that wakes up, must not replace the page that the student now uses.
     // Opening a page deliberately does replace it.
-    if (options.returns === true && inside.isElsewhere(student.id, options.load))
-      return no(REFUSED.replaced, 'You opened your seat in another tab. That one has it now.')
+    if (options.isReconnect === true && inside.isElsewhere(student.id, options.pageLoadId))
+      return no(JOIN_ERROR_CODES.replaced, 'You opened your seat in another tab. That one has it now.')
     return { ok: true, who: { role: 'student', id: student.id } }
   }
-  if (sitsAlready(record, options, inside)) return no(REFUSED.seated, 'This browser has a seat in this class already.')
-  const name = cleanName(options.name.trim() === '' ? proposeName(randomInt(2 ** 32)) : options.name)
-  if (!name.ok) return no(REFUSED.malformed, name.reason)
-  if ((record.students.length >= STUDENTS_MAX || !hasSeat(record, inside.absent)) && !inside.makesRoom())
-    return no(REFUSED.full, 'This class is full: every seat has its student. Try again after this round.')
+  if (sitsAlready(record, options, inside))
+    return no(JOIN_ERROR_CODES.alreadySeated, 'This browser has a seat in this class already.')
+  const name = cleanName(options.name.trim() === '' ? suggestName(randomInt(2 ** 32)) : options.name)
+  if (!name.ok) return no(JOIN_ERROR_CODES.malformed, name.reason)
+  if ((record.students.length >= STUDENTS_MAX || !canSeatNewStudent(record, inside.absent)) && !inside.makesRoom())
+    return no(JOIN_ERROR_CODES.full, 'This class is full: every seat has its student. Try again after this round.')
   return { ok: true, who: { role: 'newcomer', name: name.name } }
 }

@@ -1,4 +1,4 @@
-import { CLOSED } from '#shared/wire/messages.ts'
+import { CLOSE_CODES } from '#shared/wire/messages.ts'
 import type { ToClient } from '#shared/wire/messages.ts'
 import type { Who } from './admission.ts'
 import type { Page } from '../../round/page.ts'
@@ -104,7 +104,7 @@ export class Connections {
     const page = this.#students.get(student)
     this.#students.delete(student)
     this.#expectNoMore(student)
-    page?.close(CLOSED[why], DISMISSED[why])
+    page?.close(CLOSE_CODES[why], DISMISSED[why])
   }
 
   /** Sends a notice to all instructors, or buffers it until one connects. */
@@ -131,11 +131,11 @@ export class Connections {
 
   sendHome(): void {
     for (const page of [...this.#instructors.values(), ...this.#students.values()])
-      page.close(CLOSED.ended, 'This class has ended.')
+      page.close(CLOSE_CODES.ended, 'This class has ended.')
   }
 }
 
 function evict(page: Page | null, reason: string): void {
   page?.send('notice', { text: reason, kind: 'warning' })
-  page?.close(CLOSED.replaced, reason)
+  page?.close(CLOSE_CODES.replaced, reason)
 }

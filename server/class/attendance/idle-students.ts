@@ -1,5 +1,5 @@
-import { waitsFor } from '#shared/analysis/decisions/waiting.ts'
-import type { Waits } from '#shared/analysis/decisions/waiting.ts'
+import { backlogOf } from '#shared/analysis/decisions/waiting.ts'
+import type { Backlog } from '#shared/analysis/decisions/waiting.ts'
 import { awaitedMilestone } from '#shared/chaos/awaited.ts'
 import { seatOf } from '#shared/classroom/seats.ts'
 import { STAND_IN_S_DEFAULT } from '#shared/classroom/limits.ts'
@@ -34,12 +34,12 @@ const STAYS_MS = 20_000
  */
 interface Idle {
   forMs: number
-  waits: Waits
+  waits: Backlog
   calmMs: number
   /** Whether a bot has taken over. */
   isStoodIn: boolean
 }
-const NOTHING: Waits = { letters: 0, requests: 0, rule: null }
+const NOTHING: Backlog = { letters: 0, requests: 0, rule: null }
 
 type Needs = Pick<ClassContext, 'record' | 'round' | 'connections'> & { readonly seats: Seats }
 
@@ -94,7 +94,7 @@ export class IdleStudents {
     }
     // A student cannot act while their node is paused.
     if (node.pausedAtMs !== null) return
-    const waits = node.isUp ? waitsFor(cluster.mission, node.level, cluster.sim.self(seat)) : NOTHING
+    const waits = node.isUp ? backlogOf(cluster.mission, node.level, cluster.sim.self(seat)) : NOTHING
     const forMs = (before?.forMs ?? 0) + (waits.rule === null ? 0 : passedMs)
     const isAwaited = awaitedMilestone(cluster.plans, cluster.nowMs, name => cluster.sim.hasReached(name)) !== null
     const isStoodIn = afterS > 0 && forMs >= Math.min(afterS * 1_000, isAwaited ? AWAITED_MS_MAX : Infinity)
@@ -124,7 +124,7 @@ export class IdleStudents {
       const at = seatOf(this.#context.record, student)
       return at === null || forMs < REPORT_AFTER_MS || calmMs > STAYS_MS
         ? []
-        : [{ ...at, ...waits, isStoodIn, forMs: Math.floor(forMs / REPORT_STEP_MS) * REPORT_STEP_MS }]
+        : [{ ...at, ...waits, hasStandIn: isStoodIn, idleMs: Math.floor(forMs / REPORT_STEP_MS) * REPORT_STEP_MS }]
     })
     return { seats }
   }

@@ -12,9 +12,9 @@
 // Fake names that each hold a connection cannot be distinguished from students. The instructor is warned when the
 // roster is full, and can remove one name together with the later ones from the same network (`findAlike`).
 
-import { joinClass, listStudent, removeStudent } from '#shared/classroom/students.ts'
-import { hasSeat, seatOf } from '#shared/classroom/seats.ts'
-import type { Change, ClassRecord } from '#shared/classroom/class-record.ts'
+import { joinClass, addToRoster, removeStudent } from '#shared/classroom/students.ts'
+import { canSeatNewStudent, seatOf } from '#shared/classroom/seats.ts'
+import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts'
 import { STUDENTS_MAX } from '#shared/classroom/limits.ts'
 import type { ToClient } from '#shared/wire/messages.ts'
 import type { ClassContext } from '../context.ts'
@@ -60,7 +60,7 @@ export class Newcomers {
    */
   givesWay(record: ClassRecord, wants: Wants = 'seat'): string | null {
     const isFull = record.students.length >= STUDENTS_MAX
-    const needsSeat = wants === 'seat' && !hasSeat(record, this.#context.absent)
+    const needsSeat = wants === 'seat' && !canSeatNewStudent(record, this.#context.absent)
     if (!isFull && !needsSeat) return null
     const all = record.students.flatMap(({ id }) => {
       const stay = this.#stays.get(id)
@@ -94,7 +94,7 @@ export class Newcomers {
   countAlike(student: string): ToClient['alike'] {
     const { record, here } = this.#context
     const all = this.alike(record, student)
-    return { student, names: all.length, here: all.filter(id => here.has(id)).length }
+    return { student, names: all.length, connectedCount: all.filter(id => here.has(id)).length }
   }
 
   /** Adds a student to the roster, evicting another if necessary. On failure the result has the reason. */
@@ -111,13 +111,13 @@ export class Newcomers {
     const { id, token } = newSeatToken()
     const { recordStore } = this.#context
     let gaveWay: string | null = null
-    const result = await recordStore.change((record): Change => {
+    const result = await recordStore.change((record): ClassChange => {
       gaveWay = this.givesWay(record, wants)
       const room = gaveWay === null ? null : removeStudent(record, gaveWay)
       const before = room?.ok === true ? room.record : record
       return wants === 'seat'
         ? joinClass(before, id, name, hashOf(token), this.#context.absent)
-        : listStudent(before, id, name, hashOf(token))
+        : addToRoster(before, id, name, hashOf(token))
     })
     if (!result.ok) return result
     // A joining student counts as connected already, although their page is not yet registered.

@@ -1,5 +1,5 @@
 import { seatOf } from '#shared/classroom/seats.ts'
-import type { Place } from '#shared/classroom/seats.ts'
+import type { SeatLocation } from '#shared/classroom/seats.ts'
 import type { PlayedBy, SeatReason } from '#shared/sim/model/types.ts'
 import { NotStored } from '../../round/class-log.ts'
 import type { ClassContext } from '../context.ts'
@@ -113,7 +113,7 @@ export class Seats {
   }
 
   /** Hands a seat to its student if they are connected and have no stand-in, and otherwise to the bot. */
-  async handOver({ cluster, seat }: Place): Promise<void> {
+  async handOver({ cluster, seat }: SeatLocation): Promise<void> {
     const { record, round, connections } = this.#context
     const who = record.clusters[cluster]?.seats[seat] ?? null
     const to = who !== null && connections.students.has(who) && !this.standIns.has(who) ? 'student' : 'bot'

@@ -1,8 +1,8 @@
-import { applied, appliedMark } from '#shared/classroom/class-record.ts'
-import type { Change, ClassRecord, Commanded } from '#shared/classroom/class-record.ts'
+import { recordAppliedCommand, commandId } from '#shared/classroom/class-record.ts'
+import type { ClassChange, ClassRecord, CommandOrigin } from '#shared/classroom/class-record.ts'
 import type { ClassContext } from '../context.ts'
 
-type Reckon = (record: ClassRecord) => Change
+type Reckon = (record: ClassRecord) => ClassChange
 type Also = (record: ClassRecord) => Promise<void> | void
 
 /**
@@ -11,7 +11,7 @@ type Also = (record: ClassRecord) => Promise<void> | void
  */
 export async function change(
   context: Pick<ClassContext, 'recordStore' | 'changed'>,
-  by: Commanded,
+  by: CommandOrigin,
   reckon: Reckon,
   also?: Also,
 ): Promise<string | null> {
@@ -23,15 +23,15 @@ export async function change(
 /** Like `applyChange`, but does not update the lobby. */
 export async function changeUnseen(
   context: Pick<ClassContext, 'recordStore'>,
-  by: Commanded,
+  by: CommandOrigin,
   reckon: Reckon,
   also?: Also,
 ): Promise<string | null> {
   const result = await context.recordStore.change(record => {
     // A duplicate of the command may have been queued before the original completed.
-    if (record.applied.includes(appliedMark(by))) return { ok: true, record }
+    if (record.applied.includes(commandId(by))) return { ok: true, record }
     const changed = reckon(record)
-    return changed.ok ? { ok: true, record: applied(changed.record, by) } : changed
+    return changed.ok ? { ok: true, record: recordAppliedCommand(changed.record, by) } : changed
   }, also)
   return result.ok ? null : result.reason
 }

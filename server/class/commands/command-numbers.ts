@@ -1,13 +1,13 @@
-import { appliedMark, DEFAULT_AUTHOR } from '#shared/classroom/class-record.ts'
-import type { Commanded } from '#shared/classroom/class-record.ts'
+import { commandId, DEFAULT_AUTHOR } from '#shared/classroom/class-record.ts'
+import type { CommandOrigin } from '#shared/classroom/class-record.ts'
 import type { ClassContext } from '../context.ts'
-import type { Refused } from '#shared/wire/refused.ts'
+import type { Rejection } from '#shared/wire/refused.ts'
 
 /**
  * Returns a unique name for the fault or fault plan that a command starts. It includes the device, because each device
  * has its own sequence numbers.
  */
-export const commandName = ({ author, seq }: Commanded): string =>
+export const commandName = ({ author, seq }: CommandOrigin): string =>
   author === DEFAULT_AUTHOR ? String(seq) : `${seq}-${author.slice(DEFAULT_AUTHOR.length + 1)}`
 
 /**
@@ -19,7 +19,7 @@ export class CommandNumbers {
   /** The highest sequence number received from each author, completed or not. A new tab continues after it. */
   readonly #last = new Map<string, number>()
   /** Commands in progress. A duplicate must not run: logging the same sequence number twice is fatal to the class. */
-  readonly #underWay = new Map<string, Promise<string | Refused | null>>()
+  readonly #underWay = new Map<string, Promise<string | Rejection | null>>()
 
   constructor(context: Pick<ClassContext, 'record' | 'log'>) {
     this.#context = context
@@ -38,12 +38,15 @@ export class CommandNumbers {
   /**
    * Runs a command unless it has already run or is running. Resolves to null when done, or to the reason for refusal.
    */
-  async once(commanded: Commanded, run: () => Promise<string | Refused | null>): Promise<string | Refused | null> {
+  async once(
+    commanded: CommandOrigin,
+    run: () => Promise<string | Rejection | null>,
+  ): Promise<string | Rejection | null> {
     const { author, seq } = commanded
     this.#last.set(author, Math.max(this.#last.get(author) ?? 0, seq))
     const before = this.#context.log.sent(author, seq)
     if (before !== undefined) return before.then(() => null)
-    if (this.#context.record.applied.includes(appliedMark(commanded))) return null
+    if (this.#context.record.applied.includes(commandId(commanded))) return null
     const mark = `${author} ${seq}`
     const same = this.#underWay.get(mark)
     if (same !== undefined) return same

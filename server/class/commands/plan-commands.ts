@@ -1,15 +1,15 @@
-import { chosenSteps } from '#shared/chaos/repeat-plan.ts'
-import { wrongPlan } from '#shared/chaos/validate-plan.ts'
-import type { ChaosPlan } from '#shared/chaos/plan.ts'
+import { expandChosenPlan } from '#shared/chaos/repeat-plan.ts'
+import { validatePlan } from '#shared/chaos/validate-plan.ts'
+import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import type { ClassRecord, Playing } from '#shared/classroom/class-record.ts'
+import type { ClassRecord, RoundRecord } from '#shared/classroom/class-record.ts'
 import { NO_PLAN } from '../../round/cluster/cluster-plans.ts'
 import type { OwnPlan } from '../../round/cluster/cluster-plans.ts'
 import type { Cluster } from '../../round/cluster/cluster.ts'
 import type { Round } from '../../round/round.ts'
 import type { IdempotencyKey } from '../../round/round-log.ts'
-import type { Refused } from '#shared/wire/refused.ts'
-import { fittedSteps } from '#shared/chaos/mission-plan.ts'
+import type { Rejection } from '#shared/wire/refused.ts'
+import { fitStepsToRound } from '#shared/chaos/mission-plan.ts'
 import { commandName } from './command-numbers.ts'
 
 /**
@@ -25,24 +25,24 @@ const PLANS_MAX = 16
  * Returns the fault plan that runs throughout a round: none, the class's custom plan or the mission's. It depends only
  * on the class record, so a restored round runs the same plan.
  */
-export function ownPlanOf({ chaos, plan, setUp, durationMs }: Playing): OwnPlan {
+export function ownPlanOf({ chaos, plan, setUp, durationMs }: RoundRecord): OwnPlan {
   const mission = scenarios[setUp.scenario]
   if (!chaos || mission === undefined) return NO_PLAN
   return plan === undefined
-    ? { steps: fittedSteps(mission, durationMs, setUp.position), name: '', seed: null }
-    : { steps: chosenSteps(plan, mission, setUp.clusterSize, durationMs), name: OWN_NAME, seed: plan.seed }
+    ? { steps: fitStepsToRound(mission, durationMs, setUp.position), name: '', seed: null }
+    : { steps: expandChosenPlan(plan, mission, setUp.clusterSize, durationMs), name: OWN_NAME, seed: plan.seed }
 }
 
 /**
  * Returns the reason why the class's custom plan does not fit the round's settings, or null if it fits or there is
  * none.
  */
-export function unfitPlan({ plan, setUp }: ClassRecord): Refused | null {
+export function unfitPlan({ plan, setUp }: ClassRecord): Rejection | null {
   const mission = scenarios[setUp.scenario]
   const wrong =
     plan === undefined || mission === undefined
       ? null
-      : wrongPlan(plan, { mission, nodes: setUp.clusterSize, position: setUp.position ?? null })
+      : validatePlan(plan, { mission, nodes: setUp.clusterSize, position: setUp.position ?? null })
   return wrong === null ? null : { code: 'unfit-plan', error: wrong }
 }
 
@@ -53,13 +53,13 @@ export function unfitPlan({ plan, setUp }: ClassRecord): Refused | null {
 export async function runPlan(
   round: Round,
   clusters: readonly Cluster[],
-  { plan, instead }: { plan: ChaosPlan; instead?: true },
+  { plan, replace: instead }: { plan: FaultPlan; replace?: true },
   commandId: { author: string; seq: number },
-): Promise<string | Refused | null> {
+): Promise<string | Rejection | null> {
   if (instead !== true && clusters.some(one => one.plansRunning >= PLANS_MAX))
     return `At most ${PLANS_MAX} plans run in a cluster at a time. Wait for one to end, or halt all chaos.`
   for (const { mission, sim, header } of clusters) {
-    const wrong = wrongPlan(plan, {
+    const wrong = validatePlan(plan, {
       mission: mission,
       nodes: sim.ids.length,
       position: header.settings.position ?? null,

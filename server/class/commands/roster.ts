@@ -1,9 +1,9 @@
 // Instructor commands that concern individual students. Each yields null on success, or the reason for refusal.
 
 import { moveStudent, seatOf } from '#shared/classroom/seats.ts'
-import type { Place } from '#shared/classroom/seats.ts'
+import type { SeatLocation } from '#shared/classroom/seats.ts'
 import { removeStudent } from '#shared/classroom/students.ts'
-import type { Change, ClassRecord, Commanded } from '#shared/classroom/class-record.ts'
+import type { ClassChange, ClassRecord, CommandOrigin } from '#shared/classroom/class-record.ts'
 import { StoreError } from '../../store/types.ts'
 import { change } from './apply-change.ts'
 import type { ClassContext } from '../context.ts'
@@ -20,7 +20,7 @@ export interface Listed extends ClassContext {
 /** A student being removed from the roster, and their former seat. */
 export interface Gone {
   id: string
-  at: Place | null
+  at: SeatLocation | null
 }
 
 export const seatsOf = (record: ClassRecord, ids: readonly string[]): Gone[] =>
@@ -30,11 +30,16 @@ export const seatsOf = (record: ClassRecord, ids: readonly string[]): Gone[] =>
  * Removes a student from the roster and deletes their work. During a round a bot takes the seat. With `alike`, also
  * removes the later names that the same person probably entered (see `Newcomers.findAlike`).
  */
-export async function remove(context: Listed, by: Commanded, student: string, alike = false): Promise<string | null> {
+export async function remove(
+  context: Listed,
+  by: CommandOrigin,
+  student: string,
+  alike = false,
+): Promise<string | null> {
   let gone: readonly Gone[] = []
   const refusal = await change(context, by, record => {
     gone = seatsOf(record, alike ? context.newcomers.alike(record, student) : [student])
-    return gone.reduce<Change>(
+    return gone.reduce<ClassChange>(
       (now, { id }) => (now.ok ? removeStudent(now.record, id) : now),
       gone.length === 0 ? removeStudent(record, student) : { ok: true, record },
     )
@@ -72,7 +77,12 @@ export async function seeOff(context: Listed, gone: readonly Gone[]): Promise<vo
  * Moves a student to another seat, swapping with its occupant. During a round, each affected page immediately receives
  * its new node and gets no further updates of the old one.
  */
-export async function move(context: Listed, by: Commanded, student: string, to: Place): Promise<string | null> {
+export async function move(
+  context: Listed,
+  by: CommandOrigin,
+  student: string,
+  to: SeatLocation,
+): Promise<string | null> {
   const from = seatOf(context.record, student)
   const refusal = await change(
     context,
@@ -93,7 +103,7 @@ export async function move(context: Listed, by: Commanded, student: string, to: 
 }
 
 /** Lets a bot play a student's node until the student acts or, if `on` is false, returns the node immediately. */
-export async function letBot(context: Listed, by: Commanded, student: string, on: boolean): Promise<string | null> {
+export async function letBot(context: Listed, by: CommandOrigin, student: string, on: boolean): Promise<string | null> {
   const at = seatOf(context.record, student)
   if (at === null || context.round === null || context.record.phase !== 'round')
     return 'No round is being played in which that student has a seat.'

@@ -1,9 +1,9 @@
-import type { Commanded } from '#shared/classroom/class-record.ts'
-import { registry } from '#shared/faults/index.ts'
+import type { CommandOrigin } from '#shared/classroom/class-record.ts'
+import { faultRegistry } from '#shared/faults/index.ts'
 import { validateFaultStart } from '#shared/sim/fault-check.ts'
 import { canDuplicate, findInFlight } from '#shared/sim/network/caught-messages.ts'
 import { FAULTS_MAX } from '#shared/sim/model/limits.ts'
-import { MARKS_MAX, speedsAt } from '#shared/wire/messages.ts'
+import { BOOKMARKS_MAX, allowedSpeeds } from '#shared/wire/messages.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import type { SessionCommand } from '#shared/wire/session/messages.ts'
 import type { Cluster } from '../../round/cluster/cluster.ts'
@@ -13,7 +13,7 @@ import type { Questions } from '../questions.ts'
 import { commandName } from './command-numbers.ts'
 import { extend } from './extend-round.ts'
 import { runPlan } from './plan-commands.ts'
-import type { Refused } from '#shared/wire/refused.ts'
+import type { Rejection } from '#shared/wire/refused.ts'
 
 type Playing = Pick<ClassContext, 'record' | 'round' | 'changed'> & { readonly questions: Questions }
 
@@ -58,9 +58,9 @@ type RoundCommand = Exclude<
 /** Runs an instructor command on the round in progress. Resolves to null, or to the reason for refusal. */
 export async function inRound(
   context: Playing,
-  by: Commanded,
+  by: CommandOrigin,
   command: RoundCommand,
-): Promise<string | Refused | null> {
+): Promise<string | Rejection | null> {
   const { round } = context
   if (round === null || context.record.phase !== 'round') return 'No round is being played.'
   // The round must not run while a question is on screen.
@@ -75,8 +75,8 @@ export async function inRound(
 async function inThisRound(
   round: Round,
   command: RoundCommand,
-  commandId: Commanded,
-): Promise<string | Refused | null> {
+  commandId: CommandOrigin,
+): Promise<string | Rejection | null> {
   const targets = 'cluster' in command ? targetsOf(round, command.cluster) : round.clusters
   if (targets === null) return 'There is no such cluster.'
   if (targets.length === 0) return 'The round is over.'
@@ -90,7 +90,7 @@ async function inThisRound(
       await round.run(commandId)
       return null
     case 'speed':
-      if (!speedsAt(round.clusters[0]?.header.settings.level ?? 'L2').includes(command.speed))
+      if (!allowedSpeeds(round.clusters[0]?.header.settings.level ?? 'L2').includes(command.speed))
         return 'Only a round at L3 runs as fast as that.'
       await round.changeSpeed(command.speed, commandId)
       return null
@@ -109,8 +109,8 @@ async function inThisRound(
     case 'run-plan':
       return runPlan(round, targets, command, commandId)
     case 'bookmark':
-      if (targets.some(({ marks }) => marks.length >= MARKS_MAX))
-        return `At most ${MARKS_MAX} moments of a round are marked.`
+      if (targets.some(({ marks }) => marks.length >= BOOKMARKS_MAX))
+        return `At most ${BOOKMARKS_MAX} moments of a round are marked.`
       await round.enter(targets, atMs => ({ kind: 'bookmark', atMs, text: '' }), commandId)
       return null
     case 'set-clocks':
@@ -121,7 +121,7 @@ async function inThisRound(
       await round.enter(targets, atMs => ({ kind: 'heal', atMs, id: command.id }), commandId)
       return null
     case 'catch': {
-      const { message, copy, how } = command
+      const { message, duplicateIndex: copy, how } = command
       const found = targets.map(({ sim }) => findInFlight(sim.world, message, copy))[0]
       if (found === undefined) return 'That message has arrived, or was lost.'
       if (how === 'double' && !canDuplicate(found.event)) return 'There are two of that message already.'
@@ -152,8 +152,8 @@ function targetsOf(round: Round, cluster: number | null): readonly Cluster[] | n
 function wrongFault(
   cluster: Cluster,
   { type, params, durationMs }: Extract<InstructorCommand, { kind: 'fault' }>,
-): string | Refused | null {
-  const fault = Object.hasOwn(registry, type) ? registry[type] : undefined
+): string | Rejection | null {
+  const fault = Object.hasOwn(faultRegistry, type) ? faultRegistry[type] : undefined
   if (fault === undefined) return 'There is no such fault.'
   if (cluster.ended) return `Cluster ${cluster.header.cluster} has ended.`
   if (cluster.sim.world.faults.length >= FAULTS_MAX) return `At most ${FAULTS_MAX} faults act on a cluster at a time.`

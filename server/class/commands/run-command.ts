@@ -1,10 +1,10 @@
-import type { ChaosPlan } from '#shared/chaos/plan.ts'
-import { brief, choosePlan, closeClass, setUp, startRound } from '#shared/classroom/class-phases.ts'
-import { allowSharedLaptops, chooseStandIn, renameStudent } from '#shared/classroom/students.ts'
-import type { Commanded, Playing } from '#shared/classroom/class-record.ts'
+import type { FaultPlan } from '#shared/chaos/plan.ts'
+import { startBriefing, setFaultPlan, closeClass, configureRound, startRound } from '#shared/classroom/class-phases.ts'
+import { allowSharedLaptops, setStandInDelay, renameStudent } from '#shared/classroom/students.ts'
+import type { CommandOrigin, RoundRecord } from '#shared/classroom/class-record.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
-import type { Refused } from '#shared/wire/refused.ts'
+import type { Rejection } from '#shared/wire/refused.ts'
 import { logger } from '../../infra/journal.ts'
 import { newSecret } from '../../infra/secrets.ts'
 import { createRecordings } from '../../round/recordings.ts'
@@ -32,7 +32,7 @@ export interface Commandable extends Listed, OwnedClass {
   /** Returns a seed for a new round. */
   newSeed(): Seed
   /** Creates a new round, paused. */
-  begin(playing: Playing): Round
+  begin(playing: RoundRecord): Round
   /** Disconnects all pages because the class is closed. */
   sendHome(): void
 }
@@ -40,18 +40,18 @@ export interface Commandable extends Listed, OwnedClass {
 /** Runs an instructor command. Resolves to null once its effect is persisted, or to the reason for refusal. */
 export async function runCommand(
   context: Commandable,
-  by: Commanded,
+  by: CommandOrigin,
   command: InstructorCommand,
-): Promise<string | Refused | null> {
+): Promise<string | Rejection | null> {
   switch (command.kind) {
     case 'set-up': {
       const { kind: _kind, ...wanted } = command
-      return change(context, by, record => setUp(record, wanted))
+      return change(context, by, record => configureRound(record, wanted))
     }
     case 'brief': {
       const hadQuestion = context.record.question !== undefined
       const refusal = await change(context, by, record =>
-        brief(
+        startBriefing(
           record,
           record.students.map(({ id }) => id).filter(id => context.here.has(id)),
         ),
@@ -73,7 +73,7 @@ export async function runCommand(
     case 'ask':
       return context.questions.ask(by, command)
     case 'close-question':
-      return context.questions.close(by, command.shows)
+      return context.questions.close(by, command.disclosure)
     case 'vote-again':
       // During a round, the answers of the first vote are available only while the round is in memory.
       return (context.record.phase === 'round' ? context.residency.refusal : null) ?? context.questions.voteAgain(by)
@@ -86,7 +86,7 @@ export async function runCommand(
     case 'scores':
       return context.scores.setLive(by, command.live)
     case 'stand-in':
-      return change(context, by, record => chooseStandIn(record, command.afterS))
+      return change(context, by, record => setStandInDelay(record, command.afterS))
     case 'shared-laptops':
       return change(context, by, record => allowSharedLaptops(record, command.allowed))
     case 'rename':
@@ -115,13 +115,13 @@ export async function runCommand(
 }
 
 /** Sets the fault plan for the next rounds. Only instructors are notified. */
-async function plan(context: Commandable, by: Commanded, chosen: ChaosPlan | null): Promise<string | null> {
-  const refusal = await changeUnseen(context, by, record => choosePlan(record, chosen))
+async function plan(context: Commandable, by: CommandOrigin, chosen: FaultPlan | null): Promise<string | null> {
+  const refusal = await changeUnseen(context, by, record => setFaultPlan(record, chosen))
   if (refusal === null) context.connections.sendToInstructors('plan', { plan: context.record.plan ?? null })
   return refusal
 }
 
-async function start(context: Commandable, by: Commanded, chaos: boolean): Promise<string | Refused | null> {
+async function start(context: Commandable, by: CommandOrigin, chaos: boolean): Promise<string | Rejection | null> {
   if (context.quota.refusal !== null) return context.quota.refusal
   const unfit = chaos && context.record.phase === 'briefing' ? unfitPlan(context.record) : null
   if (unfit !== null) return unfit

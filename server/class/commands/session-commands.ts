@@ -1,6 +1,6 @@
-import type { Change, ClassRecord, Commanded } from '#shared/classroom/class-record.ts'
-import { beginSession, blank, goTo, shorten, show } from '#shared/lesson/sessions/moves.ts'
-import type { Moment } from '#shared/lesson/sessions/moves.ts'
+import type { ClassChange, ClassRecord, CommandOrigin } from '#shared/classroom/class-record.ts'
+import { beginSession, blankProjector, goToCue, shortenStep, showSlide } from '#shared/lesson/sessions/moves.ts'
+import type { SessionContext } from '#shared/lesson/sessions/moves.ts'
 import type { SessionCommand } from '#shared/wire/session/messages.ts'
 import type { ClassContext } from '../context.ts'
 import type { Questions } from '../questions.ts'
@@ -14,11 +14,11 @@ type Needs = Pick<ClassContext, 'record' | 'recordStore' | 'here' | 'changed' | 
  * Runs a command that changes the session plan's position or contents, or the slide shown. Resolves to null once
  * persisted, or to the reason for refusal.
  */
-export async function inSession(context: Needs, by: Commanded, command: SessionCommand): Promise<string | null> {
+export async function inSession(context: Needs, by: CommandOrigin, command: SessionCommand): Promise<string | null> {
   const { question: previousQuestion, plan } = context.record
   const refusal = await change(context, by, record => {
     const here = record.students.map(({ id }) => id).filter(id => context.here.has(id))
-    return reckon(record, command, { here, nowMs: context.recordStore.wallMs() })
+    return reckon(record, command, { connected: here, nowMs: context.recordStore.wallMs() })
   })
   // A step that starts a briefing dismisses the question.
   if (context.record.question !== previousQuestion) context.questions.sendToAll()
@@ -26,17 +26,17 @@ export async function inSession(context: Needs, by: Commanded, command: SessionC
   return refusal
 }
 
-function reckon(record: ClassRecord, command: SessionCommand, moment: Moment): Change {
+function reckon(record: ClassRecord, command: SessionCommand, moment: SessionContext): ClassChange {
   switch (command.kind) {
     case 'show':
-      return show(record, command.slide, moment.nowMs)
+      return showSlide(record, command.slide, moment.nowMs)
     case 'blank':
-      return blank(record, command.on, moment.nowMs)
+      return blankProjector(record, command.on, moment.nowMs)
     case 'session':
       return beginSession(record, command.plan, moment)
     case 'session-go':
-      return goTo(record, { step: command.step, cue: command.cue }, moment)
+      return goToCue(record, { step: command.step, cue: command.cue }, moment)
     case 'session-shorten':
-      return shorten(record, command.step, command.on, moment)
+      return shortenStep(record, command.step, command.on, moment)
   }
 }

@@ -1,6 +1,6 @@
-import type { Playing } from '#shared/classroom/class-record.ts'
-import type { Readback } from '#shared/classroom/phase.ts'
-import { clockText } from '#shared/i18n/format.ts'
+import type { RoundRecord } from '#shared/classroom/class-record.ts'
+import type { RoundLoadState } from '#shared/classroom/phase.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 import type { Entry } from '#shared/recording/format.ts'
 import { logger } from '../../infra/journal.ts'
 import { runInSlices } from '../../infra/time-slices.ts'
@@ -52,7 +52,7 @@ type State =
   | { readonly is: 'ending' }
   | { readonly is: 'unreadable' }
 
-const READBACK: { readonly [Is in State['is']]: Readback } = {
+const READBACK: { readonly [Is in State['is']]: RoundLoadState } = {
   held: '',
   stored: '',
   reading: 'reading',
@@ -93,7 +93,7 @@ export class Residency implements Tenant {
     this.#now = now
   }
 
-  get readback(): Readback {
+  get readback(): RoundLoadState {
     return this.#shown === null ? '' : READBACK[this.#state.is]
   }
   /** A promise that resolves when the current load ends, successfully or not. Null if no load is in progress. */
@@ -116,7 +116,7 @@ export class Residency implements Tenant {
     return this.#state.is === 'held' && this.#class.record.phase !== 'round'
   }
   /** The round that pages display in the current phase, if any. */
-  get #shown(): Playing | null {
+  get #shown(): RoundRecord | null {
     const { phase, playing } = this.#class.record
     return phase === 'round' || phase === 'debrief' ? playing : null
   }
@@ -228,7 +228,7 @@ export class Residency implements Tenant {
       })
   }
 
-  async #replay(playing: Playing, reading: Reading): Promise<void> {
+  async #replay(playing: RoundRecord, reading: Reading): Promise<void> {
     const context = this.#class
     const { signal } = reading.abort
     await context.recallLog()
@@ -254,11 +254,11 @@ export class Residency implements Tenant {
   }
 
   /** Marks a round as unreadable. If it was in progress, ends it where its log ends and notifies the instructor. */
-  async #giveUp(playing: Playing, reading: Reading, why: string): Promise<void> {
+  async #giveUp(playing: RoundRecord, reading: Reading, why: string): Promise<void> {
     if (this.#class.record.phase === 'round') {
       const endMs = await endStored(this.#class, playing)
       this.#class.connections.notifyInstructors({
-        text: `Round ${playing.round} ${why}. It was closed at ${clockText(endMs, 'mm:ss')}; its recording is kept.`,
+        text: `Round ${playing.round} ${why}. It was closed at ${formatClock(endMs, 'mm:ss')}; its recording is kept.`,
         kind: 'warning',
       })
       this.#rounds.notifyEnded()

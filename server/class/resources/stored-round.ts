@@ -1,8 +1,8 @@
 // Operations on a round in the store that do not need its simulation. Those that read reject with `StoreError`.
 
-import { debrief } from '#shared/classroom/class-phases.ts'
-import type { Playing } from '#shared/classroom/class-record.ts'
-import { endOf, inputsOf } from '#shared/recording/format.ts'
+import { startDebrief } from '#shared/classroom/class-phases.ts'
+import type { RoundRecord } from '#shared/classroom/class-record.ts'
+import { recordingEndMs, inputsOf } from '#shared/recording/format.ts'
 import type { Entry, Header } from '#shared/recording/format.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
@@ -19,7 +19,7 @@ import type { ClassContext } from '../context.ts'
  * Returns the recording headers that were stored when the round began. They define what was played, even if this
  * version of the server would generate different ones.
  */
-export async function storedHeaders(owned: OwnedClass, playing: Playing): Promise<Header[]> {
+export async function storedHeaders(owned: OwnedClass, playing: RoundRecord): Promise<Header[]> {
   await createRecordings(owned, playing)
   const stored = new Map(
     (await owned.store.listRecordings(owned.id)).map(one => [one.recordingId, one.header as Header]),
@@ -31,7 +31,7 @@ export const isOfThisVersion = ({ simVersion, scenario: mission, scenarioVersion
   simVersion === SIM_VERSION && missionVersion === scenarios[mission]?.version
 
 /** Reads the log records of a round in order, in batches. */
-export const storedParts = ({ id, store }: OwnedClass, { round }: Playing): AsyncIterable<StoredRecord[]> =>
+export const storedParts = ({ id, store }: OwnedClass, { round }: RoundRecord): AsyncIterable<StoredRecord[]> =>
   readInParts(part => store.read(id, { round, ...part }))
 
 /** Returns the entries that apply to one cluster of a round, in order. */
@@ -47,14 +47,14 @@ export function entriesOf(stored: readonly StoredRecord[], round: number, cluste
  */
 export async function endStored(
   context: OwnedClass & Pick<ClassContext, 'log' | 'recordStore'>,
-  playing: Playing,
+  playing: RoundRecord,
 ): Promise<SimMs> {
   await context.log.settled()
   const ends = playing.clusters.map((_, cluster) => ({ cluster, atMs: 0, isLogged: false }))
   for await (const part of storedParts(context, playing)) {
     for (const end of ends) {
       const entries = entriesOf(part, playing.round, end.cluster)
-      end.atMs = Math.max(end.atMs, endOf({ entries }))
+      end.atMs = Math.max(end.atMs, recordingEndMs({ entries }))
       end.isLogged ||= inputsOf({ entries }).some(({ kind }) => kind === 'end')
     }
   }
@@ -63,7 +63,7 @@ export async function endStored(
       .filter(({ isLogged }) => !isLogged)
       .map(({ cluster, atMs }) => ({ cluster, entry: { t: 'input', input: { kind: 'end', atMs } } })),
   )
-  const result = await context.recordStore.change(debrief)
+  const result = await context.recordStore.change(startDebrief)
   if (!result.ok) throw new NotStored(result.reason)
   return Math.max(0, ...ends.map(({ atMs }) => atMs))
 }

@@ -1,8 +1,8 @@
 import { formats } from '#shared/export/index.ts'
 import type { FormatName } from '#shared/export/index.ts'
-import type { Format } from '#shared/export/format.ts'
+import type { ExportFormat } from '#shared/export/format.ts'
 import { SHIVIZ_PARSER } from '#shared/export/shiviz.ts'
-import { missionOf, readRecording, replay } from '#shared/recording/replay.ts'
+import { missionOf, parseRecording, replay } from '#shared/recording/replay.ts'
 import { fromWhereTheUserIs, readText, writeParts } from '../files.ts'
 import { notesOf } from '../judged.ts'
 import { count, indented, table } from '../print.ts'
@@ -56,13 +56,13 @@ export function runExport(
   const [file] = positionals
   if (file === undefined) throw new UsageError('Which recording? netsplit export FILE --format FORMAT')
   if (values.format === undefined) throw new UsageError(`In which form? --format is one of ${names.join(', ')}.`)
-  const format: Format = formats[oneOf('format', values.format, names)]
-  if (values.key !== undefined && !format.byKey)
-    throw new UsageError(`--key is for ${names.filter(name => formats[name].byKey).join(', ')}.`)
+  const format: ExportFormat = formats[oneOf('format', values.format, names)]
+  if (values.key !== undefined && !format.supportsKey)
+    throw new UsageError(`--key is for ${names.filter(name => formats[name].supportsKey).join(', ')}.`)
   if (values.out !== undefined && fromWhereTheUserIs(values.out) === fromWhereTheUserIs(file))
     throw new UsageError('--out names the recording itself, which would be lost.')
   const locale = localeOf(values.locale)
-  const read = readRecording(readText(file))
+  const read = parseRecording(readText(file))
   if (!read.ok) throw new UsageError(`${file}: ${read.error}`)
   const done = replay(read.recording, read.damage)
   const { header } = read.recording
@@ -73,7 +73,7 @@ export function runExport(
   if (!written.ok) throw new UsageError(`${file}: ${written.error}`)
   const notes = notesOf(done)
   const status = done.damage !== null || !done.digestOk ? 1 : 0
-  if (values.out === undefined) return { parts: written.parts, notes, status }
-  writeParts(values.out, written.parts)
+  if (values.out === undefined) return { parts: written.chunks, notes, status }
+  writeParts(values.out, written.chunks)
   return { lines: [`${count(done.facts.length, 'fact')}, as ${values.format}, to ${values.out}`], notes, status }
 }

@@ -1,8 +1,14 @@
-import { expectedShare, LAB_LIMITS, labCurve, LESSON, wrongLab } from '#shared/lab/heartbeat.ts'
+import {
+  expectedSuspicionRate,
+  LAB_LIMITS,
+  measureTimeouts,
+  LESSON_SETTINGS,
+  validateLabSettings,
+} from '#shared/lab/heartbeat.ts'
 import type { LabPoint, LabSettings } from '#shared/lab/heartbeat.ts'
 import { table } from '../print.ts'
 import { parse, UsageError, whole } from '../usage.ts'
-import { inPercent } from '#shared/i18n/format.ts'
+import { formatPercent } from '#shared/i18n/format.ts'
 
 const SECONDS_MAX = 100_000_000
 /** Maximum simulated seconds for each point of the timeout curve. The requested timeout also gets a full-length run. */
@@ -13,12 +19,12 @@ const labHelp = `netsplit lab heartbeat [options]
 Nodes beat, now and then late; an observer polls them and suspects whoever has been silent for longer than the timeout. How often is it wrong,
 and how soon does it notice a crash? The long run, beside what calculus says, and a curve over other timeouts. All times in seconds.
 
-  --interval S     a beat every so long, ${LAB_LIMITS.intervalS.join(' to ')} (${LESSON.intervalS})
-  --slow P         how often a beat is late, 0 to 1 (${LESSON.slowShare})
-  --extra A..B     by how much, evenly spread (${LESSON.extraS.join('..')})
-  --timeout S      suspected after so long a silence (${LESSON.timeoutS})
-  --poll S         asked so often (${LESSON.pollS})
-  --nodes N        how many nodes beat, 1 to ${LAB_LIMITS.nodes[1]} (${LESSON.nodes})
+  --interval S     a beat every so long, ${LAB_LIMITS.intervalS.join(' to ')} (${LESSON_SETTINGS.intervalS})
+  --slow P         how often a beat is late, 0 to 1 (${LESSON_SETTINGS.slowShare})
+  --extra A..B     by how much, evenly spread (${LESSON_SETTINGS.extraS.join('..')})
+  --timeout S      suspected after so long a silence (${LESSON_SETTINGS.timeoutS})
+  --poll S         asked so often (${LESSON_SETTINGS.pollS})
+  --nodes N        how many nodes beat, 1 to ${LAB_LIMITS.nodes[1]} (${LESSON_SETTINGS.nodes})
   --seconds N      simulated seconds, 1 to ${SECONDS_MAX.toLocaleString('en')} (10,000,000)
   --seed N         the seed of the run (1)
   --json           one JSON object instead of tables; suspectedShare is the share of polls that suspect
@@ -33,11 +39,13 @@ function seconds(option: string, text: string | undefined, defaultValue: number)
 }
 
 function extra(text: string | undefined): LabSettings['extraS'] {
-  if (text === undefined) return LESSON.extraS
+  if (text === undefined) return LESSON_SETTINGS.extraS
   const parts = text.split('..')
   if (parts.length !== 2)
-    throw new UsageError(`--extra must be two times such as ${LESSON.extraS.join('..')}, not ${JSON.stringify(text)}.`)
-  return [seconds('extra', parts[0], LESSON.extraS[0]), seconds('extra', parts[1], LESSON.extraS[1])]
+    throw new UsageError(
+      `--extra must be two times such as ${LESSON_SETTINGS.extraS.join('..')}, not ${JSON.stringify(text)}.`,
+    )
+  return [seconds('extra', parts[0], LESSON_SETTINGS.extraS[0]), seconds('extra', parts[1], LESSON_SETTINGS.extraS[1])]
 }
 
 /** Runs `lab` and returns the lines for stdout. */
@@ -66,26 +74,26 @@ export function runLab(args: readonly string[]): { lines: string[]; status: 0 } 
         : `There is no experiment ${JSON.stringify(positionals[0])}; there is heartbeat.`,
     )
   const settings: LabSettings = {
-    intervalS: seconds('interval', values.interval, LESSON.intervalS),
-    slowShare: seconds('slow', values.slow, LESSON.slowShare),
+    intervalS: seconds('interval', values.interval, LESSON_SETTINGS.intervalS),
+    slowShare: seconds('slow', values.slow, LESSON_SETTINGS.slowShare),
     extraS: extra(values.extra),
-    timeoutS: seconds('timeout', values.timeout, LESSON.timeoutS),
-    pollS: seconds('poll', values.poll, LESSON.pollS),
-    nodes: values.nodes === undefined ? LESSON.nodes : whole('nodes', values.nodes, ...LAB_LIMITS.nodes),
+    timeoutS: seconds('timeout', values.timeout, LESSON_SETTINGS.timeoutS),
+    pollS: seconds('poll', values.poll, LESSON_SETTINGS.pollS),
+    nodes: values.nodes === undefined ? LESSON_SETTINGS.nodes : whole('nodes', values.nodes, ...LAB_LIMITS.nodes),
   }
-  const wrong = wrongLab(settings)
+  const wrong = validateLabSettings(settings)
   if (wrong !== null) throw new UsageError(wrong)
   const lasts = whole('seconds', values.seconds ?? '10000000', 1, SECONDS_MAX)
   const seed = whole('seed', values.seed ?? '1', 0, Number.MAX_SAFE_INTEGER - 1)
-  const [point] = labCurve(settings, [settings.timeoutS], 1, lasts, seed) as [LabPoint]
-  const curve = labCurve(settings, timeoutsAround(settings), 1, Math.min(lasts, CURVE_SECONDS), seed)
-  const expected = expectedShare(settings)
+  const [point] = measureTimeouts(settings, [settings.timeoutS], 1, lasts, seed) as [LabPoint]
+  const curve = measureTimeouts(settings, timeoutsAround(settings), 1, Math.min(lasts, CURVE_SECONDS), seed)
+  const expected = expectedSuspicionRate(settings)
   if (values.json === true)
     return {
       lines: [JSON.stringify({ ...settings, seconds: lasts, seed, ...point, expectedShare: expected, curve })],
       status: 0,
     }
-  const percent = (share: number): string => `${inPercent(share, 2)}%`
+  const percent = (share: number): string => `${formatPercent(share, 2)}%`
   return {
     lines: [
       `${settings.nodes} nodes that beat every ${settings.intervalS} s, ${percent(settings.slowShare)} of the beats late by ${settings.extraS.join(' to ')} s, polled every ${settings.pollS} s for ${lasts.toLocaleString('en')} s.`,

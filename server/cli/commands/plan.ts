@@ -1,11 +1,11 @@
 import { faults } from '#shared/faults/index.ts'
-import { idOf } from '#shared/chaos/plan-runner.ts'
-import { monkeySteps } from '#shared/chaos/random-plan.ts'
+import { stepId } from '#shared/chaos/plan-runner.ts'
+import { randomStepsForRound } from '#shared/chaos/random-plan.ts'
 import { formatPlanError } from '#shared/describe/plan-errors.ts'
-import { readPlan } from '#shared/chaos/validate-plan.ts'
+import { parsePlan } from '#shared/chaos/validate-plan.ts'
 import { encodePlan, PLAN_FORMAT } from '#shared/chaos/plan.ts'
-import type { ChaosPlan } from '#shared/chaos/plan.ts'
-import { describeCondition, stepSentence } from '#shared/describe/plans.ts'
+import type { FaultPlan } from '#shared/chaos/plan.ts'
+import { describeCondition, describeStep } from '#shared/describe/plans.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 import { catalogueLines } from '../catalogue.ts'
@@ -13,7 +13,7 @@ import { planOf } from '../chaos.ts'
 import { count, table } from '../print.ts'
 import { MINUTES_MAX, missionNamed } from '../sim-request.ts'
 import { parse, UsageError, whole } from '../usage.ts'
-import { clockText, inSeconds } from '#shared/i18n/format.ts'
+import { formatClock, formatSeconds } from '#shared/i18n/format.ts'
 
 const planHelp = `netsplit plan FILE [--json]
 netsplit plan --monkey SEED [options] > FILE
@@ -70,15 +70,15 @@ export function runPlan(args: readonly string[]): { lines: string[]; status: 0 }
       ? mission.nodes.defaultCount
       : whole('nodes', values.nodes, mission.nodes.min, mission.nodes.max)
   const durationMs = whole('minutes', values.minutes ?? '5', 1, MINUTES_MAX) * 60_000
-  const plan: ChaosPlan = {
+  const plan: FaultPlan = {
     format: PLAN_FORMAT,
     title: `Monkey ${seed}`,
     scenario: mission.id,
     seed,
-    steps: monkeySteps(mission, seed, nodes, durationMs),
+    steps: randomStepsForRound(mission, seed, nodes, durationMs),
   }
   const text = encodePlan(plan)
-  const read = readPlan(text, { mission: mission, nodes })
+  const read = parsePlan(text, { mission: mission, nodes })
   if (!read.ok)
     throw new UsageError(
       `This monkey's plan is too long for a file: ${formatPlanError(read.error)} Take fewer minutes.`,
@@ -87,15 +87,15 @@ export function runPlan(args: readonly string[]): { lines: string[]; status: 0 }
 }
 
 /** Formats a plan as a table with each step's start time, duration and effect. */
-function timeline({ title, scenario: missionId, seed, steps }: ChaosPlan): string[] {
+function timeline({ title, scenario: missionId, seed, steps }: FaultPlan): string[] {
   const rows = steps
     .map((step, place) => ({ step, place }))
     .toSorted((a, b) => a.step.atMs - b.step.atMs)
     .map(({ step, place }) => [
-      clockText(step.atMs),
-      idOf(step, place),
+      formatClock(step.atMs),
+      stepId(step, place),
       lastsText(step),
-      stepSentence(step) + (step.when !== undefined ? ` Waits: ${describeCondition(step.when)}.` : ''),
+      describeStep(step) + (step.when !== undefined ? ` Waits: ${describeCondition(step.when)}.` : ''),
     ])
   return [
     `${title} (${missionId ?? 'any mission'}), ${count(steps.length, 'step')}, ${seed === null ? 'each round draws afresh' : `seed ${seed}`}`,
@@ -104,4 +104,4 @@ function timeline({ title, scenario: missionId, seed, steps }: ChaosPlan): strin
 }
 
 const lastsText = (step: PlanStep): string =>
-  step.do === 'halt' ? '-' : step.durationMs === null ? 'until healed' : `${inSeconds(step.durationMs)} s`
+  step.do === 'halt' ? '-' : step.durationMs === null ? 'until healed' : `${formatSeconds(step.durationMs)} s`

@@ -1,14 +1,14 @@
-import { onOneLine } from '#shared/export/format.ts'
-import { missionOf, readRecording, replay, versionsOf } from '#shared/recording/replay.ts'
-import type { Replayed, Versions } from '#shared/recording/replay.ts'
-import { createMetricFolds, meets } from '#shared/analysis/figures.ts'
+import { toSingleLine } from '#shared/export/format.ts'
+import { missionOf, parseRecording, replay, versionsOf } from '#shared/recording/replay.ts'
+import type { ReplayResult, Versions } from '#shared/recording/replay.ts'
+import { createMetricFolds, meetsObjective } from '#shared/analysis/figures.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { readText } from '../files.ts'
 import { formatViolations, objectiveText, describeReportedViolation, versionLines } from '../judged.ts'
 import type { ViolationReport } from '../judged.ts'
 import { count, formatMetric, grouped } from '../print.ts'
 import { parse, UsageError } from '../usage.ts'
-import { clockText } from '#shared/i18n/format.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 
 const replayHelp = `netsplit replay FILE [--json]
 
@@ -29,7 +29,7 @@ interface ReplayReport {
   round: number
   seed: number
   nodes: number
-  version: Replayed['version']
+  version: ReplayResult['version']
   versions: Versions
   closed: boolean
   endMs: number
@@ -50,7 +50,7 @@ export function runReplay(args: readonly string[]): { lines: string[]; status: 0
   if (values.help === true) return { lines: [replayHelp], status: 0 }
   const [file] = positionals
   if (file === undefined) throw new UsageError('Which recording? netsplit replay FILE')
-  const read = readRecording(readText(file))
+  const read = parseRecording(readText(file))
   if (!read.ok) throw new UsageError(`${file}: ${read.error}`)
   const done = replay(read.recording, read.damage)
   const { header } = done.recording
@@ -86,9 +86,9 @@ export function runReplay(args: readonly string[]): { lines: string[]; status: 0
       ...(header.whatIf === undefined
         ? []
         : [
-            `No round that was played, but a what-if from ${clockText(header.whatIf.fromMs)} on: ${onOneLine(header.whatIf.words)}`,
+            `No round that was played, but a what-if from ${formatClock(header.whatIf.fromMs)} on: ${toSingleLine(header.whatIf.words)}`,
           ]),
-      `${mission.title} (${mission.id}), cluster ${header.cluster}, round ${header.round}: ${header.settings.nodes} nodes, seed ${header.seed}, ${clockText(done.endMs)}`,
+      `${mission.title} (${mission.id}), cluster ${header.cluster}, round ${header.round}: ${header.settings.nodes} nodes, seed ${header.seed}, ${formatClock(done.endMs)}`,
       ...versionLines(done),
       ...(done.closed ? [] : ['The round was not brought to its end.']),
       digestLine(done),
@@ -105,18 +105,18 @@ export function runReplay(args: readonly string[]): { lines: string[]; status: 0
 
 /** Returns the metrics whose final values miss their objectives. */
 function missedIn(
-  { facts, endMs, recording: { header } }: Replayed,
+  { facts, endMs, recording: { header } }: ReplayResult,
   mission: Mission,
 ): { id: string; metric: Mission['metrics'][string]; value: number }[] {
   return createMetricFolds(mission, header).flatMap(({ id, metric, state }) => {
     for (const fact of facts) metric.fold(state, fact)
     const value = metric.value(state, endMs)
-    return value !== null && meets(metric, value) === false ? [{ id, metric, value }] : []
+    return value !== null && meetsObjective(metric, value) === false ? [{ id, metric, value }] : []
   })
 }
 
 /** Describes whether the replay matches the recorded digests. */
-function digestLine(done: Replayed): string {
+function digestLine(done: ReplayResult): string {
   const facts = count(done.facts.length, 'fact')
   if (done.divergedAtFact !== null)
     return `This replay differs from the recording at fact ${grouped(done.divergedAtFact)} or soon after. Do not trust what follows. ${facts}, digest ${done.digest}.`

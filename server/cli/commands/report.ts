@@ -1,9 +1,9 @@
-import { missionOf, readRecording, replay } from '#shared/recording/replay.ts'
-import { dialectOf } from '#shared/export/csv-dialect.ts'
+import { missionOf, parseRecording, replay } from '#shared/recording/replay.ts'
+import { csvDialectFor } from '#shared/export/csv-dialect.ts'
 import { REPORT_TABLES, reportCsv } from '#shared/report/csv.ts'
-import { reportOf } from '#shared/report/index.ts'
-import { metricGroups, seatLines, valueText } from '#shared/report/lines.ts'
-import type { Line } from '#shared/report/lines.ts'
+import { buildReport } from '#shared/report/index.ts'
+import { metricGroups, seatMetricRows, formatMetricValue } from '#shared/report/lines.ts'
+import type { MetricRow } from '#shared/report/lines.ts'
 import { reportJson } from '#shared/report/names.ts'
 import type { MissionMetric, Report } from '#shared/report/report.ts'
 import { reportText as words } from '#shared/report/words.ts'
@@ -12,7 +12,7 @@ import { fromWhereTheUserIs, readText, writeParts } from '../files.ts'
 import { notesOf, objectiveText } from '../judged.ts'
 import { count, formatMetric, indented, table } from '../print.ts'
 import { localeOf, oneOf, parse, UsageError } from '../usage.ts'
-import { clockText } from '#shared/i18n/format.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 
 const forms = ['text', 'json', 'csv'] as const
 
@@ -64,17 +64,17 @@ export function runReport(
   if (to !== undefined && fromWhereTheUserIs(to) === fromWhereTheUserIs(file))
     throw new UsageError('--output names the recording itself, which would be lost.')
   const locale = localeOf(values.locale)
-  const read = readRecording(readText(file))
+  const read = parseRecording(readText(file))
   if (!read.ok) throw new UsageError(`${file}: ${read.error}`)
   const done = replay(read.recording, read.damage)
   const mission = missionOf(read.recording.header)
-  const report = reportOf(done, mission)
-  const status = report.trusted ? 0 : 1
+  const report = buildReport(done, mission)
+  const status = report.isVerified ? 0 : 1
   const notes = notesOf(done)
-  const named = { report, about: null }
+  const named = { report, recordingInfo: null }
   const parts =
     form === 'csv'
-      ? reportCsv(which, [named], mission.title, words, dialectOf(locale))
+      ? reportCsv(which, [named], mission.title, words, csvDialectFor(locale))
       : form === 'json'
         ? [`${reportJson(named)}\n`]
         : textLines(report, mission).map(line => `${line}\n`)
@@ -91,7 +91,7 @@ export function runReport(
   return form === 'text' ? { lines: textLines(report, mission), notes, status } : { parts, notes, status }
 }
 
-const shown = (line: Line): string => valueText(line) ?? `- (${line.why ?? ''})`
+const shown = (line: MetricRow): string => formatMetricValue(line) ?? `- (${line.missingReason ?? ''})`
 const metricRow = (one: MissionMetric): string[] => [
   one.title,
   formatMetric(one.value, one.unit),
@@ -102,10 +102,10 @@ const metricRow = (one: MissionMetric): string[] => [
 /** Formats a report as text tables. */
 function textLines(report: Report, mission: Mission): string[] {
   const [first] = report.seats
-  const columns = first === undefined ? [] : seatLines(first, report, words)
-  const seats = report.seats.map(seat => seatLines(seat, report, words))
+  const columns = first === undefined ? [] : seatMetricRows(first, report, words)
+  const seats = report.seats.map(seat => seatMetricRows(seat, report, words))
   return [
-    `${mission.title} (${mission.id}), cluster ${report.cluster}, round ${report.round}: ${count(report.nodes.length, 'node')}, seed ${report.seed}, level ${report.level}, ${clockText(report.endMs)}`,
+    `${mission.title} (${mission.id}), cluster ${report.cluster}, round ${report.round}: ${count(report.nodes.length, 'node')}, seed ${report.seed}, level ${report.level}, ${formatClock(report.endMs)}`,
     ...(report.closed ? [] : ['The round was not brought to its end.']),
     ...metricGroups([report], words).flatMap(({ title, lines }) => [
       '',
@@ -122,17 +122,17 @@ function textLines(report: Report, mission: Mission): string[] {
       table([
         [words.seats.node, ...report.seats.map(({ node }) => node)],
         [words.seats.playedBy, ...report.seats.map(({ playedBy }) => words.playedBy[playedBy])],
-        [words.seats.believed, ...report.seats.map(({ belief }) => belief ?? '-')],
+        [words.seats.believed, ...report.seats.map(({ misconception: belief }) => belief ?? '-')],
         ...columns.map(({ label }, at) => [
           label,
-          ...seats.map(lines => valueText(lines[at] ?? { value: null, unit: 'count' }) ?? '-'),
+          ...seats.map(lines => formatMetricValue(lines[at] ?? { value: null, unit: 'count' }) ?? '-'),
         ]),
       ]),
     ),
     '',
     report.violations.length === 0 ? 'No claim broke.' : `${count(report.violations.length, 'breach', 'breaches')}:`,
     ...report.violations.flatMap(violation => [
-      `${clockText(violation.atMs)}  ${violation.invariant} (${violation.severity})`,
+      `${formatClock(violation.atMs)}  ${violation.invariant} (${violation.severity})`,
       ...indented([violation.sentence, `Prevented by: ${violation.prevention}`]),
     ]),
   ]

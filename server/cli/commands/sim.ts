@@ -1,7 +1,7 @@
-import { createMetricFolds, foldMissionMetrics, meets } from '#shared/analysis/figures.ts'
-import { playRound, startOf } from '#shared/recording/play-headless.ts'
+import { createMetricFolds, foldMissionMetrics, meetsObjective } from '#shared/analysis/figures.ts'
+import { playRound, roundStartOf } from '#shared/recording/play-headless.ts'
 import { foldScore, newScore, scoreOf } from '#shared/analysis/score.ts'
-import { watchTrials } from '#shared/analysis/trials.ts'
+import { watchCoverage } from '#shared/analysis/trials.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import { writeText } from '../files.ts'
@@ -26,19 +26,19 @@ function one(request: SimRequest): { lines: string[]; status: 0 | 1 } {
   const { mission, plan, level, json } = request
   const out = request.out === 'nowhere' ? null : request.out.file
   const facts: Fact[] = []
-  const folds = createMetricFolds(mission, startOf(plan))
+  const folds = createMetricFolds(mission, roundStartOf(plan))
   const score = newScore(nodeIds(plan.nodes))
-  const trials = watchTrials(mission, startOf(plan))
+  const trials = watchCoverage(mission, roundStartOf(plan))
   const { sim, settings, inputs } = playRound(mission, plan, fact => {
     facts.push(fact)
     foldScore(score, fact, mission)
-    trials.take(fact)
+    trials.onFact(fact)
     foldMissionMetrics(folds, fact)
   })
   const broken = facts.filter((fact): fact is FactOf<'breached'> => fact.kind === 'breached')
   const violations = broken.map(violation => describeReportedViolation(violation, facts, mission))
   const metrics = folds.map(({ id, metric, state }) => ({ id, metric, value: metric.value(state, plan.durationMs) }))
-  const { safety, inTime, p99Ms, served, missed, excused } = scoreOf(score, trials.isSafetyTried())
+  const { safety, onTimePercent: inTime, p99Ms, served, missed, excused } = scoreOf(score, trials.isSafetyExercised())
   if (out !== null) writeText(out, recordingText(mission, plan))
   const exposed = exposedBy(mission, plan.rules, { seed: plan.seed, settings, inputs }, metrics)
   const status = violations.length > 0 || exposed !== null ? 1 : 0
@@ -59,7 +59,10 @@ function one(request: SimRequest): { lines: string[]; status: 0 | 1 } {
           digest: sim.digest(),
           violations,
           metrics: Object.fromEntries(
-            metrics.map(({ id, metric, value }) => [id, { value, unit: metric.unit, met: meets(metric, value) }]),
+            metrics.map(({ id, metric, value }) => [
+              id,
+              { value, unit: metric.unit, met: meetsObjective(metric, value) },
+            ]),
           ),
           score: { safety, inTime, p99Ms, served, missed, excused },
           out,
@@ -92,7 +95,7 @@ function one(request: SimRequest): { lines: string[]; status: 0 | 1 } {
             formatMetric(value, metric.unit),
             metric.objective === null
               ? ''
-              : `${objectiveText(metric)}: ${meets(metric, value) === false ? 'missed' : 'met'}`,
+              : `${objectiveText(metric)}: ${meetsObjective(metric, value) === false ? 'missed' : 'met'}`,
           ]),
         ],
         [1],

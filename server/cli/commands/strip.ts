@@ -1,5 +1,5 @@
 import { encodeRecording } from '#shared/recording/format.ts'
-import { readRecording } from '#shared/recording/replay.ts'
+import { parseRecording } from '#shared/recording/replay.ts'
 import { createAnonymiser } from '#shared/recording/anonymise.ts'
 import { fromWhereTheUserIs, readText, writeText } from '../files.ts'
 import { count } from '../print.ts'
@@ -32,7 +32,7 @@ export function runStrip(
     throw new UsageError(
       '--out names the recording itself. Choose another name, and delete the old file when you are content.',
     )
-  const read = readRecording(readText(file))
+  const read = parseRecording(readText(file))
   if (!read.ok) throw new UsageError(`${file}: ${read.error}`)
   const { header, entries } = read.recording
   const strip = createAnonymiser()

@@ -1,5 +1,5 @@
 import { describeViolation } from '#shared/describe/facts.ts'
-import type { Size } from '#shared/shrink/shrink.ts'
+import type { RunSize } from '#shared/shrink/shrink.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import { JobFailed } from './worker-pool.ts'
 import type { Crew } from './worker-pool.ts'
@@ -16,7 +16,7 @@ export interface Found extends FirstFailure {
   sentence: string
   /** The command that reproduces the original, unshrunk round. */
   command: string
-  shrunk: { before: Size; after: Size; runs: number; smallest: boolean } | null
+  shrunk: { before: RunSize; after: RunSize; runs: number; smallest: boolean } | null
   file: string | null
   /** Why shrinking or writing failed, or null. */
   trouble: string | null
@@ -66,7 +66,7 @@ export async function shrinkAndSaveFirstFailure(
     shrunk:
       shrunk === null
         ? null
-        : { before: shrunk.before, after: shrunk.after, runs: shrunk.runs, smallest: shrunk.smallest },
+        : { before: shrunk.before, after: shrunk.after, runs: shrunk.runs, smallest: shrunk.isMinimal },
     trouble: troubles.length === 0 ? null : troubles.join(' '),
   }
 }
@@ -84,7 +84,7 @@ function sentenceOf({ mission, invariants }: Totals, { failure }: FirstFailure):
 
 /** Formats the sizes before and after shrinking, and the number of runs that it took, as one line. */
 export function shrunkText({ before, after, runs, smallest }: NonNullable<Found['shrunk']>): string {
-  const from = (of: (size: Size) => string | number): string => `${of(before)} to ${of(after)}`
+  const from = (of: (size: RunSize) => string | number): string => `${of(before)} to ${of(after)}`
   return (
     `Shrunk from ${from(size => size.inputs)} inputs, ${from(size => size.nodes)} nodes, ${from(size => formatMetric(size.ms, 'ms'))}, ${from(size => grouped(size.facts))} facts, ` +
     `in ${runs} runs${smallest ? '' : '; more time would find a smaller one'}.`

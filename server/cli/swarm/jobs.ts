@@ -1,15 +1,15 @@
 import type { Failure } from '#shared/shrink/failure.ts'
-import type { RoundPlan } from '#shared/recording/play-headless.ts'
-import type { Shrunk } from '#shared/shrink/shrink.ts'
+import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
+import type { ShrinkResult } from '#shared/shrink/shrink.ts'
 import type { Tally } from './tally.ts'
 
 /** A job for a worker: run `seeds` consecutive seeds starting at the plan's, or shrink the plan's round. */
 export type Job =
-  | { kind: 'play'; scenario: string; plan: RoundPlan; seeds: number }
-  | { kind: 'shrink'; scenario: string; plan: RoundPlan; failure: Failure; runsMax: number }
+  | { kind: 'play'; scenario: string; plan: HeadlessOptions; seeds: number }
+  | { kind: 'shrink'; scenario: string; plan: HeadlessOptions; failure: Failure; runsMax: number }
 export interface Answers {
   play: Tally[]
-  shrink: Shrunk | null
+  shrink: ShrinkResult | null
 }
 /** A worker's reply. `error` is the message of an error that the job threw; the worker remains usable. */
 export type FromCrew = { ok: true; answer: Answers[Job['kind']] } | { ok: false; error: string }

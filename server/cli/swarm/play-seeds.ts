@@ -1,4 +1,4 @@
-import type { RoundPlan } from '#shared/recording/play-headless.ts'
+import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { JobFailed } from './worker-pool.ts'
 import type { Crew } from './worker-pool.ts'
@@ -27,7 +27,7 @@ export interface PlayOptions {
 export async function playSeeds(
   crew: Crew,
   mission: Mission,
-  plan: RoundPlan,
+  plan: HeadlessOptions,
   seeds: number,
   { stopped = () => false, progress = () => {} }: PlayOptions = {},
 ): Promise<Totals> {
@@ -58,7 +58,12 @@ export async function playSeeds(
 }
 
 /** Runs one batch. If the job fails, every seed in it is reported as an error. */
-async function playBatch(crew: Crew, missionId: string, plan: RoundPlan, seeds: number): Promise<readonly Tally[]> {
+async function playBatch(
+  crew: Crew,
+  missionId: string,
+  plan: HeadlessOptions,
+  seeds: number,
+): Promise<readonly Tally[]> {
   try {
     return await crew.run({ kind: 'play', scenario: missionId, plan, seeds })
   } catch (error) {

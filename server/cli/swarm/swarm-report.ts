@@ -6,7 +6,7 @@ import { commandFor, titleOf } from '../sim-request.ts'
 import { recordingLine } from '../shell.ts'
 import type { SimRequest } from '../sim-request.ts'
 import type { Totals } from './tally.ts'
-import { clockText, secondsText } from '#shared/i18n/format.ts'
+import { formatClock, formatSecondsWithUnit } from '#shared/i18n/format.ts'
 
 /** The result of running many seeds with one rule set. */
 export interface Swarmed {
@@ -51,7 +51,7 @@ function speedText({ minutes, jobs }: SimRequest, swarmed: readonly Swarmed[]): 
   const facts = swarmed.reduce((sum, { totals }) => sum + totals.facts, 0)
   const seconds = Math.max(0.001, swarmed.reduce((sum, { elapsedMs }) => sum + elapsedMs, 0) / 1_000)
   const rate = (value: number): string => grouped(Math.round(value / seconds))
-  return `${count(seeds, 'seed')} in ${secondsText(seconds * 1_000, 'tenths')} on ${count(jobs, 'thread')}: ${rate(seeds)} seeds a second, ${rate(facts)} facts a second, ${rate(seeds * minutes * 60)} times real time.`
+  return `${count(seeds, 'seed')} in ${formatSecondsWithUnit(seconds * 1_000, 'tenths')} on ${count(jobs, 'thread')}: ${rate(seeds)} seeds a second, ${rate(facts)} facts a second, ${rate(seeds * minutes * 60)} times real time.`
 }
 
 /** Builds the JSON report for one rule set. */
@@ -143,7 +143,7 @@ function errorLines(request: SimRequest, { errors, rules }: Totals): string[] {
 function foundLines(found: Found): string[] {
   return [
     '',
-    `First: seed ${found.seed}${found.atMs === null ? '' : ` at ${clockText(found.atMs)}`}, ${found.failure.id}. ${found.sentence}`,
+    `First: seed ${found.seed}${found.atMs === null ? '' : ` at ${formatClock(found.atMs)}`}, ${found.failure.id}. ${found.sentence}`,
     `The whole round again: ${found.command}`,
     ...(found.shrunk === null ? [] : [shrunkText(found.shrunk)]),
     ...(found.trouble === null ? [] : [found.trouble]),

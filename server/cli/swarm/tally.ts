@@ -1,8 +1,8 @@
-import { shownIn } from '#shared/shrink/failure.ts'
-import type { Failure, Round } from '#shared/shrink/failure.ts'
-import { createMetricFolds, foldMissionMetrics, meets } from '#shared/analysis/figures.ts'
-import { playRound, startOf } from '#shared/recording/play-headless.ts'
-import type { RoundPlan } from '#shared/recording/play-headless.ts'
+import { findFailure } from '#shared/shrink/failure.ts'
+import type { Failure, RunSpec } from '#shared/shrink/failure.ts'
+import { createMetricFolds, foldMissionMetrics, meetsObjective } from '#shared/analysis/figures.ts'
+import { playRound, roundStartOf } from '#shared/recording/play-headless.ts'
+import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import type { Seed, SimMs } from '#shared/sim/model/types.ts'
 import type { FactOf, Severity } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
@@ -22,7 +22,7 @@ export interface Tally {
 }
 
 /** Runs one round. Returns an error in the result instead of throwing it, so that the remaining seeds still run. */
-export function tallyOf(mission: Mission, plan: RoundPlan): Tally {
+export function tallyOf(mission: Mission, plan: HeadlessOptions): Tally {
   try {
     return played(mission, plan)
   } catch (error) {
@@ -36,8 +36,8 @@ export function tallyOf(mission: Mission, plan: RoundPlan): Tally {
   }
 }
 
-function played(mission: Mission, plan: RoundPlan): Tally {
-  const folds = createMetricFolds(mission, startOf(plan))
+function played(mission: Mission, plan: HeadlessOptions): Tally {
+  const folds = createMetricFolds(mission, roundStartOf(plan))
   const broken: Tally['broken'] = []
   const { sim, settings, inputs } = playRound(mission, plan, fact => {
     foldMissionMetrics(folds, fact)
@@ -64,7 +64,7 @@ function played(mission: Mission, plan: RoundPlan): Tally {
 export function exposedBy(
   mission: Mission,
   rules: string,
-  round: Round,
+  round: RunSpec,
   values: readonly { id: string; value: number | null }[],
 ): Metric | null {
   const { missesObjective: misses } = mission.misconceptions[rules] ?? {}
@@ -72,10 +72,10 @@ export function exposedBy(
   if (
     misses === undefined ||
     metric === undefined ||
-    !values.some(({ id, value }) => id === misses && meets(metric, value) === false)
+    !values.some(({ id, value }) => id === misses && meetsObjective(metric, value) === false)
   )
     return null
-  return shownIn(mission, round, { kind: 'figure', id: misses }) === null ? null : metric
+  return findFailure(mission, round, { kind: 'figure', id: misses }) === null ? null : metric
 }
 
 /** How often an invariant was violated, and its first violation. */
@@ -155,7 +155,7 @@ export class Totals {
       const metric = this.mission.metrics[id]
       if (value === null || metric === undefined) continue
       total.values.push(value)
-      const met = meets(metric, value)
+      const met = meetsObjective(metric, value)
       if (met !== null) total.judged++
       if (met === true) total.met++
     }

@@ -18,7 +18,7 @@ function answerTo(job: Job): Answers[Job['kind']] {
   const before = Atomics.load(interrupts, 0)
   return shrink(mission, { seed: plan.seed, settings, inputs }, job.failure, {
     runsMax: job.runsMax,
-    enough: () => Atomics.load(interrupts, 0) > before,
+    shouldStop: () => Atomics.load(interrupts, 0) > before,
   })
 }
 

@@ -1,10 +1,10 @@
 import express from 'express'
 import type { Request, RequestHandler, Response } from 'express'
-import { readCode } from '#shared/classroom/class-code.ts'
-import { REFUSED } from '#shared/wire/messages.ts'
-import type { Parsed } from '#shared/wire/parse.ts'
-import { CONTENT_BYTES_MAX, readItemKey } from '#shared/wire/work.ts'
-import type { Item } from '#shared/wire/work.ts'
+import { parseClassCode } from '#shared/classroom/class-code.ts'
+import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
+import type { ParseResult } from '#shared/wire/parse.ts'
+import { CONTENT_BYTES_MAX, parseItemKey } from '#shared/wire/work.ts'
+import type { WorkItem } from '#shared/wire/work.ts'
 import { recordOf } from '../../class/record-store.ts'
 import { networkOf } from '../../infra/networks.ts'
 import { WindowCounter } from '../../infra/rate-limits.ts'
@@ -30,8 +30,8 @@ interface Admitted<A extends Asker> {
   /** The path parameters `:student` and `:exercise`. */
   student: string
   exercise: string
-  item: () => Item
-  body: <T>(parse: (body: unknown) => Parsed<T>) => Promise<T>
+  item: () => WorkItem
+  body: <T>(parse: (body: unknown) => ParseResult<T>) => Promise<T>
 }
 
 /**
@@ -62,7 +62,7 @@ export function workDoor(ports: RecordingPorts): Door {
     request: Request,
     response: Response,
   ): Promise<{ visit: Visit; asker: Asker } | null> {
-    const code = readCode(String(request.params['code']))
+    const code = parseClassCode(String(request.params['code']))
     const row = code === null ? null : await ports.store.readClass(code)
     const network = networkOf(request.ip)
     const nowMs = performance.now()
@@ -72,11 +72,11 @@ export function workDoor(ports: RecordingPorts): Door {
     if (role !== 'anyone' && asker.role !== role) return turnAway(ports, row, request, response, ONLY[role])
     // Admitting a request without a key reveals that the class code exists, so the limit on failed attempts applies.
     if (asker.role === 'anyone' && ports.failures.isOver(network, nowMs))
-      throw new WorkRefused(REFUSED.tooMany, TOO_MANY)
+      throw new WorkRefused(JOIN_ERROR_CODES.tooMany, TOO_MANY)
     const record = recordOf(row)
     const key = `${row.classId} ${asker.role === 'student' ? asker.id : asker.role === 'instructor' ? asker.rank : network}`
     if (record === null)
-      throw new WorkRefused(REFUSED.ended, 'The names of this class were removed, and all its work with them.')
+      throw new WorkRefused(JOIN_ERROR_CODES.ended, 'The names of this class were removed, and all its work with them.')
     if (limiters[asker.role].isOver(key, nowMs)) throw tooMuch()
     limiters[asker.role].note(key, nowMs)
     return {
@@ -107,18 +107,18 @@ export function workDoor(ports: RecordingPorts): Door {
   }
 }
 
-function itemOf(request: Request): Item {
-  const item = readItemKey(String(request.params['item']))
+function itemOf(request: Request): WorkItem {
+  const item = parseItemKey(String(request.params['item']))
   if (item === null)
-    throw new WorkRefused(REFUSED.malformed, 'An item is named by its kind, its name and its occasion.')
+    throw new WorkRefused(JOIN_ERROR_CODES.malformed, 'An item is named by its kind, its name and its occasion.')
   return item
 }
 
-async function bodyOf<T>(request: Request, response: Response, parse: (body: unknown) => Parsed<T>): Promise<T> {
+async function bodyOf<T>(request: Request, response: Response, parse: (body: unknown) => ParseResult<T>): Promise<T> {
   await new Promise<void>((done, failed) => {
     readJson(request, response, (error?: unknown) => (error instanceof Error ? failed(error) : done()))
   })
   const parsed = parse(request.body)
-  if (!parsed.ok) throw new WorkRefused(REFUSED.malformed, parsed.reason)
+  if (!parsed.ok) throw new WorkRefused(JOIN_ERROR_CODES.malformed, parsed.reason)
   return parsed.value
 }

@@ -1,9 +1,9 @@
 import type { Express } from 'express'
-import type { Change, ClassRecord } from '#shared/classroom/class-record.ts'
+import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts'
 import type { Exercise } from '#shared/classroom/exercises.ts'
-import { isPieceOf } from '#shared/wire/homework.ts'
-import type { OpenedExercise, OwnPass, Passes } from '#shared/wire/homework.ts'
-import { REFUSED } from '#shared/wire/messages.ts'
+import { belongsToExercise } from '#shared/wire/homework.ts'
+import type { PublicExercise, OwnPass, HomeworkPasses } from '#shared/wire/homework.ts'
+import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import { parseExercise, parseExerciseChange } from '../../work/parse.ts'
 import { homeworkEndMs, extendRetention } from '../../ownership/retention.ts'
 import { newExerciseId, NO_HOMEWORK, passOf, withChanged, withExercise } from '../../work/homework.ts'
@@ -17,7 +17,7 @@ const HOMEWORK = '/api/classes/:code/work/homework'
 
 function exerciseIn({ exercises }: ClassRecord, id: string): Exercise {
   const exercise = exercises?.find(one => one.id === id)
-  if (exercise === undefined) throw new WorkRefused(REFUSED.noClass, NO_HOMEWORK)
+  if (exercise === undefined) throw new WorkRefused(JOIN_ERROR_CODES.noClass, NO_HOMEWORK)
   return exercise
 }
 
@@ -26,7 +26,7 @@ export function homeworkRoutes(web: Express, only: Door, roll: Roll, ports: Reco
   const { store } = ports
 
   /** Changes a class's homework and retains the class for as long as the homework can be submitted. */
-  async function change(visit: Visit, reckon: (record: ClassRecord) => Change): Promise<ClassRecord> {
+  async function change(visit: Visit, reckon: (record: ClassRecord) => ClassChange): Promise<ClassRecord> {
     const record = await roll.change(visit, reckon)
     await extendRetention(store, visit.code, homeworkEndMs(record, ports.wallMs()) ?? 0)
     return record
@@ -34,7 +34,7 @@ export function homeworkRoutes(web: Express, only: Door, roll: Roll, ports: Reco
 
   web.get(
     `${HOMEWORK}/:exercise`,
-    only('anyone', ({ visit: { record }, exercise }): OpenedExercise => ({
+    only('anyone', ({ visit: { record }, exercise }): PublicExercise => ({
       title: record.title,
       exercise: exerciseIn(record, exercise),
     })),
@@ -51,7 +51,7 @@ export function homeworkRoutes(web: Express, only: Door, roll: Roll, ports: Reco
 
   web.get(
     `${HOMEWORK}/:exercise/passes`,
-    only('instructor', ({ visit: { record }, exercise: id }): Passes => {
+    only('instructor', ({ visit: { record }, exercise: id }): HomeworkPasses => {
       const exercise = exerciseIn(record, id)
       return Object.fromEntries(record.students.map(student => [student.id, passOf(student, exercise)]))
     }),
@@ -79,7 +79,7 @@ export function homeworkRoutes(web: Express, only: Door, roll: Roll, ports: Reco
     only('instructor', async ({ visit, exercise: id }) => {
       const exercise = exerciseIn(visit.record, id)
       const handed = (await store.listWork(visit.code, null)).flatMap(row => listedForInstructor(row) ?? [])
-      if (handed.some(({ item }) => isPieceOf(exercise, item)))
+      if (handed.some(({ item }) => belongsToExercise(exercise, item)))
         throw new WorkRefused(UNFIT, 'Somebody has handed in this homework, so it stays.')
       await roll.change(visit, record => withChanged(record, id, null))
       return exercise

@@ -1,8 +1,8 @@
 import type { Express } from 'express'
 import { hasHomework } from '#shared/classroom/class-record.ts'
-import { REFUSED } from '#shared/wire/messages.ts'
+import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import { parseEnrolment, parseMark, parsePutIn, parseTakeOff, parseWrite } from '../../work/parse.ts'
-import type { ClassWork, OwnWork, ReadPiece } from '#shared/wire/work.ts'
+import type { ClassWork, OwnWork, SubmittedPieceWithContent } from '#shared/wire/work.ts'
 import { Desk, handedPiece } from '../../work/desk.ts'
 import { contentOf, listedForInstructor, listedForOwner, ownPiece } from '../../work/piece.ts'
 import { WorkRefused } from '../../work/refusal.ts'
@@ -27,7 +27,8 @@ export function workRoutes(web: Express, ports: RecordingPorts): void {
     only('anyone', async ({ visit, body }) => {
       const { name } = await body(parseEnrolment)
       // A student who missed the class can still enrol to do its homework.
-      if (!visit.open && !hasHomework(visit.record)) throw new WorkRefused(REFUSED.ended, 'This class has ended.')
+      if (!visit.open && !hasHomework(visit.record))
+        throw new WorkRefused(JOIN_ERROR_CODES.ended, 'This class has ended.')
       return desk.roll.enrol(visit, name)
     }),
   )
@@ -74,7 +75,7 @@ export function workRoutes(web: Express, ports: RecordingPorts): void {
 
   web.get(
     `${WORK}/handed/:item/:student`,
-    only('instructor', async ({ visit, student, item }): Promise<ReadPiece> => {
+    only('instructor', async ({ visit, student, item }): Promise<SubmittedPieceWithContent> => {
       const piece = await desk.read(visit.code, student, item())
       return { ...handedPiece(piece), content: contentOf(piece.content) }
     }),

@@ -1,5 +1,5 @@
 import type { SimMs } from '#shared/sim/model/types.ts'
-import type { Pace } from '#shared/classroom/sim-clock.ts'
+import type { SimClock } from '#shared/classroom/sim-clock.ts'
 
 /**
  * How much faster than its simulated latency a message may appear to travel. This slack lets lateness decay along a
@@ -39,7 +39,7 @@ export class ArrivalDelays {
   }
 
   /** Returns how far towards `targetMs` the simulation may advance at `wallMs`. Discards the delays that are over. */
-  limit(targetMs: SimMs, wallMs: number, pace: Pace): SimMs {
+  limit(targetMs: SimMs, wallMs: number, pace: SimClock): SimMs {
     let past = 0
     for (const delay of this.#delays) {
       if (delay.atMs > targetMs || wallMs < dueWallMs(delay, pace)) break
@@ -50,7 +50,7 @@ export class ArrivalDelays {
   }
 
   /** Returns the earliest wall time at which the simulation may reach `atMs`. */
-  projectorAt(atMs: SimMs, pace: Pace): number {
+  projectorAt(atMs: SimMs, pace: SimClock): number {
     let wallMs = pace.wallTimeAt(atMs)
     for (const delay of this.#delays) {
       if (delay.atMs > atMs) break
@@ -65,6 +65,6 @@ export class ArrivalDelays {
   }
 }
 
-function dueWallMs({ atMs, lateWallMs }: Delay, pace: Pace): number {
+function dueWallMs({ atMs, lateWallMs }: Delay, pace: SimClock): number {
   return pace.wallTimeAt(atMs) + lateWallMs
 }

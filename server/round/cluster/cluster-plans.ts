@@ -1,8 +1,8 @@
 import { RunningPlan } from '#shared/chaos/plan-runner.ts'
-import type { PlanInput, Scene } from '#shared/chaos/plan-runner.ts'
+import type { PlanInput, PlanContext } from '#shared/chaos/plan-runner.ts'
 import type { Seed, SimMs } from '#shared/sim/model/types.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
-import type { PlanBegun } from '#shared/wire/messages.ts'
+import type { ActivePlan } from '#shared/wire/messages.ts'
 import type { MissionStep } from '#shared/sim/model/plan.ts'
 
 /** The fault plan that a round starts with: its steps, the prefix of its fault ids, and its seed. */
@@ -20,7 +20,7 @@ export const NO_PLAN: OwnPlan = { steps: [], name: '', seed: null }
 export class ClusterPlans {
   #plans: RunningPlan[] = []
   /** The start parameters of each plan, parallel to `#plans`. */
-  #begun: readonly PlanBegun[] = []
+  #begun: readonly ActivePlan[] = []
 
   constructor({ steps, name, seed }: OwnPlan) {
     if (steps.length > 0) this.#begin({ name, fromMs: 0, steps, seed })
@@ -30,12 +30,12 @@ export class ClusterPlans {
    * The start parameters of the plans that have not been cancelled. Finished plans may be omitted. The array is
    * replaced on each change, so it can be compared by identity.
    */
-  get begun(): readonly PlanBegun[] {
+  get begun(): readonly ActivePlan[] {
     return this.#begun
   }
 
   /** Starts a plan and discards the finished ones. */
-  #begin(plan: PlanBegun): void {
+  #begin(plan: ActivePlan): void {
     const unfinished = this.#unfinished()
     this.#begun = [...this.#begun.filter((_, at) => unfinished.includes(this.#plans[at] as RunningPlan)), plan]
     this.#plans = [...unfinished, new RunningPlan(plan.steps, plan)]
@@ -61,8 +61,8 @@ export class ClusterPlans {
   }
 
   /** Evaluates the plans and returns the inputs that are due now. */
-  look(scene: Scene): PlanInput[] {
-    return this.#plans.flatMap(plan => plan.look(scene))
+  look(scene: PlanContext): PlanInput[] {
+    return this.#plans.flatMap(plan => plan.poll(scene))
   }
 
   /**
@@ -79,7 +79,7 @@ export class ClusterPlans {
         this.#begun = []
       }
       this.#begin({ name: input.id, fromMs: input.atMs, steps: input.steps, seed: input.seed })
-    } else for (const plan of this.#plans) plan.took(input)
+    } else for (const plan of this.#plans) plan.markApplied(input)
   }
 
   #earliest(of: (plan: RunningPlan) => SimMs | null): SimMs | null {

@@ -1,10 +1,10 @@
 import { faults } from '#shared/faults/index.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
-import type { Leaders } from '#shared/chaos/leaders.ts'
-import { sceneOf } from '#shared/chaos/run-plan.ts'
+import type { LeaderWatcher } from '#shared/chaos/leaders.ts'
+import { planContextOf } from '#shared/chaos/run-plan.ts'
 import { watchQuality } from '#shared/analysis/decisions/decision-quality.ts'
-import type { QualityWatch } from '#shared/analysis/decisions/decision-quality.ts'
-import { inputsOf, lengthOf } from '#shared/recording/format.ts'
+import type { QualityWatcher } from '#shared/analysis/decisions/decision-quality.ts'
+import { inputsOf, plannedDurationMs } from '#shared/recording/format.ts'
 import type { Entry, Header } from '#shared/recording/format.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { assert } from '#shared/sim/model/assert.ts'
@@ -14,16 +14,16 @@ import type { Mission } from '#shared/sim/model/scenario.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
-import type { PlanBegun } from '#shared/wire/messages.ts'
+import type { ActivePlan } from '#shared/wire/messages.ts'
 import type { OwnPlan } from './cluster-plans.ts'
 import { Digests } from './digests.ts'
 import { Footprint } from './footprint.ts'
-import { runThrough } from '#shared/recording/run-steps.ts'
+import { runToCompletion } from '#shared/recording/run-steps.ts'
 import { PlannedInputs } from './planned-inputs.ts'
 import { hasUsedShare } from './replay-share.ts'
 import { ArrivalDelays, LATE_WALL_MS_MAX } from './arrival-delay.ts'
-import { Pace } from '#shared/classroom/sim-clock.ts'
-import { drawnSteps } from '#shared/chaos/mission-plan.ts'
+import { SimClock } from '#shared/classroom/sim-clock.ts'
+import { jitterSteps } from '#shared/chaos/mission-plan.ts'
 
 /**
  * How far ahead of the current time an input is timestamped. It is about one disk write, so that the write does not
@@ -70,7 +70,7 @@ export class Cluster {
   readonly header: Header
   readonly mission: Mission
   readonly sim: Simulation
-  readonly pace: Pace
+  readonly pace: SimClock
   readonly facts: Fact[] = []
   readonly footprint = new Footprint()
   /** The durable watermark. The simulation may advance to this time, and a restore runs to it. */
@@ -78,11 +78,11 @@ export class Cluster {
   #waiting: Waiting[] = []
   readonly #planned: PlannedInputs
   /** Tracks the current leaders, which fault plans can target. */
-  readonly #leaders: Leaders
+  readonly #leaders: LeaderWatcher
   /** The times of the bookmarks, in order. The array is replaced on each change, so it can be compared by identity. */
   marks: readonly SimMs[] = []
   /** The students' decision quality, updated with each fact. */
-  readonly quality: QualityWatch
+  readonly quality: QualityWatcher
   /** The number of student actions, by seat. */
   readonly #moves: number[]
   readonly #delays = new ArrivalDelays()
@@ -103,7 +103,7 @@ export class Cluster {
     speed: number,
     plan: OwnPlan,
     events: ClusterEvents,
-    replayer: Replayer = runThrough,
+    replayer: Replayer = runToCompletion,
   ) {
     const mission = scenarios[header.scenario]
     assert(mission !== undefined, `there is no mission ${header.scenario}`)
@@ -113,7 +113,7 @@ export class Cluster {
     this.#events = events
     this.#moves = header.nodes.map(() => 0)
     this.#planned = new PlannedInputs(
-      { ...plan, steps: drawnSteps(plan.steps, header.seed) },
+      { ...plan, steps: jitterSteps(plan.steps, header.seed) },
       header.settings.durationMs,
     )
     this.#digests = new Digests(entries)
@@ -121,9 +121,9 @@ export class Cluster {
     this.quality = watchQuality(mission, () => this.sim)
     this.sim = startSimulation({ mission, faults, sink: fact => this.#take(fact) }, header.seed, header.settings)
     const inputs = inputsOf({ entries })
-    this.pace = new Pace(0, inputs.findLast(input => input.kind === 'speed')?.speed ?? speed)
+    this.pace = new SimClock(0, inputs.findLast(input => input.kind === 'speed')?.speed ?? speed)
     for (const entry of entries) if (entry.t === 'watermark') this.durableMs = Math.max(this.durableMs, entry.toMs)
-    this.durableMs = Math.min(this.durableMs, lengthOf({ header, entries }))
+    this.durableMs = Math.min(this.durableMs, plannedDurationMs({ header, entries }))
     replayer(this.#replay(inputs))
   }
 
@@ -177,7 +177,7 @@ export class Cluster {
     return this.ended || this.#waiting.some(({ input }) => input.kind === 'end')
   }
   /** The fault plans that have not been cancelled. The array is replaced on each change. */
-  get plans(): readonly PlanBegun[] {
+  get plans(): readonly ActivePlan[] {
     return this.#planned.plans.begun
   }
 
@@ -201,7 +201,7 @@ export class Cluster {
    */
   #look(): void {
     this.sim.runUntil(Math.max(this.nowMs, this.#planned.nextLookMs()))
-    this.#planned.look(sceneOf(this.sim, this.#leaders))
+    this.#planned.look(planContextOf(this.sim, this.#leaders))
   }
 
   #apply(input: Input): void {
@@ -256,14 +256,14 @@ export class Cluster {
   standStill(wallMs: number): void {
     this.#delays.clear()
     this.pace.pause(wallMs)
-    const shown = Math.min(this.pace.at(wallMs), this.durableMs)
+    const shown = Math.min(this.pace.simTimeAt(wallMs), this.durableMs)
     this.pace.set(Math.max(this.nowMs, shown, this.#waiting.at(-1)?.input.atMs ?? 0), wallMs)
   }
 
   /** Applies the inputs and runs the events that are due at `wallMs`, as far as the durable log allows. */
   advance(wallMs: number): void {
     this.#forgiveStall(wallMs)
-    const target = this.#delays.limit(Math.floor(this.pace.at(wallMs)), wallMs, this.pace)
+    const target = this.#delays.limit(Math.floor(this.pace.simTimeAt(wallMs)), wallMs, this.pace)
     while (!this.ended) {
       const first = this.#waiting[0]
       const isFirstDue = first !== undefined && first.durable && first.input.atMs <= target
@@ -302,7 +302,7 @@ export class Cluster {
   #forgiveStall(wallMs: number): void {
     if (!this.pace.running) return
     const dueWallMs = this.nextWallMs()
-    if (wallMs - dueWallMs > LATE_WALL_MS_MAX) this.pace.set(this.pace.at(dueWallMs), wallMs)
+    if (wallMs - dueWallMs > LATE_WALL_MS_MAX) this.pace.set(this.pace.simTimeAt(dueWallMs), wallMs)
   }
 
   /**
@@ -359,12 +359,14 @@ export class Cluster {
    * returns the time at which it is blocked instead.
    */
   dueMs(wallMs: number): number {
-    const due = this.pace.at(wallMs)
+    const due = this.pace.simTimeAt(wallMs)
     return due - this.durableMs > LATE_WALL_MS_MAX * this.pace.speed ? Math.max(this.nowMs, this.durableMs) : due
   }
 
   /** Returns the time to show in the instructor view. It does not run ahead of the durable log. */
   shownMs(wallMs: number): SimMs {
-    return this.ended ? this.nowMs : Math.max(this.nowMs, Math.min(Math.floor(this.pace.at(wallMs)), this.durableMs))
+    return this.ended
+      ? this.nowMs
+      : Math.max(this.nowMs, Math.min(Math.floor(this.pace.simTimeAt(wallMs)), this.durableMs))
   }
 }

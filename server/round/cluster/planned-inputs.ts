@@ -1,4 +1,4 @@
-import type { PlanInput, Scene } from '#shared/chaos/plan-runner.ts'
+import type { PlanInput, PlanContext } from '#shared/chaos/plan-runner.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { ClusterPlans } from './cluster-plans.ts'
@@ -37,7 +37,7 @@ export class PlannedInputs {
   }
 
   /** Evaluates the plans and marks the resulting inputs as due. */
-  look(scene: Scene): void {
+  look(scene: PlanContext): void {
     this.#owed.push(...this.plans.look(scene))
   }
 

@@ -8,28 +8,28 @@ import { VectorClocks } from './vector-clocks.ts'
  * message, or with a client that moves to another node. A fact that happens at no node, such as a partition, is in no
  * node's past. A client's facts enter a node's past when the client sends it a request.
  */
-export class Knowledge {
+export class CausalHistory {
   readonly #facts: readonly Fact[]
   readonly #clocks: VectorClocks
   readonly #seats: ReadonlyMap<NodeId, number>
   /** The facts of each seat, in order. */
-  readonly #lives: readonly FactNo[][]
+  readonly #factsBySeat: readonly FactNo[][]
   /** The direct successors of each fact that happens at no node. */
-  readonly #next = new Map<FactNo, FactNo[]>()
+  readonly #successors = new Map<FactNo, FactNo[]>()
 
   /** `facts` must be a complete history, in order from fact 0. */
   constructor(facts: readonly Fact[], nodes: readonly NodeId[]) {
     this.#facts = facts
     this.#clocks = new VectorClocks(facts, nodes)
     this.#seats = new Map(nodes.map((node, seat) => [node, seat]))
-    this.#lives = nodes.map(() => [])
+    this.#factsBySeat = nodes.map(() => [])
     for (const { n, node, before } of facts) {
-      if (node !== null) this.#lives[this.#seats.get(node) ?? -1]?.push(n)
+      if (node !== null) this.#factsBySeat[this.#seats.get(node) ?? -1]?.push(n)
       for (const cause of before) {
         if (facts[cause]?.node !== null) continue
-        const next = this.#next.get(cause)
-        if (next === undefined) this.#next.set(cause, [n])
-        else next.push(n)
+        const successors = this.#successors.get(cause)
+        if (successors === undefined) this.#successors.set(cause, [n])
+        else successors.push(n)
       }
     }
   }
@@ -39,54 +39,55 @@ export class Knowledge {
     if (early >= late) return early === late
     const node = this.#facts[early]?.node ?? null
     const seat = node === null ? undefined : this.#seats.get(node)
-    if (seat !== undefined) return (this.#clocks.of(late)[seat] ?? 0) >= (this.#clocks.of(early)[seat] ?? Infinity)
-    return this.#next.get(early)?.some(one => this.isInPast(one, late)) ?? false
+    if (seat !== undefined)
+      return (this.#clocks.clockOf(late)[seat] ?? 0) >= (this.#clocks.clockOf(early)[seat] ?? Infinity)
+    return this.#successors.get(early)?.some(successor => this.isInPast(successor, late)) ?? false
   }
 
   /** Returns the node's last fact numbered at most `until`, or null if there is none. */
-  lastOf(node: NodeId, until: FactNo): FactNo | null {
-    const life = this.#lives[this.#seats.get(node) ?? -1] ?? []
-    return life[countUpTo(life, n => n <= until) - 1] ?? null
+  lastFactOf(node: NodeId, until: FactNo): FactNo | null {
+    const nodeFacts = this.#factsBySeat[this.#seats.get(node) ?? -1] ?? []
+    return nodeFacts[partitionPoint(nodeFacts, n => n <= until) - 1] ?? null
   }
 
   /** Returns true if `fact` is in the node's causal past as of fact `until`. */
   couldKnow(node: NodeId, fact: FactNo, until: FactNo): boolean {
-    const last = this.lastOf(node, until)
+    const last = this.lastFactOf(node, until)
     return last !== null && this.isInPast(fact, last)
   }
 
   /** Returns the node's first fact that has `fact` in its causal past, or null if there is none. */
-  firstKnew(node: NodeId, fact: FactNo): FactNo | null {
-    const life = this.#lives[this.#seats.get(node) ?? -1] ?? []
-    return life[countUpTo(life, n => !this.isInPast(fact, n))] ?? null
+  firstAwareAt(node: NodeId, fact: FactNo): FactNo | null {
+    const nodeFacts = this.#factsBySeat[this.#seats.get(node) ?? -1] ?? []
+    return nodeFacts[partitionPoint(nodeFacts, n => !this.isInPast(fact, n))] ?? null
   }
 
   /**
    * Returns the node's first fact that has all of `facts` in its causal past, and which of them it learned of last.
    * Returns null if there is no such fact.
    */
-  firstKnewAll(node: NodeId, facts: readonly FactNo[]): { at: FactNo; last: FactNo } | null {
-    let found: { at: FactNo; last: FactNo } | null = null
+  firstAwareOfAll(node: NodeId, facts: readonly FactNo[]): { awareAt: FactNo; lastLearned: FactNo } | null {
+    let latest: { awareAt: FactNo; lastLearned: FactNo } | null = null
     for (const fact of facts) {
-      const at = this.firstKnew(node, fact)
-      if (at === null) return null
-      if (found === null || at > found.at) found = { at, last: fact }
+      const current = this.firstAwareAt(node, fact)
+      if (current === null) return null
+      if (latest === null || current > latest.awareAt) latest = { awareAt: current, lastLearned: fact }
     }
-    return found
+    return latest
   }
 
   /** Returns a causal chain from `fact` to the node's first fact that depends on it, or null if none does. */
-  wayTo(node: NodeId, fact: FactNo): FactNo[] | null {
-    const first = this.firstKnew(node, fact)
+  causalPathTo(node: NodeId, fact: FactNo): FactNo[] | null {
+    const first = this.firstAwareAt(node, fact)
     if (first === null) return null
-    const way = [first]
-    for (let at = first; at !== fact;) {
+    const path = [first]
+    for (let current = first; current !== fact;) {
       // Follow the earliest cause that depends on the fact, so that the path has no needless waits.
-      const causes = (this.#facts[at]?.before ?? []).filter(cause => this.isInPast(fact, cause))
-      at = Math.min(...causes)
-      way.push(at)
+      const causes = (this.#facts[current]?.before ?? []).filter(cause => this.isInPast(fact, cause))
+      current = Math.min(...causes)
+      path.push(current)
     }
-    return way.toReversed()
+    return path.toReversed()
   }
 
   /**
@@ -94,23 +95,23 @@ export class Knowledge {
    * or null.
    */
   horizon(node: NodeId, until: FactNo): { node: NodeId; fact: FactNo | null; atMs: SimMs | null }[] {
-    const last = this.lastOf(node, until)
-    const clock = last === null ? null : this.#clocks.of(last)
+    const last = this.lastFactOf(node, until)
+    const clock = last === null ? null : this.#clocks.clockOf(last)
     return [...this.#seats].map(([other, seat]) => {
       const known = clock?.[seat] ?? 0
-      const fact = known === 0 ? null : (this.#lives[seat]?.[known - 1] ?? null)
+      const fact = known === 0 ? null : (this.#factsBySeat[seat]?.[known - 1] ?? null)
       return { node: other, fact, atMs: fact === null ? null : (this.#facts[fact]?.atMs ?? null) }
     })
   }
 }
 
 /** Returns the length of the prefix that satisfies `predicate`, by binary search. No later element may satisfy it. */
-function countUpTo(list: readonly FactNo[], holds: (n: FactNo) => boolean): number {
+function partitionPoint(list: readonly FactNo[], predicate: (n: FactNo) => boolean): number {
   let low = 0
   let high = list.length
   while (low < high) {
     const middle = (low + high) >> 1
-    if (holds(list[middle] as FactNo)) low = middle + 1
+    if (predicate(list[middle] as FactNo)) low = middle + 1
     else high = middle
   }
   return low

@@ -16,24 +16,24 @@ export class VectorClocks {
     this.width = nodes.length
     this.seats = new Map(nodes.map((node, seat) => [node, seat]))
     this.counts = new Int32Array(facts.length * nodes.length)
-    for (const fact of facts) this.count(fact)
+    for (const fact of facts) this.computeClock(fact)
   }
 
-  private count({ n, node, before }: Fact): void {
+  private computeClock({ n, node, before }: Fact): void {
     const { width, counts } = this
-    const at = n * width
+    const offset = n * width
     for (const earlier of before) {
       for (let seat = 0; seat < width; seat++) {
         const known = counts[earlier * width + seat] as number
-        if (known > (counts[at + seat] as number)) counts[at + seat] = known
+        if (known > (counts[offset + seat] as number)) counts[offset + seat] = known
       }
     }
-    const own = node === null ? undefined : this.seats.get(node)
-    if (own !== undefined) counts[at + own] = (counts[at + own] as number) + 1
+    const ownSeat = node === null ? undefined : this.seats.get(node)
+    if (ownSeat !== undefined) counts[offset + ownSeat] = (counts[offset + ownSeat] as number) + 1
   }
 
   /** Returns the vector clock of fact `n`, indexed by seat. */
-  of(n: number): Int32Array {
+  clockOf(n: number): Int32Array {
     return this.counts.subarray(n * this.width, (n + 1) * this.width)
   }
 }

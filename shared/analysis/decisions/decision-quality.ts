@@ -1,7 +1,7 @@
 import { faults } from '../../faults/index.ts'
-import { endOf } from '../../recording/format.ts'
+import { recordingEndMs } from '../../recording/format.ts'
 import type { Recording } from '../../recording/format.ts'
-import { runThrough } from '../../recording/run-steps.ts'
+import { runToCompletion } from '../../recording/run-steps.ts'
 import { AssertionFailed } from '../../sim/model/assert.ts'
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { Mission } from '../../sim/model/scenario.ts'
@@ -9,9 +9,9 @@ import { startSimulation } from '../../sim/simulation.ts'
 import type { Simulation } from '../../sim/simulation.ts'
 import type { ClockMs, NodeId, SimMs } from '../../sim/model/types.ts'
 import type { NodeWorld } from '../../sim/model/world.ts'
-import { judgeAction, judgePassed } from './judge-decision.ts'
+import { evaluateAction, evaluateInaction } from './judge-decision.ts'
 import type { Decision } from './judge-decision.ts'
-import { answeredBy, DECIDE_MS, eventOf, offerOf, isAbout } from './offers.ts'
+import { findAnsweredOffer, DECIDE_MS, nodeEventOf, offerOf, answersOffer } from './offers.ts'
 import type { ObservedEvent, Offer } from './offers.ts'
 import { MISTAKES_LISTED_MAX } from '../public-figures.ts'
 import type { QualitySummary } from '../public-figures.ts'
@@ -35,7 +35,7 @@ export interface SeatQuality {
   decisions: readonly Decision[]
 }
 
-export interface QualityWatch {
+export interface QualityWatcher {
   /** Call from the simulation's sink with each fact, in order. */
   onFact(fact: Fact): void
   /** Returns the results so far for each seat that a student has played. Open offers are not counted. */
@@ -43,45 +43,45 @@ export interface QualityWatch {
 }
 
 /** Per-seat state, which the functions below mutate. */
-interface Seat {
+interface SeatState {
   decisions: Decision[]
   /** Offers that await the student, without duplicate keys. */
   open: Offer[]
   /** Events of the current millisecond, which automated rules may still handle. */
-  fresh: ObservedEvent[]
+  newEvents: ObservedEvent[]
   /** The offer answered last. One answer may take several actions. */
-  answered: Offer | null
+  lastAnswered: Offer | null
   /** The node's total running time up to `lastMs`. */
-  ranMs: number
+  runningMs: number
   lastMs: SimMs
-  runs: boolean
+  isRunning: boolean
   /** Since when the node has been running without a processing delay. Null while it is not. */
-  freeSinceMs: SimMs | null
-  isHeld: boolean
+  responsiveSinceMs: SimMs | null
+  hadStudent: boolean
 }
 
-const newSeat = (): Seat => ({
+const newSeat = (): SeatState => ({
   decisions: [],
   open: [],
-  fresh: [],
-  answered: null,
-  ranMs: 0,
+  newEvents: [],
+  lastAnswered: null,
+  runningMs: 0,
   lastMs: 0,
-  runs: true,
-  freeSinceMs: -1,
-  isHeld: false,
+  isRunning: true,
+  responsiveSinceMs: -1,
+  hadStudent: false,
 })
 
-const isPlayed = (node: NodeWorld): boolean => node.playedBy === 'student' && node.isUp
+const isStudentPlaying = (node: NodeWorld): boolean => node.playedBy === 'student' && node.isUp
 
 /** Turns new events into offers. A repeated offer replaces the earlier one but retains its start time. */
-function openOffers(mission: Mission, seat: Seat, node: NodeWorld): void {
-  for (const nodeEvent of seat.fresh.splice(0)) {
-    const offer = offerOf(mission, node, nodeEvent, seat.ranMs)
+function openOffers(mission: Mission, seat: SeatState, node: NodeWorld): void {
+  for (const nodeEvent of seat.newEvents.splice(0)) {
+    const offer = offerOf(mission, node, nodeEvent, seat.runningMs)
     if (offer === null) continue
     const before = seat.open.find(({ key }) => key === offer.key)
-    if (before !== undefined) offer.sinceRanMs = before.sinceRanMs
-    seat.open = [...seat.open.filter(one => one !== before), offer]
+    if (before !== undefined) offer.openedAtRunningMs = before.openedAtRunningMs
+    seat.open = [...seat.open.filter(other => other !== before), offer]
   }
 }
 
@@ -89,80 +89,85 @@ function openOffers(mission: Mission, seat: Seat, node: NodeWorld): void {
  * Advances the seat to `nowMs`, and records offers open for `DECIDE_MS` as decisions to do nothing. `clockMs` reads the
  * node's clock.
  */
-function passTime(mission: Mission, seat: Seat, node: NodeWorld, nowMs: SimMs, clockMs: () => ClockMs): void {
-  if (seat.fresh.length > 0 && nowMs > seat.lastMs) openOffers(mission, seat, node)
-  if (seat.runs) seat.ranMs += nowMs - seat.lastMs
+function advanceTime(mission: Mission, seat: SeatState, node: NodeWorld, nowMs: SimMs, clockMs: () => ClockMs): void {
+  if (seat.newEvents.length > 0 && nowMs > seat.lastMs) openOffers(mission, seat, node)
+  if (seat.isRunning) seat.runningMs += nowMs - seat.lastMs
   seat.lastMs = nowMs
-  const lateMs = ({ sinceRanMs }: Offer): number => seat.ranMs - sinceRanMs - DECIDE_MS
-  if (!seat.open.some(one => lateMs(one) >= 0)) return
-  const due = seat.open.filter(one => lateMs(one) >= 0)
-  seat.open = seat.open.filter(one => lateMs(one) < 0)
+  const overdueMs = ({ openedAtRunningMs }: Offer): number => seat.runningMs - openedAtRunningMs - DECIDE_MS
+  if (!seat.open.some(other => overdueMs(other) >= 0)) return
+  const due = seat.open.filter(other => overdueMs(other) >= 0)
+  seat.open = seat.open.filter(other => overdueMs(other) < 0)
   for (const offer of due) {
-    const self = { ...node.self, clockMs: clockMs() - lateMs(offer) }
-    const decision = judgePassed(mission, node, self, offer, nowMs - lateMs(offer))
+    const self = { ...node.self, clockMs: clockMs() - overdueMs(offer) }
+    const decision = evaluateInaction(mission, node, self, offer, nowMs - overdueMs(offer))
     if (decision !== null) seat.decisions.push(decision)
   }
 }
 
-function noteMachine(seat: Seat, node: NodeWorld, nowMs: SimMs): void {
-  seat.runs = node.isUp && node.pausedAtMs === null
-  if (!seat.runs || node.processingMs > 0) seat.freeSinceMs = null
-  else seat.freeSinceMs ??= nowMs
+function updateMachineState(seat: SeatState, node: NodeWorld, nowMs: SimMs): void {
+  seat.isRunning = node.isUp && node.pausedAtMs === null
+  if (!seat.isRunning || node.processingMs > 0) seat.responsiveSinceMs = null
+  else seat.responsiveSinceMs ??= nowMs
 }
 
 /** Records a student's action as a decision. */
-function decide(mission: Mission, seat: Seat, node: NodeWorld, fact: FactOf<'acted'>): void {
+function recordAction(mission: Mission, seat: SeatState, node: NodeWorld, fact: FactOf<'acted'>): void {
   openOffers(mission, seat, node)
-  const answeredOffer = answeredBy(mission, node.self, seat.open, fact.action)
+  const answeredOffer = findAnsweredOffer(mission, node.self, seat.open, fact.action)
   if (answeredOffer !== undefined) seat.open = seat.open.filter(({ key }) => key !== answeredOffer.key)
   // A late reply may have changed what a request needs, so one action closes all offers about that request.
   const { request } = fact.action
   if (request !== undefined)
-    seat.open = seat.open.filter(({ acts }) => acts.length === 0 || acts.some(one => one.request !== request))
-  const isPartOfLast = answeredOffer === undefined && seat.answered !== null && isAbout(fact.action, seat.answered)
-  const decision = judgeAction(mission, node, fact, answeredOffer)
-  seat.answered = answeredOffer ?? seat.answered
-  if (decision === null || (isPartOfLast && decision.agreed)) return
-  const { about, choice, agreed, atMs } = decision
+    seat.open = seat.open.filter(
+      ({ ruleActions }) => ruleActions.length === 0 || ruleActions.some(other => other.request !== request),
+    )
+  const isPartOfLast =
+    answeredOffer === undefined && seat.lastAnswered !== null && answersOffer(fact.action, seat.lastAnswered)
+  const decision = evaluateAction(mission, node, fact, answeredOffer)
+  seat.lastAnswered = answeredOffer ?? seat.lastAnswered
+  if (decision === null || (isPartOfLast && decision.isSound)) return
+  const { about, choice, isSound, atMs } = decision
   // Quick successive changes to a parameter count as one decision, the last.
   if (about === 'start')
     seat.decisions = seat.decisions.filter(
-      one => one.about !== about || one.choice !== choice || atMs - one.atMs >= DECIDE_MS,
+      other => other.about !== about || other.choice !== choice || atMs - other.atMs >= DECIDE_MS,
     )
   // A delayed action was queued behind messages that the student could not see, so it is not held against them.
-  const isBelated = seat.freeSinceMs === null || seat.freeSinceMs === atMs
-  if (agreed || !isBelated) seat.decisions.push(decision)
+  const wasDelayed = seat.responsiveSinceMs === null || seat.responsiveSinceMs === atMs
+  if (isSound || !wasDelayed) seat.decisions.push(decision)
 }
 
 /**
  * Measures decision quality in a live simulation, without modifying it. `getSim` is first called when a fact arrives.
  */
-export function watchQuality(mission: Mission, simOf: () => Simulation): QualityWatch {
-  const seats: Seat[] = []
+export function watchQuality(mission: Mission, getSim: () => Simulation): QualityWatcher {
+  const seats: SeatState[] = []
   return {
     onFact(fact) {
-      const sim = simOf()
+      const sim = getSim()
       // A latecomer is not accountable for the seat's previous student.
       if (fact.kind === 'seat-changed' && fact.reason === 'latecomer') seats[sim.ids.indexOf(fact.node)] = newSeat()
-      for (const [at, node] of sim.world.nodes.entries()) {
-        const seat = (seats[at] ??= newSeat())
-        if (isPlayed(node)) seat.isHeld = true
+      for (const [index, node] of sim.world.nodes.entries()) {
+        const seat = (seats[index] ??= newSeat())
+        if (isStudentPlaying(node)) seat.hadStudent = true
         else {
           seat.open = []
-          seat.fresh = []
+          seat.newEvents = []
         }
-        passTime(mission, seat, node, fact.atMs, () => sim.self(at).clockMs)
-        noteMachine(seat, node, fact.atMs)
-        if (fact.node !== node.self.id || !isPlayed(node)) continue
-        if (fact.kind === 'acted' && fact.rule === null) decide(mission, seat, node, fact)
-        const event = eventOf(node.self, fact)
-        if (event !== null) seat.fresh.push({ event, fact: fact.n })
+        advanceTime(mission, seat, node, fact.atMs, () => sim.self(index).clockMs)
+        updateMachineState(seat, node, fact.atMs)
+        if (fact.node !== node.self.id || !isStudentPlaying(node)) continue
+        if (fact.kind === 'acted' && fact.rule === null) recordAction(mission, seat, node, fact)
+        const event = nodeEventOf(node.self, fact)
+        if (event !== null) seat.newEvents.push({ event, fact: fact.n })
       }
     },
     result: () =>
-      seats.flatMap(({ isHeld, decisions }, seat) => {
-        const agreed = decisions.filter(one => one.agreed).length
-        return isHeld ? [{ seat, node: simOf().ids[seat] ?? '', offered: decisions.length, agreed, decisions }] : []
+      seats.flatMap(({ hadStudent, decisions }, seat) => {
+        const soundCount = decisions.filter(other => other.isSound).length
+        return hadStudent
+          ? [{ seat, node: getSim().ids[seat] ?? '', offered: decisions.length, agreed: soundCount, decisions }]
+          : []
       }),
   }
 }
@@ -206,22 +211,29 @@ export function* qualitySteps(
 }
 
 /** Computes decision quality for a whole recording synchronously. */
-export const qualityOf = (recording: Recording, mission: Mission): SeatQuality[] =>
-  runThrough(qualitySteps(recording, mission, endOf(recording)))
+export const computeQuality = (recording: Recording, mission: Mission): SeatQuality[] =>
+  runToCompletion(qualitySteps(recording, mission, recordingEndMs(recording)))
 
 /** Returns a seat's counts and its first few unsound decisions. */
-export const summarizeQuality = ({ offered, agreed, decisions }: SeatQuality): QualitySummary => ({
-  offered,
-  agreed,
-  missed: decisions.filter(one => !one.agreed).slice(0, MISTAKES_LISTED_MAX),
+export const summarizeQuality = ({
+  offered: decisionCount,
+  agreed: soundCount,
+  decisions,
+}: SeatQuality): QualitySummary => ({
+  decisionCount,
+  soundCount,
+  mistakes: decisions.filter(other => !other.isSound).slice(0, MISTAKES_LISTED_MAX),
 })
 
 /** Returns the summary so far for one seat, or null if no student has played it. */
-export function qualitySummaryAt(watch: QualityWatch, seat: number): QualitySummary | null {
-  const own = watch.result().find(one => one.seat === seat)
+export function qualitySummaryAt(watch: QualityWatcher, seat: number): QualitySummary | null {
+  const own = watch.result().find(other => other.seat === seat)
   return own === undefined ? null : summarizeQuality(own)
 }
 
 /** Returns the share of sound decisions in whole percent, or null if there were no decisions. */
-export const qualityShare = ({ offered, agreed }: Pick<SeatQuality, 'offered' | 'agreed'>): number | null =>
-  offered === 0 ? null : Math.round((100 * agreed) / offered)
+export const qualityPercent = ({
+  offered: decisionCount,
+  agreed: soundCount,
+}: Pick<SeatQuality, 'offered' | 'agreed'>): number | null =>
+  decisionCount === 0 ? null : Math.round((100 * soundCount) / decisionCount)

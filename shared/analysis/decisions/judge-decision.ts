@@ -3,9 +3,9 @@ import type { Mission } from '../../sim/model/scenario.ts'
 import { triggerOf } from '../../sim/model/types.ts'
 import type { FactNo, InboxMessage, NodeEvent, Self, SimMs, Trigger } from '../../sim/model/types.ts'
 import type { NodeWorld } from '../../sim/model/world.ts'
-import { eventsFor } from './offers.ts'
+import { candidateEventsFor } from './offers.ts'
 import type { Offer } from './offers.ts'
-import { waitingActs, waitingRules } from './pending-rules.ts'
+import { pendingActions, pendingRules } from './pending-rules.ts'
 
 /** A student's decision, evaluated with the mission's `allows` against what the node knew at the time. */
 export interface Decision {
@@ -16,38 +16,39 @@ export interface Decision {
   about: Trigger
   /** The kind of the action, or `nothing`. */
   choice: string
-  agreed: boolean
+  isSound: boolean
   /** Ids of the rules that would have acted. */
-  would: readonly string[]
+  applicableRules: readonly string[]
 }
 
 /**
  * Evaluates letting an offer expire. `self` is the node's state at the deadline. Returns null if that was not a
  * decision, because no response could be wrong or no rule would take the same action any more.
  */
-export function judgePassed(
+export function evaluateInaction(
   mission: Mission,
   { level }: Pick<NodeWorld, 'level'>,
   self: Self,
-  { event, fact, trigger, would, acts, isDecision }: Offer,
+  { event, fact, trigger, applicableRules, ruleActions, isDecision }: Offer,
   atMs: SimMs,
 ): Decision | null {
-  const agreed = mission.allows(self, event, 'nothing')
+  const isSound = mission.allows(self, event, 'nothing')
   // The next step of the same request is a separate offer, and a postponed timer no longer needs a response.
-  const isPutOff = event.on === 'alarm' && (mission.timers(self)[event.name] ?? Infinity) > self.clockMs
-  const isStillPending = waitingActs(mission, level, self, event).some(
+  const isPostponed = event.on === 'alarm' && (mission.timers(self)[event.name] ?? Infinity) > self.clockMs
+  const isStillPending = pendingActions(mission, level, self, event).some(
     ({ kind, request }) =>
-      (request !== undefined || !isPutOff) && acts.some(one => one.kind === kind && one.request === request),
+      (request !== undefined || !isPostponed) &&
+      ruleActions.some(expected => expected.kind === kind && expected.request === request),
   )
-  if ((!isDecision && agreed) || !isStillPending) return null
-  return { atMs, fact, about: trigger, choice: 'nothing', agreed, would }
+  if ((!isDecision && isSound) || !isStillPending) return null
+  return { atMs, fact, about: trigger, choice: 'nothing', isSound, applicableRules }
 }
 
 /**
  * Evaluates a student's action. `offer` is the offer that it answers. An unprompted action is evaluated against the
  * event most favourable to it. Returns null if the action was not a decision.
  */
-export function judgeAction(
+export function evaluateAction(
   mission: Mission,
   node: NodeWorld,
   { atMs, n, action }: FactOf<'acted'>,
@@ -58,28 +59,28 @@ export function judgeAction(
     message.n === action.letter ? { ...message, handled: false } : message
   const self = { ...node.self, inbox: node.self.inbox.map(unanswered) }
   const isAllowed = (event: NodeEvent): boolean => mission.allows(self, event, action)
-  const decided = (about: Trigger, agreed: boolean, would: readonly string[]): Decision => ({
+  const toDecision = (about: Trigger, isSound: boolean, applicableRules: readonly string[]): Decision => ({
     atMs,
     fact: n,
     about,
     choice: action.kind,
-    agreed,
-    would,
+    isSound,
+    applicableRules,
   })
   if (offer !== undefined) {
-    const { event, trigger, would, isDecision } = offer
-    const agreed = isAllowed(event.on === 'message' ? { ...event, letter: unanswered(event.letter) } : event)
-    return isDecision || !agreed ? decided(trigger, agreed, would) : null
+    const { event, trigger, applicableRules, isDecision } = offer
+    const isSound = isAllowed(event.on === 'message' ? { ...event, letter: unanswered(event.letter) } : event)
+    return isDecision || !isSound ? toDecision(trigger, isSound, applicableRules) : null
   }
-  const events = eventsFor(mission, self, action)
+  const events = candidateEventsFor(mission, self, action)
   const allowed = events.find(isAllowed)
   const event = allowed ?? events[0]
   if (event !== undefined) {
-    const would = waitingRules(mission, node.level, self, event).map(([id]) => id)
-    return decided(triggerOf(event), allowed !== undefined, would)
+    const applicableRules = pendingRules(mission, node.level, self, event).map(([id]) => id)
+    return toDecision(triggerOf(event), allowed !== undefined, applicableRules)
   }
   // An action without a rule, such as setting a parameter, has no triggering event.
   return mission.rules[action.kind] === undefined
-    ? decided('start', isAllowed({ on: 'start', restarted: false }), [])
+    ? toDecision('start', isAllowed({ on: 'start', restarted: false }), [])
     : null
 }

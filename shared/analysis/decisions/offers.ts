@@ -12,7 +12,7 @@ import type {
   Trigger,
 } from '../../sim/model/types.ts'
 import type { NodeWorld } from '../../sim/model/world.ts'
-import { waitingRules } from './pending-rules.ts'
+import { pendingRules } from './pending-rules.ts'
 
 /** Finds the events that offer a student a decision, and matches the student's actions to those offers. */
 
@@ -33,16 +33,16 @@ export interface Offer extends ObservedEvent {
   key: string
   trigger: Trigger
   /** The node's running time when the offer first opened. */
-  sinceRanMs: number
+  openedAtRunningMs: number
   /** The rules that would act, and their actions. */
-  would: readonly string[]
-  acts: readonly Action[]
+  applicableRules: readonly string[]
+  ruleActions: readonly Action[]
   /** Whether some response would be wrong. If not, there is nothing to decide. */
   isDecision: boolean
 }
 
 /** Returns the event that a fact presents to its node, or null if the fact needs no response. */
-export function eventOf(self: Self, fact: Fact): NodeEvent | null {
+export function nodeEventOf(self: Self, fact: Fact): NodeEvent | null {
   switch (fact.kind) {
     case 'delivered': {
       const message = self.inbox.findLast(({ n }) => n === fact.letter)
@@ -60,42 +60,46 @@ export function eventOf(self: Self, fact: Fact): NodeEvent | null {
 }
 
 /** Returns the offer key of a message. Duplicates have the same key. */
-export const questionOf = (mission: Mission, { from, body }: InboxMessage): string =>
+export const messageOfferKey = (mission: Mission, { from, body }: InboxMessage): string =>
   `message ${body.kind} ${from} ${mission.messages[body.kind]?.subject(body) ?? ''}`
 
 /** Returns the offer key of an event. Events that lead to the same response to one request share a key. */
-function keyOf(mission: Mission, event: NodeEvent, acts: readonly Action[]): string {
-  const about = acts.find(one => one.letter === undefined && one.request !== undefined)?.request
-  if (about !== undefined) return `${acts.map(({ kind }) => kind).join(' ')} ${about}`
-  if (event.on === 'message') return questionOf(mission, event.letter)
+function offerKeyOf(mission: Mission, event: NodeEvent, ruleActions: readonly Action[]): string {
+  const about = ruleActions.find(item => item.letter === undefined && item.request !== undefined)?.request
+  if (about !== undefined) return `${ruleActions.map(({ kind }) => kind).join(' ')} ${about}`
+  if (event.on === 'message') return messageOfferKey(mission, event.letter)
   return event.on === 'request' ? `request ${event.request.n}` : triggerOf(event)
 }
 
 /** Returns the actions that the buttons on a message or request would perform. */
-function keysOn(mission: Mission, self: Self, event: NodeEvent): Action[] {
-  const on: InboxMessage | PendingRequest | null =
+function availableActions(mission: Mission, self: Self, event: NodeEvent): Action[] {
+  const target: InboxMessage | PendingRequest | null =
     event.on === 'message' ? event.letter : event.on === 'request' ? event.request : null
-  if (on === null) return []
+  if (target === null) return []
   const type = event.on === 'message' ? 'letter' : 'request'
   const specs: { readonly [kind: string]: ActionSpec<MissionTypes, Action> } = mission.actions
   return Object.entries(specs).flatMap(([kind, spec]) => {
-    const [name, field] = Object.entries(spec.fields).find(([, one]) => one.type === type) ?? []
+    const [name, field] = Object.entries(spec.fields).find(([, item]) => item.type === type) ?? []
     if (name === undefined || field === undefined) return []
-    const isForOthers =
+    const isForOtherKinds =
       field.type === 'letter' &&
       event.on === 'message' &&
       field.kinds.length > 0 &&
       !field.kinds.includes(event.letter.body.kind)
-    if (isForOthers || !spec.isOffered(self, on)) return []
-    return [{ kind, [name]: on.n, ...spec.autofill?.(self, on) } as Action]
+    if (isForOtherKinds || !spec.isOffered(self, target)) return []
+    return [{ kind, [name]: target.n, ...spec.autofill?.(self, target) } as Action]
   })
 }
 
 /** Returns true if some response to the event would be wrong, including doing nothing until the deadline. */
-function couldGoWrong(mission: Mission, self: Self, event: NodeEvent, acts: readonly Action[]): boolean {
+function couldGoWrong(mission: Mission, self: Self, event: NodeEvent, ruleActions: readonly Action[]): boolean {
   const isWrong = (action: Action): boolean => !mission.allows(self, event, action)
   const later = { ...self, clockMs: self.clockMs + DECIDE_MS }
-  return acts.some(isWrong) || keysOn(mission, self, event).some(isWrong) || !mission.allows(later, event, 'nothing')
+  return (
+    ruleActions.some(isWrong) ||
+    availableActions(mission, self, event).some(isWrong) ||
+    !mission.allows(later, event, 'nothing')
+  )
 }
 
 /** Returns the offer that an event makes to the student, or null if no manual rule would act on it. */
@@ -103,60 +107,60 @@ export function offerOf(
   mission: Mission,
   node: NodeWorld,
   { event, fact }: ObservedEvent,
-  ranMs: number,
+  runningMs: number,
 ): Offer | null {
   const { self, level } = node
-  const waiting = waitingRules(mission, level, self, event)
-  if (waiting.length === 0) return null
+  const pending = pendingRules(mission, level, self, event)
+  if (pending.length === 0) return null
   // Rules use randomness only for delays, so a fixed draw yields the same kinds of action.
-  const acts = waiting.flatMap(([, rule]) => rule.act(self, event, MIN_RNG))
+  const ruleActions = pending.flatMap(([, rule]) => rule.act(self, event, MIN_RNG))
   return {
     event,
     fact,
-    key: keyOf(mission, event, acts),
+    key: offerKeyOf(mission, event, ruleActions),
     trigger: triggerOf(event),
-    sinceRanMs: ranMs,
-    would: waiting.map(([id]) => id),
-    acts,
-    isDecision: couldGoWrong(mission, self, event, acts),
+    openedAtRunningMs: runningMs,
+    applicableRules: pending.map(([id]) => id),
+    ruleActions,
+    isDecision: couldGoWrong(mission, self, event, ruleActions),
   }
 }
 
 /** Returns true if the action answers the offer, fully or in part. */
-export const isAbout = (action: Action, { event, acts }: Offer): boolean =>
+export const answersOffer = (action: Action, { event, ruleActions }: Offer): boolean =>
   (event.on === 'message' && action.letter === event.letter.n) ||
   (event.on === 'request' && action.request === event.request.n) ||
-  acts.some(
-    one =>
-      one.kind === action.kind &&
-      one.request === action.request &&
-      (one.letter === undefined || one.letter === action.letter),
+  ruleActions.some(
+    item =>
+      item.kind === action.kind &&
+      item.request === action.request &&
+      (item.letter === undefined || item.letter === action.letter),
   )
 
 /**
  * Returns the open offer that an action answers. If a message was duplicated, the offer refers to the last duplicate,
  * but answering either one closes it. The returned offer refers to the message that was answered.
  */
-export function answeredBy(
+export function findAnsweredOffer(
   mission: Mission,
   { inbox }: Self,
   open: readonly Offer[],
   action: Action,
 ): Offer | undefined {
-  const direct = open.find(one => isAbout(action, one))
+  const direct = open.find(item => answersOffer(action, item))
   if (direct !== undefined) return direct
   const message = inbox.find(({ n }) => n === action.letter)
   if (message === undefined) return undefined
-  const question = questionOf(mission, message)
-  const copy = open.find(({ key }) => key === question)
-  return copy === undefined ? undefined : { ...copy, event: { on: 'message', letter: message } }
+  const offerKey = messageOfferKey(mission, message)
+  const duplicate = open.find(({ key }) => key === offerKey)
+  return duplicate === undefined ? undefined : { ...duplicate, event: { on: 'message', letter: message } }
 }
 
 /**
  * Returns the events that an unprompted action may respond to: the message or request that it names, or else the latest
  * event for each trigger of its rule.
  */
-export function eventsFor(mission: Mission, self: Self, action: Action): NodeEvent[] {
+export function candidateEventsFor(mission: Mission, self: Self, action: Action): NodeEvent[] {
   const message = self.inbox.find(({ n }) => n === action.letter)
   const request = self.requests.find(({ n }) => n === action.request)
   if (message !== undefined) return [{ on: 'message', letter: message }]

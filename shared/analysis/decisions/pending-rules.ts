@@ -4,19 +4,24 @@ import type { Level, NodeEvent, Self, MissionTypes } from '../../sim/model/types
 import { MIN_RNG } from '../../sim/engine/dice.ts'
 
 /** Returns the rules that would act on an event but are not automated at this help level, in the mission's order. */
-export function waitingRules(
+export function pendingRules(
   mission: Mission,
   level: Level,
   self: Self,
   event: NodeEvent,
 ): [id: string, rule: Rule<MissionTypes>][] {
   const trigger = triggerOf(event)
-  const own = mission.levels[level]
+  const automated = mission.levels[level]
   return Object.entries(mission.rules).filter(
-    ([id, rule]) => !own.includes(id) && rule.on.includes(trigger) && rule.when(self, event),
+    ([id, rule]) => !automated.includes(id) && rule.on.includes(trigger) && rule.when(self, event),
   )
 }
 
 /** Returns the actions of the pending rules. Rules use randomness only for delays, so a fixed draw is enough. */
-export const waitingActs = (mission: Mission, level: Level, self: Self, event: NodeEvent): MissionTypes['action'][] =>
-  waitingRules(mission, level, self, event).flatMap(([, rule]) => rule.act(self, event, MIN_RNG))
+export const pendingActions = (
+  mission: Mission,
+  level: Level,
+  self: Self,
+  event: NodeEvent,
+): MissionTypes['action'][] =>
+  pendingRules(mission, level, self, event).flatMap(([, rule]) => rule.act(self, event, MIN_RNG))

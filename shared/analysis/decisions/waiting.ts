@@ -1,9 +1,9 @@
 import type { Mission } from '../../sim/model/scenario.ts'
 import type { Level, NodeEvent, Self } from '../../sim/model/types.ts'
-import { waitingRules } from './pending-rules.ts'
+import { pendingRules } from './pending-rules.ts'
 
 /** The work that awaits the student at a node. */
-export interface Waits {
+export interface Backlog {
   /** The numbers of messages and client requests on which a rule would act. */
   letters: number
   requests: number
@@ -21,21 +21,21 @@ export const dueTimers = (mission: Mission, self: Self): NodeEvent[] =>
  * Returns a node's backlog. It counts only routines and events that it would be wrong to ignore, so a student who is
  * right to wait is not reported as idle.
  */
-export function waitsFor(mission: Mission, level: Level, self: Self): Waits {
-  const waits: Waits = { letters: 0, requests: 0, rule: null }
+export function backlogOf(mission: Mission, level: Level, self: Self): Backlog {
+  const backlog: Backlog = { letters: 0, requests: 0, rule: null }
   const events: NodeEvent[] = [
     ...dueTimers(mission, self),
     ...self.inbox.flatMap((message): NodeEvent[] => (message.handled ? [] : [{ on: 'message', letter: message }])),
     ...self.requests.map((request): NodeEvent => ({ on: 'request', request })),
   ]
   for (const event of events) {
-    const found = waitingRules(mission, level, self, event).find(
+    const match = pendingRules(mission, level, self, event).find(
       ([, rule]) => rule.sort === 'chore' || !mission.allows(self, event, 'nothing'),
     )
-    if (found === undefined) continue
-    waits.rule ??= found[0]
-    if (event.on === 'message') waits.letters++
-    if (event.on === 'request') waits.requests++
+    if (match === undefined) continue
+    backlog.rule ??= match[0]
+    if (event.on === 'message') backlog.letters++
+    if (event.on === 'request') backlog.requests++
   }
-  return waits
+  return backlog
 }

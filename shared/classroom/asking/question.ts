@@ -11,7 +11,7 @@ export interface Question {
   open: boolean
   answers?: Answers
   /** The correct answer. Absent if there is none or it has not been set yet. */
-  right?: RightAnswer
+  right?: CorrectAnswer
   /** What the class sees once the question is closed. Defaults to the votes. */
   shows?: Disclosure
   /** The answers of the first vote. Set when a second vote opens. */
@@ -30,7 +30,7 @@ export interface Answers {
 }
 
 /** `option` is an index into the options. `explanation` is the instructor's and may be empty. */
-export interface RightAnswer {
+export interface CorrectAnswer {
   option: number
   why: string
 }
@@ -40,4 +40,5 @@ export const DISCLOSURES = ['nothing', 'votes', 'answer'] as const
 export type Disclosure = (typeof DISCLOSURES)[number]
 
 /** Returns what students and the projector view may currently see of a question. */
-export const disclosureOf = ({ open, shows = 'votes' }: Question): Disclosure => (open ? 'nothing' : shows)
+export const disclosureOf = ({ open, shows: disclosure = 'votes' }: Question): Disclosure =>
+  open ? 'nothing' : disclosure

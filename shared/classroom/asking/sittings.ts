@@ -6,7 +6,7 @@ export const SURVEY_TIMES = ['before', 'after'] as const
 export type SurveyTime = (typeof SURVEY_TIMES)[number]
 
 /** The state of one of the two surveys. */
-export interface Sitting {
+export interface SurveyState {
   open: boolean
   /**
    * One receipt for each student who has answered, sorted. A receipt is derived from the student's token, which the
@@ -18,4 +18,4 @@ export interface Sitting {
 }
 
 /** A survey is absent until it is first opened. */
-export type Sittings = { readonly [Time in SurveyTime]?: Sitting }
+export type SurveyStates = { readonly [Time in SurveyTime]?: SurveyState }

@@ -92,7 +92,7 @@ export const CUE_KINDS = [
 ] as const satisfies readonly Cue['kind'][]
 
 /** The position of a cue in a plan. Both indices start at 0. */
-export interface CueAt {
+export interface CuePosition {
   step: number
   cue: number
 }
@@ -100,14 +100,14 @@ export interface CueAt {
 /** A session in progress. Times are Unix ms on the server's clock. */
 export interface RunningSession {
   plan: SessionPlan
-  at: CueAt
+  at: CuePosition
   beganMs: number
   /** When the current step began. */
   sinceMs: number
   /** Indices of the shortened steps. */
   shortened: readonly number[]
   /** Cues whose round has started. Returning to one of them does not start another briefing. */
-  played: readonly CueAt[]
+  played: readonly CuePosition[]
   /** The state of the class when the session was last synchronised with it. */
   seen: { round: number; isPlaying: boolean }
 }

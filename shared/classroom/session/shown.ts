@@ -27,10 +27,10 @@ export type Slide =
  * The current slide, shown since `sinceMs` (Unix ms on the server's clock). `isBlanked` blanks only the projector view:
  * the slide stays on student pages and its timer keeps running.
  */
-export interface Shown {
+export interface ActiveSlide {
   slide: Slide
   sinceMs: number
   isBlanked: boolean
 }
 
-export const SENTENCE_COUNT = 5
+export const SUMMARY_SENTENCE_COUNT = 5

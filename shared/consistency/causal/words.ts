@@ -1,4 +1,4 @@
-import { capital } from '../../i18n/format.ts'
+import { capitalize } from '../../i18n/format.ts'
 import type { RegisterHistory } from '../registers.ts'
 import {
   keyPhrase,
@@ -60,7 +60,7 @@ export function describeCausalViolation(
   propertyName: string,
 ): string {
   const { operations } = registers
-  const read = (access: number): string => capital(describeWithClient(operations[access]!))
+  const read = (access: number): string => capitalize(describeWithClient(operations[access]!))
   switch (violation.kind) {
     case 'thin-air-read':
       return `${read(violation.read)}, which nobody wrote and which was not there at the start.`

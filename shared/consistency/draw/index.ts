@@ -1,4 +1,4 @@
-import { clockText } from '../../i18n/format.ts'
+import { formatClock } from '../../i18n/format.ts'
 import { assert } from '../../sim/model/assert.ts'
 import type { Json } from '../../sim/model/json.ts'
 import type { History } from '../history.ts'
@@ -252,7 +252,7 @@ function drawAxis({ bars, rows }: DiagramLayout, y: number): string[] {
   const timed = moments.every(({ ms }) => ms !== null)
   let nextFreeX = 0
   const labels = moments.flatMap(({ x, position, ms }) => {
-    const label = timed && ms !== null ? clockText(ms, 'mm:ss.ttt') : String(position)
+    const label = timed && ms !== null ? formatClock(ms, 'mm:ss.ttt') : String(position)
     const half = label.length * 4
     if (x - half < nextFreeX) return []
     nextFreeX = x + half + 8

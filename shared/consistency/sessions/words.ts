@@ -1,4 +1,4 @@
-import { capital } from '../../i18n/format.ts'
+import { capitalize } from '../../i18n/format.ts'
 import { INITIAL, isRead } from '../registers.ts'
 import type { RegisterHistory } from '../registers.ts'
 import { keyPhrase, describeWithClient, describeByClient, describeWithoutClient, formatAccessValue } from '../tell.ts'
@@ -22,20 +22,20 @@ export function describeSessionViolation(
     edge[end] === INITIAL ? 'the initial value' : value(edge[end])
   switch (violation.kind) {
     case 'thin-air':
-      return `${capital(describeWithClient(operationAt(violation.read)))}, which nobody wrote and which was not there at the start.`
+      return `${capitalize(describeWithClient(operationAt(violation.read)))}, which nobody wrote and which was not there at the start.`
     case 'circle': {
       const [only] = violation.edges
       if (only !== undefined && violation.edges.length === 1) {
         const { first, second, from } = only
         if (from === only.to)
-          return `${capital(describeWithClient(operationAt(first)))} before it wrote that itself, and no other write made it (${guaranteeName(only.guarantee)}).`
-        return `${capital(describeWithClient(operationAt(first)))} and then read ${value(second)}, which was there only before the first write (${guaranteeName(only.guarantee)}).`
+          return `${capitalize(describeWithClient(operationAt(first)))} before it wrote that itself, and no other write made it (${guaranteeName(only.guarantee)}).`
+        return `${capitalize(describeWithClient(operationAt(first)))} and then read ${value(second)}, which was there only before the first write (${guaranteeName(only.guarantee)}).`
       }
       const parts = violation.edges.map(edge => {
         const second = `${isRead(operationAt(edge.first)) === isRead(operationAt(edge.second)) ? '' : `${describeWithoutClient(operationAt(edge.second)).split(' ')[0]} `}${value(edge.second)}`
         return `${describeWithClient(operationAt(edge.first))} and then ${second}, so ${version(edge, 'from')} comes before ${version(edge, 'to')} (${guaranteeName(edge.guarantee)})`
       })
-      return `${capital(parts.join('; '))}. No order of the writes${keyPhrase(operationAt(violation.edges[0]!.first), 'to')} fits all of that.`
+      return `${capitalize(parts.join('; '))}. No order of the writes${keyPhrase(operationAt(violation.edges[0]!.first), 'to')} fits all of that.`
     }
     case 'no-assignment':
       return `Whichever of the equal values each read saw, no order of the writes keeps ${propertyName}: ${describeByClient(operations)}.`

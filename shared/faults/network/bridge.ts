@@ -1,5 +1,5 @@
 import type { Fault } from '../../sim/model/fault.ts'
-import { invalid, formatNodes, includes, lasting } from '../common.ts'
+import { paramValidator, formatNodes, includesNode, standardDuration } from '../common.ts'
 
 /** A partial partition: two sides cannot reach each other, but one node reaches both. */
 export const bridge = {
@@ -13,15 +13,15 @@ export const bridge = {
       params: { bridge: 'leader', side: ['half-of-others'] },
     },
   ],
-  ...lasting,
+  ...standardDuration,
   compositionHelp: 'As a cut between the two sides.',
-  validator: invalid(
+  validator: paramValidator(
     {
       'bridge-on-a-side': 'The bridge stands on neither side.',
       'bridge-to-nobody': 'Somebody must be left on the other side of the bridge.',
     },
     (params, ids) =>
-      includes(params['side'], String(params['bridge']))
+      includesNode(params['side'], String(params['bridge']))
         ? 'bridge-on-a-side'
         : (params['side'] as readonly unknown[]).length > ids.length - 2
           ? 'bridge-to-nobody'
@@ -30,7 +30,7 @@ export const bridge = {
   link: (params, from, to) =>
     from === params['bridge'] ||
     to === params['bridge'] ||
-    includes(params['side'], from) === includes(params['side'], to)
+    includesNode(params['side'], from) === includesNode(params['side'], to)
       ? null
       : { partitioned: true },
 } as const satisfies Fault

@@ -1,6 +1,6 @@
 import { integerField } from '../../sim/model/fields.ts'
 import type { Fault } from '../../sim/model/fault.ts'
-import { between, everyLink, lasting, names, ppm, formatLinks, whole } from '../common.ts'
+import { linkFields, ALL_LINKS, standardDuration, selectsLink, ppmParam, formatLinks, intParam } from '../common.ts'
 
 /**
  * Burst loss. Each link is a Gilbert-Elliott channel with a good and a bad state (`sim/network/links.ts`); `p`, `r`,
@@ -10,28 +10,28 @@ import { between, everyLink, lasting, names, ppm, formatLinks, whole } from '../
 export const burstLoss = {
   title: 'Loss in spells',
   sentence: params =>
-    `Messages ${formatLinks(params)} meet bad spells of about ${Math.round(100 / whole(params, 'r'))} s, in which ${whole(params, 'lossBad')}% are lost; between them, ${whole(params, 'lossGood')}%.`,
+    `Messages ${formatLinks(params)} meet bad spells of about ${Math.round(100 / intParam(params, 'r'))} s, in which ${intParam(params, 'lossBad')}% are lost; between them, ${intParam(params, 'lossGood')}%.`,
   fields: {
-    ...between,
+    ...linkFields,
     p: integerField('Begins (p), each second', '%', 1, 99, 5),
     r: integerField('Ends (r), each second', '%', 1, 99, 20),
     lossBad: integerField('Lost in spells (1-h)', '%', 0, 100, 100),
     lossGood: integerField('Lost between (1-k)', '%', 0, 100, 0),
   },
   presets: [
-    { title: 'Short spells', params: { ...everyLink, p: 5, r: 20, lossBad: 100, lossGood: 0 } },
-    { title: 'Long, leaky spells', params: { ...everyLink, p: 3, r: 6, lossBad: 70, lossGood: 2 } },
+    { title: 'Short spells', params: { ...ALL_LINKS, p: 5, r: 20, lossBad: 100, lossGood: 0 } },
+    { title: 'Long, leaky spells', params: { ...ALL_LINKS, p: 3, r: 6, lossBad: 70, lossGood: 2 } },
   ],
-  ...lasting,
+  ...standardDuration,
   compositionHelp: 'After even loss. Every link has spells of its own; each such fault draws for itself.',
   link: (params, from, to) =>
-    names(params, from, to)
+    selectsLink(params, from, to)
       ? {
           burst: {
-            pPpm: ppm(params, 'p'),
-            rPpm: ppm(params, 'r'),
-            lossBadPpm: ppm(params, 'lossBad'),
-            lossGoodPpm: ppm(params, 'lossGood'),
+            pPpm: ppmParam(params, 'p'),
+            rPpm: ppmParam(params, 'r'),
+            lossBadPpm: ppmParam(params, 'lossBad'),
+            lossGoodPpm: ppmParam(params, 'lossGood'),
           },
         }
       : null,

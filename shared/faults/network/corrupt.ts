@@ -1,9 +1,9 @@
 import { integerField } from '../../sim/model/fields.ts'
 import type { Fault } from '../../sim/model/fault.ts'
-import { between, everyLink, lasting, names, ppm, formatLinks, whole } from '../common.ts'
+import { linkFields, ALL_LINKS, standardDuration, selectsLink, ppmParam, formatLinks, intParam } from '../common.ts'
 
-const CAUGHT = 'caught by a checksum'
-const THROUGH = 'let through'
+const DETECTED = 'caught by a checksum'
+const UNDETECTED = 'let through'
 
 /**
  * Message corruption. Either a checksum detects the damage and the message is discarded, or, in missions that allow it,
@@ -12,20 +12,22 @@ const THROUGH = 'let through'
 export const corrupt = {
   title: 'Corrupt messages',
   sentence: params =>
-    `Of the messages ${formatLinks(params)}, ${whole(params, 'share')}% are damaged. ${params['damage'] === THROUGH ? 'Nobody can tell which.' : 'A checksum shows it, and they are thrown away.'}`,
+    `Of the messages ${formatLinks(params)}, ${intParam(params, 'share')}% are damaged. ${params['damage'] === UNDETECTED ? 'Nobody can tell which.' : 'A checksum shows it, and they are thrown away.'}`,
   fields: {
-    ...between,
+    ...linkFields,
     share: integerField('Share damaged', '%', 1, 100, 10),
-    damage: { type: 'choice', options: [CAUGHT, THROUGH], label: 'Damage is' },
+    damage: { type: 'choice', options: [DETECTED, UNDETECTED], label: 'Damage is' },
   },
   presets: [
-    { title: '10%, caught', params: { ...everyLink, share: 10, damage: CAUGHT } },
-    { title: '10%, let through', params: { ...everyLink, share: 10, damage: THROUGH } },
+    { title: '10%, caught', params: { ...ALL_LINKS, share: 10, damage: DETECTED } },
+    { title: '10%, let through', params: { ...ALL_LINKS, share: 10, damage: UNDETECTED } },
   ],
-  ...lasting,
+  ...standardDuration,
   compositionHelp:
     'After copies are made: each copy is damaged or not by itself, and once at most. It still takes its place in a rate limit, and its time.',
-  needs: params => (params['damage'] === THROUGH ? 'lies' : null),
+  needs: params => (params['damage'] === UNDETECTED ? 'lies' : null),
   link: (params, from, to) =>
-    names(params, from, to) ? { corrupt: { ppm: ppm(params, 'share'), detected: params['damage'] !== THROUGH } } : null,
+    selectsLink(params, from, to)
+      ? { corrupt: { ppm: ppmParam(params, 'share'), detected: params['damage'] !== UNDETECTED } }
+      : null,
 } as const satisfies Fault

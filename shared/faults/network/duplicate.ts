@@ -1,15 +1,15 @@
 import { integerField } from '../../sim/model/fields.ts'
 import type { Fault } from '../../sim/model/fault.ts'
-import { between, everyLink, lasting, names, ppm, formatLinks, whole } from '../common.ts'
+import { linkFields, ALL_LINKS, standardDuration, selectsLink, ppmParam, formatLinks, intParam } from '../common.ts'
 
 /** Duplication: some messages are delivered twice, each time with an independent latency. */
 export const duplicate = {
   title: 'Duplicate messages',
-  sentence: params => `Of the messages ${formatLinks(params)}, ${whole(params, 'share')}% arrive twice.`,
-  fields: { ...between, share: integerField('Share doubled', '%', 1, 100, 30) },
-  presets: [{ title: 'A third, everywhere', params: { ...everyLink, share: 33 } }],
-  ...lasting,
+  sentence: params => `Of the messages ${formatLinks(params)}, ${intParam(params, 'share')}% arrive twice.`,
+  fields: { ...linkFields, share: integerField('Share doubled', '%', 1, 100, 30) },
+  presets: [{ title: 'A third, everywhere', params: { ...ALL_LINKS, share: 33 } }],
+  ...standardDuration,
   compositionHelp:
     'After loss: a lost message has no copy. Each fault adds one copy at most, and there are never more than four.',
-  link: (params, from, to) => (names(params, from, to) ? { duplicatePpm: ppm(params, 'share') } : null),
+  link: (params, from, to) => (selectsLink(params, from, to) ? { duplicatePpm: ppmParam(params, 'share') } : null),
 } as const satisfies Fault

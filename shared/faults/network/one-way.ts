@@ -1,12 +1,12 @@
 import type { Fault } from '../../sim/model/fault.ts'
-import { between, formatNodes, lasting, names } from '../common.ts'
+import { linkFields, formatNodes, standardDuration, selectsLink } from '../common.ts'
 
 /** An asymmetric partition: messages are dropped in one direction only. */
 export const oneWay = {
   title: 'Cut one way',
   sentence: params =>
     `Nothing from ${formatNodes(params['from'])} reaches ${formatNodes(params['to'])}. The way back is open.`,
-  fields: between,
+  fields: linkFields,
   presets: [
     {
       title: 'The leader is not heard',
@@ -20,7 +20,7 @@ export const oneWay = {
     },
     { title: 'One link', params: { from: ['any-other'], to: ['leader'] } },
   ],
-  ...lasting,
+  ...standardDuration,
   compositionHelp: 'As a cut, for one direction.',
-  link: (params, from, to) => (names(params, from, to) ? { partitioned: true } : null),
+  link: (params, from, to) => (selectsLink(params, from, to) ? { partitioned: true } : null),
 } as const satisfies Fault

@@ -1,5 +1,5 @@
 import type { Fault } from '../../sim/model/fault.ts'
-import { formatNodes, includes, lasting } from '../common.ts'
+import { formatNodes, includesNode, standardDuration } from '../common.ts'
 
 /** A symmetric partition between one set of nodes and the rest. */
 export const partition = {
@@ -13,9 +13,9 @@ export const partition = {
     { title: 'Leader in the minority', leaderlessTitle: null, params: { side: ['leaders-minority'] } },
     { title: 'Leader in the majority', leaderlessTitle: null, params: { side: ['leaders-majority'] } },
   ],
-  ...lasting,
+  ...standardDuration,
   compositionHelp:
     'A cut comes first: what is cut is neither lost again, nor copied, nor delayed. What is under way when the cut begins is lost if it is still cut when it would arrive.',
   link: (params, from, to) =>
-    includes(params['side'], from) === includes(params['side'], to) ? null : { partitioned: true },
+    includesNode(params['side'], from) === includesNode(params['side'], to) ? null : { partitioned: true },
 } as const satisfies Fault

@@ -1,6 +1,6 @@
 import type { Fault } from '../../sim/model/fault.ts'
 import type { NodeId } from '../../sim/model/types.ts'
-import { invalid, lasting } from '../common.ts'
+import { paramValidator, standardDuration } from '../common.ts'
 
 /** Returns how many neighbours a node needs on each side to form a majority with them. */
 const neighbours = (nodes: number): number => Math.ceil((nodes >> 1) / 2)
@@ -19,9 +19,9 @@ export const ring = {
   sentence: () => 'Every node reaches a majority, its neighbours on a ring; no two nodes reach the same one.',
   fields: {},
   presets: [{ title: 'Ring of majorities', params: {} }],
-  ...lasting,
+  ...standardDuration,
   compositionHelp: 'As a cut between all nodes that are no near neighbours on the ring.',
-  validator: invalid({ 'ring-too-small': 'A ring of majorities needs at least four nodes.' }, (_params, ids) =>
+  validator: paramValidator({ 'ring-too-small': 'A ring of majorities needs at least four nodes.' }, (_params, ids) =>
     ids.length < 4 ? 'ring-too-small' : null,
   ),
   link: (_params, from, to, { ids }) =>

@@ -1,11 +1,11 @@
 import type { Fault } from '../../sim/model/fault.ts'
-import { includes, formatNodes, someNodes } from '../common.ts'
+import { includesNode, formatNodes, nodeFields } from '../common.ts'
 
 /** A process crash. Memory and inbox are lost. The machine stays up, so even unsynced writes reach the disk. */
 export const crash = {
   title: 'Crash',
   sentence: params => `Crash of ${formatNodes(params['nodes'])}: memory is lost, the disk is kept.`,
-  fields: someNodes,
+  fields: nodeFields,
   presets: [
     { title: 'Crash the leader', leaderlessTitle: 'Crash one', params: { nodes: ['leader'] } },
     { title: 'Crash a minority', params: { nodes: ['minority'] } },
@@ -17,5 +17,5 @@ export const crash = {
   canLastUntilHealed: false,
   compositionHelp:
     'A crash comes before a pause. What arrives at a crashed node is lost. It restarts when its last crash ends.',
-  node: (params, node) => (includes(params['nodes'], node) ? { power: 'crash' } : null),
+  node: (params, node) => (includesNode(params['nodes'], node) ? { power: 'crash' } : null),
 } as const satisfies Fault

@@ -1,5 +1,5 @@
 import type { Fault } from '../../sim/model/fault.ts'
-import { includes, formatNodes, someNodes } from '../common.ts'
+import { includesNode, formatNodes, nodeFields } from '../common.ts'
 import { PAUSE_MS_MAX } from '../../sim/model/limits.ts'
 
 /**
@@ -10,7 +10,7 @@ export const pause = {
   title: 'Pause',
   sentence: params =>
     `Pause of ${formatNodes(params['nodes'])}: nothing moves there, and nobody there notices while it lasts.`,
-  fields: someNodes,
+  fields: nodeFields,
   presets: [
     { title: 'The 45 s collector pause', params: { nodes: ['leader'] }, durationMs: 45_000 },
     { title: 'A short stall', params: { nodes: ['any'] }, durationMs: 10_000 },
@@ -19,5 +19,5 @@ export const pause = {
   durationMsMax: PAUSE_MS_MAX,
   canLastUntilHealed: false,
   compositionHelp: 'Links work as before. On waking, what queued comes first, in order, then the alarms.',
-  node: (params, node) => (includes(params['nodes'], node) ? { power: 'pause' } : null),
+  node: (params, node) => (includesNode(params['nodes'], node) ? { power: 'pause' } : null),
 } as const satisfies Fault

@@ -1,11 +1,11 @@
 import type { Fault } from '../../sim/model/fault.ts'
-import { includes, formatNodes, someNodes } from '../common.ts'
+import { includesNode, formatNodes, nodeFields } from '../common.ts'
 
 /** A crash that ends before most peers detect it. Memory is still lost. */
 export const restart = {
   title: 'Restart',
   sentence: params => `Restart of ${formatNodes(params['nodes'])}: memory is lost, the disk is kept.`,
-  fields: someNodes,
+  fields: nodeFields,
   presets: [
     { title: 'Restart the leader', leaderlessTitle: 'Restart one', params: { nodes: ['leader'] } },
     { title: 'Restart all', params: { nodes: ['all'] } },
@@ -14,5 +14,5 @@ export const restart = {
   durationMsMax: 5_000,
   canLastUntilHealed: false,
   compositionHelp: 'As a crash.',
-  node: (params, node) => (includes(params['nodes'], node) ? { power: 'crash' } : null),
+  node: (params, node) => (includesNode(params['nodes'], node) ? { power: 'crash' } : null),
 } as const satisfies Fault

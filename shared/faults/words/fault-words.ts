@@ -11,8 +11,8 @@ export interface FaultText {
   /** Translations of the units that are words, keyed by the English unit. */
   units?: { readonly [unit: string]: string }
   /** The preset titles, in order. A preset with a second title for missions without a leader has a pair. */
-  presets: readonly (string | readonly [title: string, unled: string])[]
-  composes: string
+  presets: readonly (string | readonly [title: string, leaderlessTitle: string])[]
+  compositionHelp: string
   /** The fault's own validation errors. */
   invalid?: { readonly [why: string]: string }
 }
@@ -21,9 +21,9 @@ type TextFor<Names extends string> = { readonly [N in Names]: string }
 type OptionsOf<F extends Fault> = {
   [N in keyof F['fields']]: F['fields'][N] extends { options: readonly (infer O extends string)[] } ? O : never
 }[keyof F['fields']]
-type EachNamed<List extends readonly unknown[]> = {
+type PresetTitles<List extends readonly unknown[]> = {
   readonly [P in keyof List]: List[P] extends { leaderlessTitle: string }
-    ? readonly [title: string, unled: string]
+    ? readonly [title: string, leaderlessTitle: string]
     : string
 }
 
@@ -36,6 +36,6 @@ export type FaultTextOf<F extends Fault> = string extends keyof F['fields']
   ? never
   : Omit<FaultText, 'fields' | 'options' | 'presets' | 'invalid'> & {
       fields: TextFor<keyof F['fields'] & string>
-      presets: EachNamed<F['presets']>
+      presets: PresetTitles<F['presets']>
     } & ([OptionsOf<F>] extends [never] ? { options?: never } : { options: TextFor<OptionsOf<F>> }) &
-      (F extends { validator: ParamValidator<infer Why> } ? { invalid: TextFor<Why> } : { invalid?: never })
+      (F extends { validator: ParamValidator<infer Reason> } ? { invalid: TextFor<Reason> } : { invalid?: never })

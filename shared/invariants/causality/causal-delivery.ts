@@ -1,11 +1,11 @@
 import type { Invariant, FactHandlers, Coverage } from '../../sim/model/claim.ts'
 import type { FactNo, NodeId, SimMs } from '../../sim/model/types.ts'
-import { foldsOf, joined } from '../common/observed.ts'
-import type { TextOverrides, Shows } from '../common/observed.ts'
-import { entryAt, entryOf, setEntry } from '../common/table.ts'
+import { foldEvents, combineFolds } from '../common/observed.ts'
+import type { TextOverrides, Extractor } from '../common/observed.ts'
+import { getOrCreate, getEntry, setEntry } from '../common/table.ts'
 import type { Table } from '../common/table.ts'
-import { trials } from '../common/trials.ts'
-import { seconds } from '../common/words.ts'
+import { defineCoverage } from '../common/trials.ts'
+import { formatSeconds } from '../common/words.ts'
 
 /**
  * The creation of an operation at its origin node, or its application at a node. Repeated applications are ignored.
@@ -18,73 +18,79 @@ export type Delivery =
   | { change: 'made'; operation: string; node: NodeId; after: readonly string[]; held: boolean }
   | { change: 'applied'; operation: string; node: NodeId }
 
-interface Known {
+interface LogEntry {
   operation: string
   fact: FactNo
   atMs: SimMs
 }
-interface Made {
+interface Creation {
   node: NodeId
-  knew: number
+  logLength: number
   after: readonly string[]
   fact: FactNo
   atMs: SimMs
 }
 interface State {
   /** The operations that each node has created or applied, in order. */
-  logs: Table<Known[]>
+  logs: Table<LogEntry[]>
   applied: Table<Table<true>>
   /** For each operation, its origin and the length of the origin's log before it (`logLength`). */
-  made: Table<Made>
+  creations: Table<Creation>
   /** Length of the prefix of each origin's log that a node has applied, by node and then by origin. */
   covered: Table<Table<number>>
 }
 
-const newState = (): State => ({ logs: {}, applied: {}, made: {}, covered: {} })
+const newState = (): State => ({ logs: {}, applied: {}, creations: {}, covered: {} })
 
 /**
  * Returns the first operation that precedes `creation` in its origin's log and that `node` has not applied, or null.
  */
-function firstLacking(state: State, node: NodeId, applied: Table<true>, made: Made): Known | null {
-  const log = state.logs[made.node] ?? []
-  const covered = entryAt(state.covered, node, () => ({}))
-  let at = entryOf(covered, made.node) ?? 0
-  while (at < made.knew && Object.hasOwn(applied, (log[at] as Known).operation)) at++
-  covered[made.node] = at
-  return at < made.knew ? (log[at] as Known) : null
+function firstUnapplied(state: State, node: NodeId, applied: Table<true>, creation: Creation): LogEntry | null {
+  const log = state.logs[creation.node] ?? []
+  const covered = getOrCreate(state.covered, node, () => ({}))
+  let index = getEntry(covered, creation.node) ?? 0
+  while (index < creation.logLength && Object.hasOwn(applied, (log[index] as LogEntry).operation)) index++
+  covered[creation.node] = index
+  return index < creation.logLength ? (log[index] as LogEntry) : null
 }
 
-const foldsFor = (deliveries: Shows<Delivery>): FactHandlers<State> =>
-  foldsOf<State, Delivery>(deliveries, (state, event, fact, judge) => {
+const createFolds = (deliveries: Extractor<Delivery>): FactHandlers<State> =>
+  foldEvents<State, Delivery>(deliveries, (state, event, fact, checker) => {
     const { operation, node } = event
-    const log = entryAt(state.logs, node, () => [])
-    const applied = entryAt(state.applied, node, () => ({}))
-    const isNew = event.change === 'made' && !Object.hasOwn(state.made, operation)
+    const log = getOrCreate(state.logs, node, () => [])
+    const applied = getOrCreate(state.applied, node, () => ({}))
+    const isNew = event.change === 'made' && !Object.hasOwn(state.creations, operation)
     if (isNew)
-      setEntry(state.made, operation, { node, knew: log.length, after: event.after, fact: fact.n, atMs: fact.atMs })
-    const made = entryOf(state.made, operation)
+      setEntry(state.creations, operation, {
+        node,
+        logLength: log.length,
+        after: event.after,
+        fact: fact.n,
+        atMs: fact.atMs,
+      })
+    const creation = getEntry(state.creations, operation)
     const applies = !(event.change === 'made' && event.held) && !Object.hasOwn(applied, operation)
     if (applies) {
-      if (made !== undefined) {
-        const lacks = (one: { fact: FactNo; atMs: SimMs }, name: string): void =>
-          judge.reportViolation(
+      if (creation !== undefined) {
+        const lacks = (item: { fact: FactNo; atMs: SimMs }, name: string): void =>
+          checker.reportViolation(
             `${node} without ${name}`,
-            made.fact === fact.n ? [one.fact, fact.n] : [one.fact, made.fact, fact.n],
+            creation.fact === fact.n ? [item.fact, fact.n] : [item.fact, creation.fact, fact.n],
             {
               node,
               operation,
               atMs: fact.atMs,
               lacks: name,
-              knownMs: one.atMs,
-              maker: made.node,
-              madeMs: made.atMs,
+              knownMs: item.atMs,
+              maker: creation.node,
+              madeMs: creation.atMs,
             },
           )
-        const first = firstLacking(state, node, applied, made)
+        const first = firstUnapplied(state, node, applied, creation)
         if (first !== null) lacks(first, first.operation)
-        for (const name of made.after) {
-          const cause = entryOf(state.made, name)
-          if (cause !== undefined && cause.fact < made.fact && !Object.hasOwn(applied, name)) lacks(cause, name)
+        for (const name of creation.after) {
+          const cause = getEntry(state.creations, name)
+          if (cause !== undefined && cause.fact < creation.fact && !Object.hasOwn(applied, name)) lacks(cause, name)
         }
       }
       setEntry(applied, operation, true)
@@ -93,7 +99,7 @@ const foldsFor = (deliveries: Shows<Delivery>): FactHandlers<State> =>
   })
 
 /** `early` lists, for each operation, the nodes where applying it immediately would violate the invariant. */
-interface Risks extends State {
+interface CoverageData extends State {
   early: Table<NodeId[]>
   exercisedCount: number
 }
@@ -102,41 +108,41 @@ interface Risks extends State {
  * Counts the invariant as exercised when a node applies an operation whose causal past it had not fully applied when
  * the operation was created. These are the cases in which applying operations in arrival order can go wrong.
  */
-const overtakenTry = (deliveries: Shows<Delivery>): Coverage => {
-  const lacks = (state: Risks, node: NodeId, made: Made): boolean => {
-    const applied = entryAt(state.applied, node, () => ({}))
+const reorderingCoverage = (deliveries: Extractor<Delivery>): Coverage => {
+  const lacks = (state: CoverageData, node: NodeId, creation: Creation): boolean => {
+    const applied = getOrCreate(state.applied, node, () => ({}))
     return (
-      firstLacking(state, node, applied, made) !== null ||
-      made.after.some(name => Object.hasOwn(state.made, name) && !Object.hasOwn(applied, name))
+      firstUnapplied(state, node, applied, creation) !== null ||
+      creation.after.some(name => Object.hasOwn(state.creations, name) && !Object.hasOwn(applied, name))
     )
   }
-  return trials<Omit<Risks, 'exercisedCount'>>({
+  return defineCoverage<Omit<CoverageData, 'exercisedCount'>>({
     init: () => ({ ...newState(), early: {} }),
-    folds: joined<Risks>(
-      foldsFor(deliveries),
-      foldsOf(deliveries, (state, event, fact, _judge, cluster) => {
+    folds: combineFolds<CoverageData>(
+      createFolds(deliveries),
+      foldEvents(deliveries, (state, event, fact, _checker, cluster) => {
         const { operation, node } = event
-        const made = entryOf(state.made, operation)
-        if (made === undefined) return
-        if (made.fact === fact.n) {
-          const others = cluster.nodes.filter(one => one !== node || (event.change === 'made' && event.held))
+        const creation = getEntry(state.creations, operation)
+        if (creation === undefined) return
+        if (creation.fact === fact.n) {
+          const others = cluster.nodes.filter(item => item !== node || (event.change === 'made' && event.held))
           setEntry(
             state.early,
             operation,
-            others.filter(one => lacks(state, one, made)),
+            others.filter(item => lacks(state, item, creation)),
           )
           // The origin applies the operation immediately. That counts if it has explicit or unmet dependencies.
-          if (others.length < cluster.nodes.length && (made.after.length > 0 || lacks(state, node, made)))
+          if (others.length < cluster.nodes.length && (creation.after.length > 0 || lacks(state, node, creation)))
             state.exercisedCount++
           return
         }
-        const early = entryOf(state.early, operation) ?? []
+        const early = getEntry(state.early, operation) ?? []
         if (!early.includes(node) || (event.change === 'made' && event.held)) return
         state.exercisedCount++
         setEntry(
           state.early,
           operation,
-          early.filter(one => one !== node),
+          early.filter(item => item !== node),
         )
       }),
     ),
@@ -154,15 +160,15 @@ const overtakenTry = (deliveries: Shows<Delivery>): Coverage => {
  * An applied operation stays applied, even after a crash. Only the first operation that a node lacks from an origin's
  * log is reported, and only once; the next can be reported after the node has applied it.
  */
-export const causalDelivery = (deliveries: Shows<Delivery>, own: TextOverrides = {}): Invariant<State> => ({
+export const causalDelivery = (deliveries: Extractor<Delivery>, overrides: TextOverrides = {}): Invariant<State> => ({
   statement: 'No operation is applied at a node before one in its causal past.',
   severity: 'severe',
   concept: 'causal order',
   prevention: 'Hold an operation back until everything that its maker knew has been applied here.',
-  ...own,
+  ...overrides,
   init: newState,
-  folds: foldsFor(deliveries),
-  coverage: overtakenTry(deliveries),
+  folds: createFolds(deliveries),
+  coverage: reorderingCoverage(deliveries),
   sentence: v =>
-    `"${v['lacks']}" (${seconds(v['knownMs'])}) came before ${v['maker']} made "${v['operation']}" (${seconds(v['madeMs'])}), and ${v['node']} applied "${v['operation']}" at ${seconds(v['atMs'])} without having applied "${v['lacks']}".`,
+    `"${v['lacks']}" (${formatSeconds(v['knownMs'])}) came before ${v['maker']} made "${v['operation']}" (${formatSeconds(v['madeMs'])}), and ${v['node']} applied "${v['operation']}" at ${formatSeconds(v['atMs'])} without having applied "${v['lacks']}".`,
 })

@@ -1,11 +1,11 @@
 import type { Invariant, Checker } from '../../sim/model/claim.ts'
 import type { FactNo, NodeId, SimMs } from '../../sim/model/types.ts'
-import { foldsOf } from '../common/observed.ts'
-import type { TextOverrides, Shows } from '../common/observed.ts'
-import { entryOf, setEntry } from '../common/table.ts'
+import { foldEvents } from '../common/observed.ts'
+import type { TextOverrides, Extractor } from '../common/observed.ts'
+import { getEntry, setEntry } from '../common/table.ts'
 import type { Table } from '../common/table.ts'
-import { trials } from '../common/trials.ts'
-import { seconds } from '../common/words.ts'
+import { defineCoverage } from '../common/trials.ts'
+import { formatSeconds } from '../common/words.ts'
 
 /**
  * An event with the Lamport timestamp that its node assigned.
@@ -14,14 +14,14 @@ import { seconds } from '../common/words.ts'
  * - `after`: the direct predecessors other than the previous event at the same node, such as the creation of the
  *   operation being applied, or a reply that the client has seen. Unknown names are ignored.
  */
-export interface Stamped {
+export interface LamportEvent {
   name: string
   node: NodeId
   after: readonly string[]
   clock: number
 }
 
-interface Mark {
+interface EventRecord {
   name: string
   node: NodeId
   clock: number
@@ -29,13 +29,13 @@ interface Mark {
   atMs: SimMs
 }
 interface State {
-  latest: Table<Mark>
-  named: Table<Mark>
+  latest: Table<EventRecord>
+  named: Table<EventRecord>
 }
 
-function edge(first: Mark, second: Mark, judge: Checker): void {
+function checkEdge(first: EventRecord, second: EventRecord, checker: Checker): void {
   if (first.clock < second.clock) return
-  judge.reportViolation(`${first.name} before ${second.name}`, [first.fact, second.fact], {
+  checker.reportViolation(`${first.name} before ${second.name}`, [first.fact, second.fact], {
     first: first.name,
     firstNode: first.node,
     firstClock: first.clock,
@@ -53,33 +53,34 @@ function edge(first: Mark, second: Mark, judge: Checker): void {
  * transitive, so every path between a violating pair contains a violating edge, which is detected no later than the
  * pair would be. O(1) per edge; stores one record per event.
  */
-export const clockCondition = (events: Shows<Stamped>, own: TextOverrides = {}): Invariant<State> => ({
+export const clockCondition = (events: Extractor<LamportEvent>, overrides: TextOverrides = {}): Invariant<State> => ({
   statement: 'What happened before has the lower Lamport stamp.',
   severity: 'severe',
   concept: 'logical clocks',
   prevention: 'Count every event, and on whatever you are told take the maximum of both clocks first.',
-  ...own,
+  ...overrides,
   init: () => ({ latest: {}, named: {} }),
-  folds: foldsOf(events, (state, { name, node, after, clock }, fact, judge) => {
-    const mark: Mark = { name, node, clock, fact: fact.n, atMs: fact.atMs }
-    const previous = entryOf(state.latest, node)
-    if (previous !== undefined) edge(previous, mark, judge)
-    for (const one of after) {
-      const cause = entryOf(state.named, one)
-      if (cause !== undefined) edge(cause, mark, judge)
+  folds: foldEvents(events, (state, { name, node, after, clock }, fact, checker) => {
+    const record: EventRecord = { name, node, clock, fact: fact.n, atMs: fact.atMs }
+    const previous = getEntry(state.latest, node)
+    if (previous !== undefined) checkEdge(previous, record, checker)
+    for (const causeName of after) {
+      const cause = getEntry(state.named, causeName)
+      if (cause !== undefined) checkEdge(cause, record, checker)
     }
-    state.latest[node] = mark
-    if (!Object.hasOwn(state.named, name)) setEntry(state.named, name, mark)
+    state.latest[node] = record
+    if (!Object.hasOwn(state.named, name)) setEntry(state.named, name, record)
   }),
   // Exercised when an event has a predecessor, at its own node or in `after`.
-  coverage: trials<{ nodes: Table<true>; named: Table<true> }>({
+  coverage: defineCoverage<{ nodes: Table<true>; named: Table<true> }>({
     init: () => ({ nodes: {}, named: {} }),
-    folds: foldsOf(events, (state, { name, node, after }) => {
-      if (Object.hasOwn(state.nodes, node) || after.some(one => Object.hasOwn(state.named, one))) state.exercisedCount++
+    folds: foldEvents(events, (state, { name, node, after }) => {
+      if (Object.hasOwn(state.nodes, node) || after.some(causeName => Object.hasOwn(state.named, causeName)))
+        state.exercisedCount++
       state.nodes[node] = true
       setEntry(state.named, name, true)
     }),
   }),
   sentence: v =>
-    `"${v['first']}" at ${v['firstNode']} (${seconds(v['firstMs'])}) happened before "${v['second']}" at ${v['secondNode']} (${seconds(v['secondMs'])}), yet their stamps are ${v['firstClock']} and ${v['secondClock']}.`,
+    `"${v['first']}" at ${v['firstNode']} (${formatSeconds(v['firstMs'])}) happened before "${v['second']}" at ${v['secondNode']} (${formatSeconds(v['secondMs'])}), yet their stamps are ${v['firstClock']} and ${v['secondClock']}.`,
 })

@@ -1,14 +1,14 @@
 import type { Invariant } from '../../sim/model/claim.ts'
 import type { FactNo, NodeId, SimMs } from '../../sim/model/types.ts'
-import { foldsOf } from '../common/observed.ts'
-import type { TextOverrides, Shows } from '../common/observed.ts'
-import { entryAt, entryOf, setEntry } from '../common/table.ts'
+import { foldEvents } from '../common/observed.ts'
+import type { TextOverrides, Extractor } from '../common/observed.ts'
+import { getOrCreate, getEntry, setEntry } from '../common/table.ts'
 import type { Table } from '../common/table.ts'
-import { trials } from '../common/trials.ts'
-import { seconds } from '../common/words.ts'
+import { defineCoverage } from '../common/trials.ts'
+import { formatSeconds } from '../common/words.ts'
 
 /** Like `LamportEvent`, but with a vector timestamp: one entry per node, in cluster order. Missing entries are 0. */
-export interface VectorStamped {
+export interface VectorEvent {
   name: string
   node: NodeId
   after: readonly string[]
@@ -19,7 +19,7 @@ export interface VectorStamped {
  * A recorded event. `past` is its true vector timestamp (Fidge, Mattern): the number of events of each node in its
  * causal past, including the event itself.
  */
-interface Mark {
+interface EventRecord {
   name: string
   fact: FactNo
   atMs: SimMs
@@ -28,17 +28,17 @@ interface Mark {
 }
 interface State {
   /** The events of each node, in order. */
-  logs: Table<Mark[]>
+  logs: Table<EventRecord[]>
   /** The position in `logs` of the first event with each name. */
-  named: Table<{ node: NodeId; at: number }>
+  named: Table<{ node: NodeId; index: number }>
 }
 
 /** Returns whether `a` < `b` in vector order: no entry is greater, and at least one is less. */
-function vectorBelow(a: readonly number[], b: readonly number[]): boolean {
+function vectorLessThan(a: readonly number[], b: readonly number[]): boolean {
   let below = false
-  for (let at = 0; at < a.length || at < b.length; at++) {
-    const left = a[at] ?? 0
-    const right = b[at] ?? 0
+  for (let index = 0; index < a.length || index < b.length; index++) {
+    const left = a[index] ?? 0
+    const right = b[index] ?? 0
     if (left > right) return false
     if (left < right) below = true
   }
@@ -65,79 +65,81 @@ const formatVector = (vector: readonly number[]): string => `[${vector.join(', '
  * Time per fact depends only on the square of the cluster size and on the event's edges, plus a scan of one node's
  * events for a violation. Stores two vectors per event.
  */
-export const vectorExactness = (events: Shows<VectorStamped>, own: TextOverrides = {}): Invariant<State> => ({
+export const vectorExactness = (events: Extractor<VectorEvent>, overrides: TextOverrides = {}): Invariant<State> => ({
   statement: 'One vector is below another exactly when its event happened before the other.',
   severity: 'severe',
   concept: 'vector clocks',
   prevention:
     'Raise your own entry at every event, and of each other entry take the maximum of what you have and what you are told.',
-  ...own,
+  ...overrides,
   init: () => ({ logs: {}, named: {} }),
-  folds: foldsOf(events, (state, { name, node, after, vector }, fact, judge, cluster) => {
+  folds: foldEvents(events, (state, { name, node, after, vector }, fact, checker, cluster) => {
     const seat = cluster.nodes.indexOf(node)
     if (seat < 0) return
-    const log = entryAt(state.logs, node, () => [])
-    const mark: Mark = { name, fact: fact.n, atMs: fact.atMs, vector, past: cluster.nodes.map(() => 0) }
+    const log = getOrCreate(state.logs, node, () => [])
+    const record: EventRecord = { name, fact: fact.n, atMs: fact.atMs, vector, past: cluster.nodes.map(() => 0) }
     const violation = (
-      first: Mark,
+      first: EventRecord,
       firstNode: NodeId,
       happened: 'before' | 'apart',
       below: 'first' | 'second' | 'neither',
     ): void =>
-      judge.reportViolation(`${first.name}, ${name}`, [first.fact, mark.fact], {
+      checker.reportViolation(`${first.name}, ${name}`, [first.fact, record.fact], {
         first: first.name,
         firstNode,
         firstMs: first.atMs,
         firstVector: formatVector(first.vector),
         second: name,
         secondNode: node,
-        secondMs: mark.atMs,
+        secondMs: record.atMs,
         secondVector: formatVector(vector),
         happened,
         below,
       })
-    const follow = (cause: Mark, causeNode: NodeId): void => {
-      cause.past.forEach((count, at) => {
-        mark.past[at] = Math.max(mark.past[at] as number, count)
+    const follow = (cause: EventRecord, causeNode: NodeId): void => {
+      cause.past.forEach((count, index) => {
+        record.past[index] = Math.max(record.past[index] as number, count)
       })
-      if (!vectorBelow(cause.vector, vector)) violation(cause, causeNode, 'before', 'neither')
+      if (!vectorLessThan(cause.vector, vector)) violation(cause, causeNode, 'before', 'neither')
     }
     const previous = log[log.length - 1]
     if (previous !== undefined) follow(previous, node)
-    for (const one of after) {
-      const place = entryOf(state.named, one)
-      const cause = place === undefined ? undefined : state.logs[place.node]?.[place.at]
-      if (place !== undefined && cause !== undefined) follow(cause, place.node)
+    for (const item of after) {
+      const position = getEntry(state.named, item)
+      const cause = position === undefined ? undefined : state.logs[position.node]?.[position.index]
+      if (position !== undefined && cause !== undefined) follow(cause, position.node)
     }
-    mark.past[seat] = log.length + 1
-    cluster.nodes.forEach((other, at) => {
-      const theirs = other === node ? [] : (entryOf(state.logs, other) ?? [])
-      const first = theirs[mark.past[at] as number]
-      const last = theirs[theirs.length - 1]
+    record.past[seat] = log.length + 1
+    cluster.nodes.forEach((other, index) => {
+      const otherLog = other === node ? [] : (getEntry(state.logs, other) ?? [])
+      const first = otherLog[record.past[index] as number]
+      const last = otherLog[otherLog.length - 1]
       if (first === undefined || last === undefined) return
-      if (vectorBelow(first.vector, vector)) violation(first, other, 'apart', 'first')
-      if (vectorBelow(vector, last.vector))
+      if (vectorLessThan(first.vector, vector)) violation(first, other, 'apart', 'first')
+      if (vectorLessThan(vector, last.vector))
         violation(
-          theirs.find((one, place) => place >= (mark.past[at] as number) && vectorBelow(vector, one.vector)) ?? last,
+          otherLog.find(
+            (item, position) => position >= (record.past[index] as number) && vectorLessThan(vector, item.vector),
+          ) ?? last,
           other,
           'apart',
           'second',
         )
     })
-    if (!Object.hasOwn(state.named, name)) setEntry(state.named, name, { node, at: log.length })
-    log.push(mark)
+    if (!Object.hasOwn(state.named, name)) setEntry(state.named, name, { node, index: log.length })
+    log.push(record)
   }),
   // Exercised by every event after the first, because there is then a pair to compare.
-  coverage: trials<{ first: boolean }>({
+  coverage: defineCoverage<{ first: boolean }>({
     init: () => ({ first: true }),
-    folds: foldsOf(events, state => {
+    folds: foldEvents(events, state => {
       if (!state.first) state.exercisedCount++
       state.first = false
     }),
   }),
   sentence(v) {
-    const first = `"${v['first']}" at ${v['firstNode']} (${seconds(v['firstMs'])})`
-    const second = `"${v['second']}" at ${v['secondNode']} (${seconds(v['secondMs'])})`
+    const first = `"${v['first']}" at ${v['firstNode']} (${formatSeconds(v['firstMs'])})`
+    const second = `"${v['second']}" at ${v['secondNode']} (${formatSeconds(v['secondMs'])})`
     if (v['happened'] === 'before')
       return `${first} happened before ${second}, yet its vector ${v['firstVector']} is not below ${v['secondVector']}.`
     const [low, high] = v['below'] === 'first' ? ['first', 'second'] : ['second', 'first']

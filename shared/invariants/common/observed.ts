@@ -6,24 +6,24 @@ import type { Fact, FactKind, FactOf } from '../../sim/model/facts.ts'
  * relevant kind of fact, which returns the event or null. Shared invariants are built from extractors, so they do not
  * depend on any mission's message types.
  */
-export type Shows<E> = { readonly [K in FactKind]?: (fact: FactOf<K>) => E | null }
+export type Extractor<E> = { readonly [K in FactKind]?: (fact: FactOf<K>) => E | null }
 
 /**
  * Returns fact handlers that pass each extracted event to `handle`. Only the kinds of facts that `extractor` lists get
  * a handler, so other facts cost nothing.
  */
-export function foldsOf<T, E>(
-  shows: Shows<E>,
-  take: (state: T, event: E, fact: Fact, judge: Checker, cluster: ClusterInfo) => void,
+export function foldEvents<T, E>(
+  extractor: Extractor<E>,
+  handle: (state: T, event: E, fact: Fact, checker: Checker, cluster: ClusterInfo) => void,
 ): FactHandlers<T> {
   return Object.fromEntries(
-    Object.entries(shows).map(([kind, show]) => {
-      const shown = show as (fact: Fact) => E | null
+    Object.entries(extractor).map(([kind, extract]) => {
+      const extractEvent = extract as (fact: Fact) => E | null
       return [
         kind,
-        (state: T, fact: Fact, judge: Checker, cluster: ClusterInfo) => {
-          const event = shown(fact)
-          if (event !== null) take(state, event, fact, judge, cluster)
+        (state: T, fact: Fact, checker: Checker, cluster: ClusterInfo) => {
+          const event = extractEvent(fact)
+          if (event !== null) handle(state, event, fact, checker, cluster)
         },
       ]
     }),
@@ -31,18 +31,18 @@ export function foldsOf<T, E>(
 }
 
 /** Combines sets of fact handlers that share one state. For each fact, the handlers run in argument order. */
-export function joined<T>(...all: readonly FactHandlers<T>[]): FactHandlers<T> {
-  type Fold = (state: T, fact: Fact, judge: Checker, cluster: ClusterInfo) => void
+export function combineFolds<T>(...all: readonly FactHandlers<T>[]): FactHandlers<T> {
+  type Fold = (state: T, fact: Fact, checker: Checker, cluster: ClusterInfo) => void
   const merged: { [kind: string]: Fold } = {}
   for (const folds of all) {
     for (const [kind, fold] of Object.entries(folds) as [string, Fold][]) {
-      const before = merged[kind]
+      const previous = merged[kind]
       merged[kind] =
-        before === undefined
+        previous === undefined
           ? fold
-          : (state, fact, judge, cluster) => {
-              before(state, fact, judge, cluster)
-              fold(state, fact, judge, cluster)
+          : (state, fact, checker, cluster) => {
+              previous(state, fact, checker, cluster)
+              fold(state, fact, checker, cluster)
             }
     }
   }

@@ -5,7 +5,7 @@ export type Table<V> = { [name: string]: V }
  * Returns the value for `name`, or undefined. Ignores inherited properties, because keys come from facts and an
  * operation may be named `constructor`.
  */
-export const entryOf = <V>(table: Table<V>, name: string): V | undefined =>
+export const getEntry = <V>(table: Table<V>, name: string): V | undefined =>
   Object.hasOwn(table, name) ? table[name] : undefined
 
 /**
@@ -20,7 +20,7 @@ export function setEntry<V>(table: Table<V>, name: string, value: V): V {
 }
 
 /** Returns the value for `name`, creating it with `create` if it is missing. */
-export function entryAt<V>(table: Table<V>, name: string, make: () => NoInfer<V>): V {
-  const known = entryOf(table, name)
-  return known ?? setEntry(table, name, make())
+export function getOrCreate<V>(table: Table<V>, name: string, create: () => NoInfer<V>): V {
+  const existing = getEntry(table, name)
+  return existing ?? setEntry(table, name, create())
 }

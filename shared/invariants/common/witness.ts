@@ -1,4 +1,4 @@
 import type { FactNo } from '../../sim/model/types.ts'
 
 /** Deduplicates the fact numbers of a witness and sorts them, which puts them in causal order. */
-export const inOrder = (...facts: FactNo[]): FactNo[] => [...new Set(facts)].toSorted((a, b) => a - b)
+export const sortWitness = (...facts: FactNo[]): FactNo[] => [...new Set(facts)].toSorted((a, b) => a - b)

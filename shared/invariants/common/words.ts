@@ -1,4 +1,4 @@
-import { and, secondsText } from '../../i18n/format.ts'
+import { formatList, formatSecondsWithUnit } from '../../i18n/format.ts'
 import type { Json, SimMs } from '../../sim/model/types.ts'
 
 /** Maximum length of a value quoted in a sentence, in characters. */
@@ -7,24 +7,24 @@ const TEXT_CHARS_MAX = 60
 const NAMES_MAX = 3
 
 /** Formats a time with millisecond precision: `12.345 s`. */
-export const seconds = (ms: Json | SimMs | undefined): string => secondsText(Number(ms), 'exact')
+export const formatSeconds = (ms: Json | SimMs | undefined): string => formatSecondsWithUnit(Number(ms), 'exact')
 
 /** Returns a value as JSON, or null if that is too long for a sentence. */
-export function briefly(value: Json): string | null {
+export function shortJson(value: Json): string | null {
   const text = JSON.stringify(value)
   return text.length <= TEXT_CHARS_MAX ? text : null
 }
 
 /** Formats a value with a noun for its type: `command 4`, or `a long command`. */
-export function withSort(sort: string, value: Json | undefined): string {
-  const text = briefly(value ?? null)
-  return text === null ? `a long ${sort}` : `${sort} ${text}`
+export function formatWithNoun(noun: string, value: Json | undefined): string {
+  const text = shortJson(value ?? null)
+  return text === null ? `a long ${noun}` : `${noun} ${text}`
 }
 
 /** Formats a list of names, abbreviating a long one: `A, B, C and 2 more`. */
-export const few = (names: readonly string[]): string =>
+export const formatNames = (names: readonly string[]): string =>
   names.length <= NAMES_MAX
-    ? and(names)
+    ? formatList(names)
     : `${names.slice(0, NAMES_MAX).join(', ')} and ${names.length - NAMES_MAX} more`
 
 /**

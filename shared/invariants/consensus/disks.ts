@@ -5,12 +5,12 @@ import type { NodeId } from '../../sim/model/types.ts'
  * writes from 1. The counter is persisted too, so the numbers increase along the sequence and a retained entry keeps
  * its number. A checker can therefore find the new entries by scanning from the end.
  */
-export interface Written {
+export interface PersistedEntry {
   written: number
 }
 
 /** The sequence that is currently on a node's disk. */
-export interface Disk<E extends Written> {
+export interface Disk<E extends PersistedEntry> {
   node: NodeId
   entries: readonly E[]
 }
@@ -19,8 +19,8 @@ export interface Disk<E extends Written> {
  * Returns the length of the prefix that is unchanged since the last entry had write number `lastWriteNumber` (0 for an
  * empty sequence). Linear in the number of new entries.
  */
-export function unchangedPrefixLength(entries: readonly Written[], seen: number): number {
+export function unchangedPrefixLength(entries: readonly PersistedEntry[], lastWriteNumber: number): number {
   let length = entries.length
-  while (length > 0 && (entries[length - 1] as Written).written > seen) length--
+  while (length > 0 && (entries[length - 1] as PersistedEntry).written > lastWriteNumber) length--
   return length
 }

@@ -1,9 +1,9 @@
 import type { Invariant } from '../../sim/model/claim.ts'
 import type { FactNo, NodeId } from '../../sim/model/types.ts'
-import { foldsOf } from '../common/observed.ts'
-import type { TextOverrides, Shows } from '../common/observed.ts'
-import { candidatesTry } from './candidates.ts'
-import type { Leads, Votes } from './terms.ts'
+import { foldEvents } from '../common/observed.ts'
+import type { TextOverrides, Extractor } from '../common/observed.ts'
+import { candidateCoverage } from './candidates.ts'
+import type { LeaderEvent, VoteCast } from './terms.ts'
 
 interface State {
   leaders: { [term: string]: { node: NodeId; fact: FactNo } }
@@ -15,21 +15,21 @@ interface State {
  * O(1) per fact.
  */
 export const electionSafety = (
-  leads: Shows<Leads>,
-  votes: Shows<Votes>,
-  own: TextOverrides = {},
+  leads: Extractor<LeaderEvent>,
+  votes: Extractor<VoteCast>,
+  overrides: TextOverrides = {},
 ): Invariant<State> => ({
   statement: 'At most one node leads a term.',
   severity: 'severe',
   concept: 'leader election',
   prevention: 'Lead only with a majority of votes; two majorities always share a node, and that node votes once.',
-  ...own,
+  ...overrides,
   init: () => ({ leaders: {} }),
-  folds: foldsOf(leads, (state, { node, term }, fact, judge) => {
+  folds: foldEvents(leads, (state, { node, term }, fact, checker) => {
     const first = (state.leaders[term] ??= { node, fact: fact.n })
     if (first.node !== node)
-      judge.reportViolation(`term ${term} ${node}`, [first.fact, fact.n], { term, first: first.node, second: node })
+      checker.reportViolation(`term ${term} ${node}`, [first.fact, fact.n], { term, first: first.node, second: node })
   }),
-  coverage: candidatesTry(votes, leads, 1),
+  coverage: candidateCoverage(votes, leads, 1),
   sentence: v => `${v['first']} and ${v['second']} both led term ${v['term']}.`,
 })

@@ -1,25 +1,25 @@
 import type { Invariant, Checker, Coverage } from '../../sim/model/claim.ts'
 import type { FactNo, NodeId } from '../../sim/model/types.ts'
 import { termAt } from './log-tree.ts'
-import { noteDisk, watchDisks } from './logs.ts'
-import type { Committed, DiskLog, DiskLogs } from './logs.ts'
-import { foldsOf, joined } from '../common/observed.ts'
-import type { TextOverrides, Shows } from '../common/observed.ts'
-import type { Leads } from './terms.ts'
-import { trials } from '../common/trials.ts'
-import { inOrder } from '../common/witness.ts'
+import { recordDisk, createDiskLogs } from './logs.ts'
+import type { CommitEvent, DiskLog, DiskLogs } from './logs.ts'
+import { foldEvents, combineFolds } from '../common/observed.ts'
+import type { TextOverrides, Extractor } from '../common/observed.ts'
+import type { LeaderEvent } from './terms.ts'
+import { defineCoverage } from '../common/trials.ts'
+import { sortWitness } from '../common/witness.ts'
 
 /** A leader, with its persisted log at the start of its leadership. `logFact` is the fact that reported that log. */
-interface Led {
+interface LeaderRecord {
   node: NodeId
   term: number
   log: number
-  shown: FactNo
+  logFact: FactNo
   fact: FactNo
 }
 /** A committed entry. `leaderTerm` is the leader's term at the time of the commit. */
-interface Commit extends Committed {
-  led: number
+interface Commit extends CommitEvent {
+  leaderTerm: number
   leadFact: FactNo
   fact: FactNo
 }
@@ -28,24 +28,24 @@ interface State {
   /** The latest term in which each node was leader. */
   leading: { [node: NodeId]: { term: number; fact: FactNo } }
   /** Sorted by term, ascending. */
-  led: Led[]
+  leaders: LeaderRecord[]
   /** Strictly increasing in both the leader's term and the index. All other commits are implied by these. */
   commits: Commit[]
 }
 
-function compare(state: State, commit: Commit, led: Led, judge: Checker): void {
+function checkLeaderHasCommit(state: State, commit: Commit, led: LeaderRecord, checker: Checker): void {
   const instead = termAt(state.disks.tree, led.log, commit.index)
   if (instead === commit.term) return
-  judge.reportViolation(
+  checker.reportViolation(
     `${led.node} term ${led.term} entry ${commit.index} term ${commit.term}`,
-    inOrder(commit.leadFact, commit.fact, led.shown, led.fact),
+    sortWitness(commit.leadFact, commit.fact, led.logFact, led.fact),
     {
       node: led.node,
       term: led.term,
       index: commit.index,
       of: commit.term,
       by: commit.node,
-      led: commit.led,
+      led: commit.leaderTerm,
       instead,
     },
   )
@@ -53,18 +53,18 @@ function compare(state: State, commit: Commit, led: Led, judge: Checker): void {
 
 /** Inserts `commit` unless a stored commit implies it, and removes the stored commits that it implies. */
 function insertCommit(commits: Commit[], commit: Commit): void {
-  let place = commits.length
-  while (place > 0 && (commits[place - 1] as Commit).led > commit.led) place--
-  const before = commits[place - 1]
+  let position = commits.length
+  while (position > 0 && (commits[position - 1] as Commit).leaderTerm > commit.leaderTerm) position--
+  const before = commits[position - 1]
   if (before !== undefined && before.index >= commit.index) return
-  const from = before?.led === commit.led ? place - 1 : place
-  let to = place
+  const from = before?.leaderTerm === commit.leaderTerm ? position - 1 : position
+  let to = position
   while (to < commits.length && (commits[to] as Commit).index <= commit.index) to++
   commits.splice(from, to - from, commit)
 }
 
 /** `committed` is the lowest term in which a leader committed; `latest` is the highest term that had a leader. */
-interface Reigns {
+interface CoverageData {
   leading: { [node: NodeId]: number }
   committed: number | null
   latest: number
@@ -74,17 +74,17 @@ interface Reigns {
  * Counts the invariant as exercised when a node becomes leader after a commit in an earlier term, or when a leader
  * commits although a later term already has a leader.
  */
-const laterLeadersTry = (leads: Shows<Leads>, commits: Shows<Committed>): Coverage =>
-  trials<Reigns>({
+const laterLeaderCoverage = (leads: Extractor<LeaderEvent>, commits: Extractor<CommitEvent>): Coverage =>
+  defineCoverage<CoverageData>({
     init: () => ({ leading: {}, committed: null, latest: -1 }),
-    folds: joined(
-      foldsOf<Reigns & { exercisedCount: number }, Leads>(leads, (state, { node, term }) => {
+    folds: combineFolds(
+      foldEvents<CoverageData & { exercisedCount: number }, LeaderEvent>(leads, (state, { node, term }) => {
         if (term <= (state.leading[node] ?? -1)) return
         state.leading[node] = term
         state.latest = Math.max(state.latest, term)
         if (state.committed !== null && state.committed < term) state.exercisedCount++
       }),
-      foldsOf<Reigns & { exercisedCount: number }, Committed>(commits, (state, { node }) => {
+      foldEvents<CoverageData & { exercisedCount: number }, CommitEvent>(commits, (state, { node }) => {
         const term = state.leading[node]
         if (term === undefined) return
         state.committed = Math.min(state.committed ?? term, term)
@@ -104,40 +104,44 @@ const laterLeadersTry = (leads: Shows<Leads>, commits: Shows<Committed>): Covera
  * Logarithmic time per fact; a commit by a stale leader is compared with each later leader.
  */
 export const leaderCompleteness = (
-  disks: Shows<DiskLog>,
-  leads: Shows<Leads>,
-  commits: Shows<Committed>,
-  own: TextOverrides = {},
+  disks: Extractor<DiskLog>,
+  leads: Extractor<LeaderEvent>,
+  commits: Extractor<CommitEvent>,
+  overrides: TextOverrides = {},
 ): Invariant<State> => ({
   statement: 'What was committed in a term is in the log of every leader of a later term.',
   severity: 'severe',
   concept: 'replicated log',
   prevention:
     'Vote only for logs that are at least as up to date as your own, and commit by counting copies of entries of your own term only.',
-  ...own,
-  init: () => ({ disks: watchDisks(), leading: {}, led: [], commits: [] }),
-  folds: joined(
-    foldsOf<State, DiskLog>(disks, (state, disk, fact) => noteDisk(state.disks, disk, fact.n)),
-    foldsOf<State, Leads>(leads, (state, { node, term }, fact, judge) => {
+  ...overrides,
+  init: () => ({ disks: createDiskLogs(), leading: {}, leaders: [], commits: [] }),
+  folds: combineFolds(
+    foldEvents<State, DiskLog>(disks, (state, disk, fact) => recordDisk(state.disks, disk, fact.n)),
+    foldEvents<State, LeaderEvent>(leads, (state, { node, term }, fact, checker) => {
       if (term <= (state.leading[node]?.term ?? -1)) return
       state.leading[node] = { term, fact: fact.n }
       const disk = state.disks.disks[node]
       if (disk === undefined) return
-      const led = { node, term, log: disk.log, shown: disk.fact, fact: fact.n }
-      state.led.splice(state.led.findLastIndex(one => one.term <= term) + 1, 0, led)
-      const commit = state.commits.findLast(one => one.led < term)
-      if (commit !== undefined) compare(state, commit, led, judge)
+      const led = { node, term, log: disk.log, logFact: disk.fact, fact: fact.n }
+      state.leaders.splice(state.leaders.findLastIndex(item => item.term <= term) + 1, 0, led)
+      const commit = state.commits.findLast(item => item.leaderTerm < term)
+      if (commit !== undefined) checkLeaderHasCommit(state, commit, led, checker)
     }),
-    foldsOf<State, Committed>(commits, (state, { node, index, term }, fact, judge) => {
+    foldEvents<State, CommitEvent>(commits, (state, { node, index, term }, fact, checker) => {
       const leading = state.leading[node]
       if (leading === undefined) return
-      const commit = { node, index, term, led: leading.term, leadFact: leading.fact, fact: fact.n }
-      for (let at = state.led.length - 1; at >= 0 && (state.led[at] as Led).term > commit.led; at--)
-        compare(state, commit, state.led[at] as Led, judge)
+      const commit = { node, index, term, leaderTerm: leading.term, leadFact: leading.fact, fact: fact.n }
+      for (
+        let position = state.leaders.length - 1;
+        position >= 0 && (state.leaders[position] as LeaderRecord).term > commit.leaderTerm;
+        position--
+      )
+        checkLeaderHasCommit(state, commit, state.leaders[position] as LeaderRecord, checker)
       insertCommit(state.commits, commit)
     }),
   ),
-  coverage: laterLeadersTry(leads, commits),
+  coverage: laterLeaderCoverage(leads, commits),
   sentence: v =>
     `${v['node']} led term ${v['term']} without entry ${v['index']} of term ${v['of']}, which ${v['by']} committed as leader of term ${v['led']}: ` +
     (v['instead'] === null

@@ -3,21 +3,21 @@ import type { Invariant } from '../../sim/model/claim.ts'
 import type { FactNo, Json, NodeId } from '../../sim/model/types.ts'
 import { unchangedPrefixLength } from './disks.ts'
 import type { DiskLog, LogEntry } from './logs.ts'
-import { foldsOf } from '../common/observed.ts'
-import type { TextOverrides, Shows } from '../common/observed.ts'
-import { trials } from '../common/trials.ts'
-import { withSort } from '../common/words.ts'
+import { foldEvents } from '../common/observed.ts'
+import type { TextOverrides, Extractor } from '../common/observed.ts'
+import { defineCoverage } from '../common/trials.ts'
+import { formatWithNoun } from '../common/words.ts'
 
 /** An entry as first observed. `previousTerm` is the term of the previous entry, or 0 if there is none. */
-interface Seen {
+interface FirstEntry {
   command: Json
-  before: number
+  previousTerm: number
   node: NodeId
   fact: FactNo
 }
 interface State {
   written: { [node: NodeId]: number }
-  entries: { [indexAndTerm: string]: Seen }
+  entries: { [indexAndTerm: string]: FirstEntry }
 }
 
 /**
@@ -26,29 +26,29 @@ interface State {
  * its command and the term of the previous entry. The full property follows by induction. Past logs are compared as
  * well as current ones. `disks` extracts the persisted logs. O(1) per persisted entry.
  */
-export const logMatching = (disks: Shows<DiskLog>, own: TextOverrides = {}): Invariant<State> => ({
+export const logMatching = (disks: Extractor<DiskLog>, overrides: TextOverrides = {}): Invariant<State> => ({
   statement: 'Two logs that have an entry of the same index and term are the same up to there.',
   severity: 'severe',
   concept: 'replicated log',
   prevention:
     'Take entries only if your log has the one right before them, with the same term; and a leader writes one entry a place.',
-  ...own,
+  ...overrides,
   init: () => ({ written: {}, entries: {} }),
-  folds: foldsOf<State, DiskLog>(disks, (state, { node, entries }, fact, judge) => {
+  folds: foldEvents<State, DiskLog>(disks, (state, { node, entries }, fact, checker) => {
     const seen = state.written[node] ?? 0
-    for (let place = unchangedPrefixLength(entries, seen); place < entries.length; place++) {
-      const { term, command } = entries[place] as LogEntry
-      const before = entries[place - 1]?.term ?? 0
-      const index = place + 1
-      const first = (state.entries[`${index} ${term}`] ??= { command, before, node, fact: fact.n })
-      if (first.before === before && sameJson(first.command, command)) continue
-      judge.reportViolation(`entry ${index} term ${term} ${node}`, [first.fact, fact.n], {
+    for (let position = unchangedPrefixLength(entries, seen); position < entries.length; position++) {
+      const { term, command } = entries[position] as LogEntry
+      const previousTerm = entries[position - 1]?.term ?? 0
+      const index = position + 1
+      const first = (state.entries[`${index} ${term}`] ??= { command, previousTerm, node, fact: fact.n })
+      if (first.previousTerm === previousTerm && sameJson(first.command, command)) continue
+      checker.reportViolation(`entry ${index} term ${term} ${node}`, [first.fact, fact.n], {
         index,
         term,
         first: first.node,
         second: node,
-        firstBefore: first.before,
-        secondBefore: before,
+        firstBefore: first.previousTerm,
+        secondBefore: previousTerm,
         firstCommand: first.command,
         secondCommand: command,
       })
@@ -56,13 +56,17 @@ export const logMatching = (disks: Shows<DiskLog>, own: TextOverrides = {}): Inv
     state.written[node] = entries.at(-1)?.written ?? 0
   }),
   // Exercised when a node persists an entry whose index and term have already appeared on some disk.
-  coverage: trials<Pick<State, 'written'> & { seen: { [indexAndTerm: string]: true } }>({
-    init: () => ({ written: {}, seen: {} }),
-    folds: foldsOf(disks, (state, { node, entries }) => {
-      for (let place = unchangedPrefixLength(entries, state.written[node] ?? 0); place < entries.length; place++) {
-        const name = `${place + 1} ${(entries[place] as LogEntry).term}`
-        if (state.seen[name] === true) state.exercisedCount++
-        state.seen[name] = true
+  coverage: defineCoverage<Pick<State, 'written'> & { observed: { [indexAndTerm: string]: true } }>({
+    init: () => ({ written: {}, observed: {} }),
+    folds: foldEvents(disks, (state, { node, entries }) => {
+      for (
+        let position = unchangedPrefixLength(entries, state.written[node] ?? 0);
+        position < entries.length;
+        position++
+      ) {
+        const name = `${position + 1} ${(entries[position] as LogEntry).term}`
+        if (state.observed[name] === true) state.exercisedCount++
+        state.observed[name] = true
       }
       state.written[node] = entries.at(-1)?.written ?? 0
     }),
@@ -73,7 +77,7 @@ export const logMatching = (disks: Shows<DiskLog>, own: TextOverrides = {}): Inv
         ? `${v['first']} had entry ${v['index']} of term ${v['term']} twice`
         : `${v['first']} and ${v['second']} both had entry ${v['index']} of term ${v['term']}`
     return v['firstBefore'] === v['secondBefore']
-      ? `${both}, but in one it is ${withSort('command', v['firstCommand'])} and in the other ${withSort('command', v['secondCommand'])}.`
+      ? `${both}, but in one it is ${formatWithNoun('command', v['firstCommand'])} and in the other ${formatWithNoun('command', v['secondCommand'])}.`
       : `${both}, but the entry before it was of term ${v['firstBefore']} in one log and of term ${v['secondBefore']} in the other.`
   },
 })

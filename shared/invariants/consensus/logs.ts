@@ -1,11 +1,11 @@
 import type { FactNo, Json, NodeId } from '../../sim/model/types.ts'
 import { unchangedPrefixLength } from './disks.ts'
-import type { Disk, Written } from './disks.ts'
-import { EMPTY_LOG, cutTo, extended, newLogTree } from './log-tree.ts'
+import type { Disk, PersistedEntry } from './disks.ts'
+import { EMPTY_LOG, truncateTo, appendEntry, newLogTree } from './log-tree.ts'
 import type { LogTree } from './log-tree.ts'
 
 /** An entry of a replicated log. Its index is its 1-based position in the log. */
-export interface LogEntry extends Written {
+export interface LogEntry extends PersistedEntry {
   term: number
   command: Json
 }
@@ -20,14 +20,14 @@ export type DiskLog = Disk<LogEntry>
  * A leader's decision that the entry with this index and term, and all earlier entries, are committed. Followers do not
  * produce this event.
  */
-export interface Committed {
+export interface CommitEvent {
   node: NodeId
   index: number
   term: number
 }
 
 /** A node's application of the command at `index` to its state machine. */
-export interface Applied {
+export interface ApplyEvent {
   node: NodeId
   index: number
   command: Json
@@ -36,16 +36,16 @@ export interface Applied {
 /** The last reported log of each node. A node has no entry in `disks` until a fact reports its log. */
 export interface DiskLogs {
   tree: LogTree
-  disks: { [node: NodeId]: { log: number; seen: number; fact: FactNo } }
+  disks: { [node: NodeId]: { log: number; lastWriteNumber: number; fact: FactNo } }
 }
 
-export const watchDisks = (): DiskLogs => ({ tree: newLogTree(), disks: {} })
+export const createDiskLogs = (): DiskLogs => ({ tree: newLogTree(), disks: {} })
 
 /** Records a node's current persisted log. O(log n) in the length of the log, plus O(1) per new entry. */
-export function noteDisk(logs: DiskLogs, { node, entries }: DiskLog, fact: FactNo): void {
-  const { log: before, seen } = logs.disks[node] ?? { log: EMPTY_LOG, seen: 0 }
-  const unchanged = unchangedPrefixLength(entries, seen)
-  let log = cutTo(logs.tree, before, unchanged)
-  for (const { term } of entries.slice(unchanged)) log = extended(logs.tree, log, term)
-  logs.disks[node] = { log, seen: entries.at(-1)?.written ?? 0, fact }
+export function recordDisk(logs: DiskLogs, { node, entries }: DiskLog, fact: FactNo): void {
+  const { log: previousLog, lastWriteNumber } = logs.disks[node] ?? { log: EMPTY_LOG, lastWriteNumber: 0 }
+  const unchanged = unchangedPrefixLength(entries, lastWriteNumber)
+  let log = truncateTo(logs.tree, previousLog, unchanged)
+  for (const { term } of entries.slice(unchanged)) log = appendEntry(logs.tree, log, term)
+  logs.disks[node] = { log, lastWriteNumber: entries.at(-1)?.written ?? 0, fact }
 }

@@ -1,15 +1,15 @@
-import { and } from '../../i18n/format.ts'
+import { formatList } from '../../i18n/format.ts'
 import type { Invariant, ClusterInfo, Checker } from '../../sim/model/claim.ts'
 import type { FactNo } from '../../sim/model/types.ts'
 import { termAt } from './log-tree.ts'
-import { noteDisk, watchDisks } from './logs.ts'
-import type { Committed, DiskLog, DiskLogs } from './logs.ts'
-import { foldsOf, joined } from '../common/observed.ts'
-import type { TextOverrides, Shows } from '../common/observed.ts'
-import { eachTries } from '../common/trials.ts'
-import { inOrder } from '../common/witness.ts'
+import { recordDisk, createDiskLogs } from './logs.ts'
+import type { CommitEvent, DiskLog, DiskLogs } from './logs.ts'
+import { foldEvents, combineFolds } from '../common/observed.ts'
+import type { TextOverrides, Extractor } from '../common/observed.ts'
+import { exercisedByEach } from '../common/trials.ts'
+import { sortWitness } from '../common/witness.ts'
 
-interface Commit extends Committed {
+interface Commit extends CommitEvent {
   fact: FactNo
 }
 interface State {
@@ -20,10 +20,10 @@ interface State {
   highest: Commit | null
 }
 
-function lookForMajority(
+function checkMajority(
   { disks: { tree, disks } }: State,
   commit: Commit,
-  judge: Checker,
+  checker: Checker,
   { nodes, majority }: ClusterInfo,
 ): void {
   const without = nodes.filter(node => {
@@ -34,14 +34,14 @@ function lookForMajority(
   const needed = nodes.length - majority + 1
   if (without.length < needed) return
   const named = without.slice(0, needed)
-  judge.reportViolation(
+  checker.reportViolation(
     `entry ${commit.index} term ${commit.term}`,
-    inOrder(commit.fact, ...named.map(node => disks[node]?.fact ?? commit.fact)),
+    sortWitness(commit.fact, ...named.map(node => disks[node]?.fact ?? commit.fact)),
     {
       index: commit.index,
       term: commit.term,
       by: commit.node,
-      without: and(named),
+      without: formatList(named),
       most: majority - 1,
       nodes: nodes.length,
       majority,
@@ -62,26 +62,26 @@ function lookForMajority(
  * Logarithmic time per node and fact.
  */
 export const noLostCommit = (
-  disks: Shows<DiskLog>,
-  commits: Shows<Committed>,
-  own: TextOverrides = {},
+  disks: Extractor<DiskLog>,
+  commits: Extractor<CommitEvent>,
+  overrides: TextOverrides = {},
 ): Invariant<State> => ({
   statement: 'A committed entry is on the disks of a majority, for ever, and no other takes its place.',
   severity: 'severe',
   concept: 'commit',
   prevention:
     'Commit an entry of your own term when a majority has it on disk; acknowledge an entry only when your disk has it.',
-  ...own,
-  init: () => ({ disks: watchDisks(), commits: {}, highest: null }),
-  folds: joined(
-    foldsOf<State, DiskLog>(disks, (state, disk, fact, judge, cluster) => {
-      noteDisk(state.disks, disk, fact.n)
-      if (state.highest !== null) lookForMajority(state, state.highest, judge, cluster)
+  ...overrides,
+  init: () => ({ disks: createDiskLogs(), commits: {}, highest: null }),
+  folds: combineFolds(
+    foldEvents<State, DiskLog>(disks, (state, disk, fact, checker, cluster) => {
+      recordDisk(state.disks, disk, fact.n)
+      if (state.highest !== null) checkMajority(state, state.highest, checker, cluster)
     }),
-    foldsOf<State, Committed>(commits, (state, { node, index, term }, fact, judge, cluster) => {
+    foldEvents<State, CommitEvent>(commits, (state, { node, index, term }, fact, checker, cluster) => {
       const first = (state.commits[index] ??= { node, index, term, fact: fact.n })
       if (first.term !== term) {
-        judge.reportViolation(`entry ${index} term ${first.term} and ${term}`, [first.fact, fact.n], {
+        checker.reportViolation(`entry ${index} term ${first.term} and ${term}`, [first.fact, fact.n], {
           index,
           term: first.term,
           by: first.node,
@@ -89,11 +89,11 @@ export const noLostCommit = (
           also: node,
         })
       }
-      if (first.fact === fact.n) lookForMajority(state, first, judge, cluster)
+      if (first.fact === fact.n) checkMajority(state, first, checker, cluster)
       if (state.highest === null || index > state.highest.index) state.highest = first
     }),
   ),
-  coverage: eachTries(commits),
+  coverage: exercisedByEach(commits),
   sentence: v =>
     v['instead'] === null
       ? `${v['by']} committed entry ${v['index']} of term ${v['term']}, but the disks of ${v['without']} did not have it: at most ${v['most']} of ${v['nodes']} had. It takes ${v['majority']}.`

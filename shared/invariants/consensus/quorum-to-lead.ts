@@ -1,11 +1,11 @@
-import { and } from '../../i18n/format.ts'
+import { formatList } from '../../i18n/format.ts'
 import type { Invariant } from '../../sim/model/claim.ts'
 import type { FactNo, NodeId } from '../../sim/model/types.ts'
-import { foldsOf, joined } from '../common/observed.ts'
-import type { TextOverrides, Shows } from '../common/observed.ts'
-import { candidatesTry } from './candidates.ts'
-import type { Leads, VoteHeard, Votes } from './terms.ts'
-import { inOrder } from '../common/witness.ts'
+import { foldEvents, combineFolds } from '../common/observed.ts'
+import type { TextOverrides, Extractor } from '../common/observed.ts'
+import { candidateCoverage } from './candidates.ts'
+import type { LeaderEvent, VoteDelivered, VoteCast } from './terms.ts'
+import { sortWitness } from '../common/witness.ts'
 
 interface State {
   votes: { [node: NodeId]: { [term: string]: { [voter: NodeId]: FactNo } } }
@@ -19,22 +19,22 @@ interface State {
  * votes per leader and term.
  */
 export const quorumToLead = (
-  heard: Shows<VoteHeard>,
-  leads: Shows<Leads>,
-  votes: Shows<Votes>,
-  own: TextOverrides = {},
+  deliveredVotes: Extractor<VoteDelivered>,
+  leads: Extractor<LeaderEvent>,
+  votes: Extractor<VoteCast>,
+  overrides: TextOverrides = {},
 ): Invariant<State> => ({
   statement: 'To lead a term, you need votes from more than half of all nodes.',
   severity: 'severe',
   concept: 'quorum',
   prevention: 'Count the votes of this term, your own included, and lead only with more than half of all nodes.',
-  ...own,
+  ...overrides,
   init: () => ({ votes: {}, led: {} }),
-  folds: joined(
-    foldsOf<State, VoteHeard>(heard, (state, { node, term, from }, fact) => {
+  folds: combineFolds(
+    foldEvents<State, VoteDelivered>(deliveredVotes, (state, { node, term, from }, fact) => {
       ;((state.votes[node] ??= {})[term] ??= {})[from] ??= fact.n
     }),
-    foldsOf<State, Leads>(leads, (state, { node, term }, fact, judge, cluster) => {
+    foldEvents<State, LeaderEvent>(leads, (state, { node, term }, fact, checker, cluster) => {
       const led = (state.led[node] ??= {})
       if (led[term] === true) return
       led[term] = true
@@ -42,21 +42,21 @@ export const quorumToLead = (
       const voters = [
         node,
         ...Object.keys(votes)
-          .filter(one => one !== node)
+          .filter(voter => voter !== node)
           .toSorted(),
       ]
       if (voters.length >= cluster.majority) return
-      judge.reportViolation(`${node} term ${term}`, inOrder(...Object.values(votes), fact.n), {
+      checker.reportViolation(`${node} term ${term}`, sortWitness(...Object.values(votes), fact.n), {
         node,
         term,
         count: voters.length,
         nodes: cluster.nodes.length,
         majority: cluster.majority,
-        voters: voters.length === 1 ? 'only its own' : and(voters),
+        voters: voters.length === 1 ? 'only its own' : formatList(voters),
       })
     }),
   ),
-  coverage: candidatesTry(votes, leads, 0),
+  coverage: candidateCoverage(votes, leads, 0),
   sentence: v =>
     `${v['node']} led term ${v['term']} with ${v['count']} of ${v['nodes']} votes: ${v['voters']}. It takes ${v['majority']}.`,
 })

@@ -4,13 +4,13 @@ import type { NodeId } from '../../sim/model/types.ts'
  * An action of a node as leader of a term, such as sending a heartbeat or replying to a client. It occurs repeatedly
  * while the node leads.
  */
-export interface Leads {
+export interface LeaderEvent {
   node: NodeId
   term: number
 }
 
 /** A vote that `node` casts in a term. A candidate votes for itself. */
-export interface Votes {
+export interface VoteCast {
   node: NodeId
   term: number
   to: NodeId
@@ -24,7 +24,7 @@ export interface VoteRequestDelivered {
 }
 
 /** The delivery of a vote from the voter `from` to the candidate `node`. */
-export interface VoteHeard {
+export interface VoteDelivered {
   node: NodeId
   term: number
   from: NodeId

@@ -1,17 +1,17 @@
 import type { Invariant } from '../../sim/model/claim.ts'
 import type { FactNo, SimMs } from '../../sim/model/types.ts'
-import { foldsOf } from '../common/observed.ts'
-import type { TextOverrides, Shows } from '../common/observed.ts'
-import { entryOf, setEntry } from '../common/table.ts'
+import { foldEvents } from '../common/observed.ts'
+import type { TextOverrides, Extractor } from '../common/observed.ts'
+import { getEntry, setEntry } from '../common/table.ts'
 import type { Table } from '../common/table.ts'
-import { trials } from '../common/trials.ts'
-import { seconds } from '../common/words.ts'
+import { defineCoverage } from '../common/trials.ts'
+import { formatSeconds } from '../common/words.ts'
 
 /**
  * A write with a fencing token that a storage service accepted or rejected. `store` is the scope within which tokens
  * are compared, such as `C` or `C file-1`.
  */
-export interface Fenced {
+export interface FencedWrite {
   store: string
   token: number
   accepted: boolean
@@ -29,19 +29,19 @@ interface State {
  * The highest token counts across crashes, so the store must persist it. Equal tokens are allowed, because a holder may
  * write several times; the lock service is responsible for giving each grant a unique token. O(1) per fact.
  */
-export const fencingMonotonic = (writes: Shows<Fenced>, own: TextOverrides = {}): Invariant<State> => ({
+export const fencingMonotonic = (writes: Extractor<FencedWrite>, overrides: TextOverrides = {}): Invariant<State> => ({
   statement: 'A storage never accepts a token below the highest that it has seen.',
   severity: 'severe',
   concept: 'fencing token',
   prevention: 'Keep the highest token on disk, compare before every write, and refuse what is lower.',
-  ...own,
+  ...overrides,
   init: () => ({ highest: {} }),
-  folds: foldsOf(writes, (state, { store, token, accepted }, fact, judge) => {
-    const highest = entryOf(state.highest, store)
+  folds: foldEvents(writes, (state, { store, token, accepted }, fact, checker) => {
+    const highest = getEntry(state.highest, store)
     if (highest === undefined || token > highest.token)
       setEntry(state.highest, store, { token, fact: fact.n, atMs: fact.atMs })
     else if (accepted && token < highest.token) {
-      judge.reportViolation(`${store} ${token} after ${highest.token}`, [highest.fact, fact.n], {
+      checker.reportViolation(`${store} ${token} after ${highest.token}`, [highest.fact, fact.n], {
         store,
         token,
         atMs: fact.atMs,
@@ -51,14 +51,14 @@ export const fencingMonotonic = (writes: Shows<Fenced>, own: TextOverrides = {})
     }
   }),
   // Exercised when a write arrives with a token lower than the highest seen.
-  coverage: trials<{ highest: Table<number> }>({
+  coverage: defineCoverage<{ highest: Table<number> }>({
     init: () => ({ highest: {} }),
-    folds: foldsOf(writes, (state, { store, token }) => {
-      const highest = entryOf(state.highest, store) ?? token
+    folds: foldEvents(writes, (state, { store, token }) => {
+      const highest = getEntry(state.highest, store) ?? token
       if (token < highest) state.exercisedCount++
       else setEntry(state.highest, store, token)
     }),
   }),
   sentence: v =>
-    `${v['store']} accepted a write with token ${v['token']} at ${seconds(v['atMs'])}, though it had seen token ${v['highest']} at ${seconds(v['seenMs'])}.`,
+    `${v['store']} accepted a write with token ${v['token']} at ${formatSeconds(v['atMs'])}, though it had seen token ${v['highest']} at ${formatSeconds(v['seenMs'])}.`,
 })

@@ -1,11 +1,11 @@
 import type { Invariant } from '../../sim/model/claim.ts'
 import type { FactNo, SimMs } from '../../sim/model/types.ts'
-import { foldsOf } from '../common/observed.ts'
-import type { TextOverrides, Shows } from '../common/observed.ts'
-import { entryAt, entryOf, setEntry } from '../common/table.ts'
+import { foldEvents } from '../common/observed.ts'
+import type { TextOverrides, Extractor } from '../common/observed.ts'
+import { getOrCreate, getEntry, setEntry } from '../common/table.ts'
 import type { Table } from '../common/table.ts'
-import { trials } from '../common/trials.ts'
-import { seconds } from '../common/words.ts'
+import { defineCoverage } from '../common/trials.ts'
+import { formatSeconds } from '../common/words.ts'
 
 /**
  * The acquisition or release of a lock. A holder that acquires the lock again holds it until the new expiry time.
@@ -18,7 +18,7 @@ import { seconds } from '../common/words.ts'
  * - `requestNumber`: the number of the holder's request that was granted. Only a newer request shows that the holder
  *   has given up its earlier grants.
  */
-export type Holding =
+export type LockEvent =
   | {
       change: 'taken'
       lock: string
@@ -48,38 +48,42 @@ interface Holders {
  * Reports one violation per lock and pair of holders, and per grant if grants are numbered. Time per fact is linear in
  * the number of concurrent holders, which is one until the invariant is violated.
  */
-export const oneHolder = (holdings: Shows<Holding>, own: TextOverrides = {}): Invariant<Holders> => ({
+export const oneHolder = (lockEvents: Extractor<LockEvent>, overrides: TextOverrides = {}): Invariant<Holders> => ({
   statement: 'No two hold one lock at once.',
   severity: 'severe',
   concept: 'mutual exclusion',
   prevention:
     'Give a lock away only when its holder has left it, or when its lease is over on every clock that may matter.',
-  ...own,
+  ...overrides,
   init: () => ({ locks: {} }),
-  folds: foldsOf(holdings, (state, event, fact, judge) => {
+  folds: foldEvents(lockEvents, (state, event, fact, checker) => {
     const { lock, holder, grant = null } = event
-    const holders = entryAt(state.locks, lock, () => [])
+    const holders = getOrCreate(state.locks, lock, () => [])
     if (event.change === 'left') {
       setEntry(
         state.locks,
         lock,
-        holders.filter(one => one.holder !== holder || one.grant !== grant),
+        holders.filter(entry => entry.holder !== holder || entry.grant !== grant),
       )
       return
     }
     const { clockMs = fact.atMs, untilMs, requestNumber } = event
-    const isReplaced = (one: Holder): boolean =>
-      one.holder === holder && (requestNumber ?? Infinity) > (one.requestNumber ?? -Infinity)
-    const active = holders.filter(one => !isReplaced(one) && (one.untilMs === null || one.untilMs > clockMs))
-    for (const one of active.filter(other => other.holder !== holder)) {
-      judge.reportViolation(`${lock} ${one.holder} ${holder}${grant === null ? '' : ` ${grant}`}`, [one.fact, fact.n], {
-        lock,
-        first: one.holder,
-        firstMs: one.atMs,
-        untilMs: one.untilMs === null ? null : one.untilMs - clockMs + fact.atMs,
-        second: holder,
-        secondMs: fact.atMs,
-      })
+    const isReplaced = (entry: Holder): boolean =>
+      entry.holder === holder && (requestNumber ?? Infinity) > (entry.requestNumber ?? -Infinity)
+    const active = holders.filter(entry => !isReplaced(entry) && (entry.untilMs === null || entry.untilMs > clockMs))
+    for (const entry of active.filter(other => other.holder !== holder)) {
+      checker.reportViolation(
+        `${lock} ${entry.holder} ${holder}${grant === null ? '' : ` ${grant}`}`,
+        [entry.fact, fact.n],
+        {
+          lock,
+          first: entry.holder,
+          firstMs: entry.atMs,
+          untilMs: entry.untilMs === null ? null : entry.untilMs - clockMs + fact.atMs,
+          second: holder,
+          secondMs: fact.atMs,
+        },
+      )
     }
     setEntry(state.locks, lock, [
       ...active,
@@ -94,25 +98,25 @@ export const oneHolder = (holdings: Shows<Holding>, own: TextOverrides = {}): In
     ])
   }),
   // Exercised when a lock is acquired by a different holder than last time.
-  coverage: trials<{ last: Table<string> }>({
+  coverage: defineCoverage<{ last: Table<string> }>({
     init: () => ({ last: {} }),
-    folds: foldsOf(holdings, (state, { change, lock, holder }) => {
+    folds: foldEvents(lockEvents, (state, { change, lock, holder }) => {
       if (change === 'left') return
-      if ((entryOf(state.last, lock) ?? holder) !== holder) state.exercisedCount++
+      if ((getEntry(state.last, lock) ?? holder) !== holder) state.exercisedCount++
       setEntry(state.last, lock, holder)
     }),
   }),
   sentence: v =>
     v['untilMs'] === null
-      ? `${v['first']} took ${v['lock']} at ${seconds(v['firstMs'])} and had not left it when ${v['second']} took it at ${seconds(v['secondMs'])}.`
-      : `${v['first']} took ${v['lock']} at ${seconds(v['firstMs'])} and held it until ${seconds(v['untilMs'])}; ${v['second']} took it at ${seconds(v['secondMs'])}.`,
+      ? `${v['first']} took ${v['lock']} at ${formatSeconds(v['firstMs'])} and had not left it when ${v['second']} took it at ${formatSeconds(v['secondMs'])}.`
+      : `${v['first']} took ${v['lock']} at ${formatSeconds(v['firstMs'])} and held it until ${formatSeconds(v['untilMs'])}; ${v['second']} took it at ${formatSeconds(v['secondMs'])}.`,
 })
 
 /**
  * A write that took effect on a resource. `grant` is the number of the lock grant under which it was made. Grant
  * numbers are unique and increasing.
  */
-export interface Landed {
+export interface AppliedWrite {
   resource: string
   holder: string
   grant: number
@@ -124,8 +128,8 @@ interface Write {
   fact: FactNo
   atMs: SimMs
 }
-interface Places {
-  places: Table<{ latest: Write | null; lastOf: Table<Write> }>
+interface WritesState {
+  resources: Table<{ latest: Write | null; lastByGrant: Table<Write> }>
 }
 
 /**
@@ -134,20 +138,23 @@ interface Places {
  * them believes (Kleppmann, "How to do distributed locking", 2016). A single stale write before or after all of the
  * later holder's writes is left to `fencingMonotonic`. Reports one violation per pair of grants. O(1) per fact.
  */
-export const writesApart = (writes: Shows<Landed>, own: TextOverrides = {}): Invariant<Places> => ({
+export const writesApart = (
+  writes: Extractor<AppliedWrite>,
+  overrides: TextOverrides = {},
+): Invariant<WritesState> => ({
   statement: 'No write of another holder lands between the writes of one holder.',
   severity: 'severe',
   concept: 'mutual exclusion',
   prevention:
     'Send the number of your grant with every write, and let the storage refuse a write whose number is lower than one it has seen.',
-  ...own,
-  init: () => ({ places: {} }),
-  folds: foldsOf(writes, (state, { resource, holder, grant }, fact, judge) => {
-    const place = entryAt(state.places, resource, () => ({ latest: null, lastOf: {} }))
-    const { latest } = place
-    const before = entryOf(place.lastOf, String(grant))
+  ...overrides,
+  init: () => ({ resources: {} }),
+  folds: foldEvents(writes, (state, { resource, holder, grant }, fact, checker) => {
+    const record = getOrCreate(state.resources, resource, () => ({ latest: null, lastByGrant: {} }))
+    const { latest } = record
+    const before = getEntry(record.lastByGrant, String(grant))
     if (latest !== null && latest.grant !== grant && before !== undefined) {
-      judge.reportViolation(`${resource} ${grant} around ${latest.grant}`, [before.fact, latest.fact, fact.n], {
+      checker.reportViolation(`${resource} ${grant} around ${latest.grant}`, [before.fact, latest.fact, fact.n], {
         resource,
         outer: holder,
         outerGrant: grant,
@@ -158,17 +165,17 @@ export const writesApart = (writes: Shows<Landed>, own: TextOverrides = {}): Inv
         betweenMs: latest.atMs,
       })
     }
-    place.latest = place.lastOf[grant] = { holder, grant, fact: fact.n, atMs: fact.atMs }
+    record.latest = record.lastByGrant[grant] = { holder, grant, fact: fact.n, atMs: fact.atMs }
   }),
   // Exercised when consecutive writes to a resource were made under different grants.
-  coverage: trials<{ last: Table<number> }>({
+  coverage: defineCoverage<{ last: Table<number> }>({
     init: () => ({ last: {} }),
-    folds: foldsOf(writes, (state, { resource, grant }) => {
-      if ((entryOf(state.last, resource) ?? grant) !== grant) state.exercisedCount++
+    folds: foldEvents(writes, (state, { resource, grant }) => {
+      if ((getEntry(state.last, resource) ?? grant) !== grant) state.exercisedCount++
       setEntry(state.last, resource, grant)
     }),
   }),
   sentence: v =>
-    `${v['inner']}'s write under grant ${v['innerGrant']} landed in ${v['resource']} at ${seconds(v['betweenMs'])}, ` +
-    `between those of ${v['outer']} under grant ${v['outerGrant']} at ${seconds(v['firstMs'])} and ${seconds(v['againMs'])}.`,
+    `${v['inner']}'s write under grant ${v['innerGrant']} landed in ${v['resource']} at ${formatSeconds(v['betweenMs'])}, ` +
+    `between those of ${v['outer']} under grant ${v['outerGrant']} at ${formatSeconds(v['firstMs'])} and ${formatSeconds(v['againMs'])}.`,
 })

@@ -1,14 +1,14 @@
 import type { Invariant, ClusterInfo, FactHandlers, Checker, Coverage } from '../../sim/model/claim.ts'
 import type { FactNo, NodeId, SimMs } from '../../sim/model/types.ts'
 import type { Delivery } from '../causality/causal-delivery.ts'
-import { foldsOf, joined } from '../common/observed.ts'
-import type { TextOverrides, Shows } from '../common/observed.ts'
-import { entryOf, setEntry } from '../common/table.ts'
+import { foldEvents, combineFolds } from '../common/observed.ts'
+import type { TextOverrides, Extractor } from '../common/observed.ts'
+import { getEntry, setEntry } from '../common/table.ts'
 import type { Table } from '../common/table.ts'
-import { trials } from '../common/trials.ts'
-import { seconds } from '../common/words.ts'
+import { defineCoverage } from '../common/trials.ts'
+import { formatSeconds } from '../common/words.ts'
 
-interface Open {
+interface PendingUpdate {
   operation: string
   node: NodeId
   fact: FactNo
@@ -22,84 +22,90 @@ interface State {
   healed: FactNo | null
   healedMs: SimMs | null
   /** Updates that some node has not applied. `done` holds the names of those that all nodes have applied. */
-  open: Table<Open>
+  pending: Table<PendingUpdate>
   done: Table<true>
   /** Nodes already reported since the last heal. */
-  late: Table<true>
+  reported: Table<true>
 }
 
-const newState = (): State => ({ active: [], healed: null, healedMs: null, open: {}, done: {}, late: {} })
+const newState = (): State => ({ active: [], healed: null, healedMs: null, pending: {}, done: {}, reported: {} })
 
 /** Reports each node that lacks one of `updates`, naming the earliest that it lacks. */
-function look(state: State, updates: readonly Open[], withinMs: number, judge: Checker, cluster: ClusterInfo): void {
+function reportMissing(
+  state: State,
+  updates: readonly PendingUpdate[],
+  withinMs: number,
+  checker: Checker,
+  cluster: ClusterInfo,
+): void {
   const { healed, healedMs } = state
   for (const node of cluster.nodes) {
-    if (Object.hasOwn(state.late, node)) continue
-    const lacks = updates.filter(one => !one.appliedAt.includes(node)).toSorted((a, b) => a.fact - b.fact)[0]
-    if (lacks === undefined) continue
-    state.late[node] = true
-    const waited = healed !== null && lacks.fact < healed
-    judge.reportViolation(
-      `${node} lacks ${lacks.operation} since ${waited ? healedMs : lacks.atMs}`,
-      waited ? [lacks.fact, healed] : [lacks.fact],
+    if (Object.hasOwn(state.reported, node)) continue
+    const missing = updates.filter(item => !item.appliedAt.includes(node)).toSorted((a, b) => a.fact - b.fact)[0]
+    if (missing === undefined) continue
+    state.reported[node] = true
+    const predatesHeal = healed !== null && missing.fact < healed
+    checker.reportViolation(
+      `${node} lacks ${missing.operation} since ${predatesHeal ? healedMs : missing.atMs}`,
+      predatesHeal ? [missing.fact, healed] : [missing.fact],
       {
         node,
-        operation: lacks.operation,
-        maker: lacks.node,
-        madeMs: lacks.atMs,
-        healedMs: waited ? healedMs : null,
+        operation: missing.operation,
+        maker: missing.node,
+        madeMs: missing.atMs,
+        healedMs: predatesHeal ? healedMs : null,
         withinMs,
       },
     )
   }
 }
 
-const foldsFor = (updates: Shows<Delivery>, withinMs: number): FactHandlers<State> =>
-  joined<State>(
-    foldsOf(updates, (state, event, fact, judge, cluster) => {
+const createFolds = (updates: Extractor<Delivery>, withinMs: number): FactHandlers<State> =>
+  combineFolds<State>(
+    foldEvents(updates, (state, event, fact, checker, cluster) => {
       const { operation, node } = event
       if (Object.hasOwn(state.done, operation)) return
-      let one = entryOf(state.open, operation)
-      if (one === undefined) {
+      let item = getEntry(state.pending, operation)
+      if (item === undefined) {
         if (event.change === 'applied') return
-        one = setEntry(state.open, operation, { operation, node, fact: fact.n, atMs: fact.atMs, appliedAt: [] })
-        judge.checkAt(fact.atMs + withinMs, `made ${operation}`)
+        item = setEntry(state.pending, operation, { operation, node, fact: fact.n, atMs: fact.atMs, appliedAt: [] })
+        checker.checkAt(fact.atMs + withinMs, `made ${operation}`)
       }
-      if (!(event.change === 'made' && event.held) && !one.appliedAt.includes(node)) one.appliedAt.push(node)
-      if (one.appliedAt.length < cluster.nodes.length) return
-      delete state.open[operation]
+      if (!(event.change === 'made' && event.held) && !item.appliedAt.includes(node)) item.appliedAt.push(node)
+      if (item.appliedAt.length < cluster.nodes.length) return
+      delete state.pending[operation]
       setEntry(state.done, operation, true)
     }),
     {
       'fault-started'(state, fact) {
         state.active.push(fact.fault)
       },
-      'fault-ended'(state, fact, judge) {
-        state.active = state.active.filter(one => one !== fact.fault)
+      'fault-ended'(state, fact, checker) {
+        state.active = state.active.filter(item => item !== fact.fault)
         if (state.active.length > 0) return
         state.healed = fact.n
         state.healedMs = fact.atMs
-        state.late = {}
-        judge.checkAt(fact.atMs + withinMs, `healed ${fact.n}`)
+        state.reported = {}
+        checker.checkAt(fact.atMs + withinMs, `healed ${fact.n}`)
       },
     },
   )
 
 /** Counts the invariant as exercised once per update, when all nodes have applied it. */
-const updatesTry = (updates: Shows<Delivery>, withinMs: number): Coverage =>
-  trials<State & { wasOpen: boolean }>({
-    init: () => ({ ...newState(), wasOpen: false }),
-    folds: joined<State & { wasOpen: boolean; exercisedCount: number }>(
-      foldsOf(updates, (state, { operation }) => {
-        state.wasOpen = Object.hasOwn(state.open, operation)
+const updateCoverage = (updates: Extractor<Delivery>, withinMs: number): Coverage =>
+  defineCoverage<State & { wasPending: boolean }>({
+    init: () => ({ ...newState(), wasPending: false }),
+    folds: combineFolds<State & { wasPending: boolean; exercisedCount: number }>(
+      foldEvents(updates, (state, { operation }) => {
+        state.wasPending = Object.hasOwn(state.pending, operation)
       }),
-      foldsFor(updates, withinMs),
-      foldsOf(updates, (state, { operation }) => {
-        if (state.wasOpen && !Object.hasOwn(state.open, operation)) state.exercisedCount++
+      createFolds(updates, withinMs),
+      foldEvents(updates, (state, { operation }) => {
+        if (state.wasPending && !Object.hasOwn(state.pending, operation)) state.exercisedCount++
       }),
     ),
-    pendingUntilMs: ({ open, active, healedMs }) =>
-      Object.values(open).map(({ atMs }) =>
+    pendingUntilMs: ({ pending, active, healedMs }) =>
+      Object.values(pending).map(({ atMs }) =>
         active.length > 0 ? Infinity : Math.max(atMs, healedMs ?? atMs) + withinMs,
       ),
   })
@@ -115,36 +121,37 @@ const updatesTry = (updates: Shows<Delivery>, withinMs: number): Coverage =>
  * updates.
  */
 export const appliedEverywhere = (
-  updates: Shows<Delivery>,
+  updates: Extractor<Delivery>,
   withinMs: number,
-  own: TextOverrides = {},
+  overrides: TextOverrides = {},
 ): Invariant<State> => ({
-  statement: `Every node applies every update within ${seconds(withinMs)}, or within that time of the last heal.`,
+  statement: `Every node applies every update within ${formatSeconds(withinMs)}, or within that time of the last heal.`,
   severity: 'liveness',
   concept: 'convergence',
   prevention:
     'Send an update again until each node has acknowledged it, or compare notes with the others from time to time.',
-  ...own,
+  ...overrides,
   init: newState,
-  folds: foldsFor(updates, withinMs),
-  coverage: updatesTry(updates, withinMs),
-  onCheckDue(state, key, judge, cluster) {
+  folds: createFolds(updates, withinMs),
+  coverage: updateCoverage(updates, withinMs),
+  onCheckDue(state, key, checker, cluster) {
     if (state.active.length > 0) return
     const { healed } = state
     if (key === `healed ${healed}`) {
-      look(
+      reportMissing(
         state,
-        Object.values(state.open).filter(one => healed !== null && one.fact < healed),
+        Object.values(state.pending).filter(item => healed !== null && item.fact < healed),
         withinMs,
-        judge,
+        checker,
         cluster,
       )
       return
     }
-    const made = key.startsWith('made ') ? entryOf(state.open, key.slice('made '.length)) : undefined
+    const update = key.startsWith('made ') ? getEntry(state.pending, key.slice('made '.length)) : undefined
     // An update created before the last heal is checked at that heal's deadline instead.
-    if (made !== undefined && (healed === null || made.fact > healed)) look(state, [made], withinMs, judge, cluster)
+    if (update !== undefined && (healed === null || update.fact > healed))
+      reportMissing(state, [update], withinMs, checker, cluster)
   },
   sentence: v =>
-    `${v['maker']} made "${v['operation']}" at ${seconds(v['madeMs'])}${v['healedMs'] === null ? '' : `, and all was healed at ${seconds(v['healedMs'])}`}; ${seconds(v['withinMs'])} later ${v['node']} had not applied it.`,
+    `${v['maker']} made "${v['operation']}" at ${formatSeconds(v['madeMs'])}${v['healedMs'] === null ? '' : `, and all was healed at ${formatSeconds(v['healedMs'])}`}; ${formatSeconds(v['withinMs'])} later ${v['node']} had not applied it.`,
 })

@@ -19,48 +19,48 @@ export type CallFact = InvocationFact | FactOf<'replied' | 'expired' | 'unreache
 export type CallEvent = { kind: 'called'; invocation: InvocationFact } | CallEnd
 export type CallEnd =
   | { kind: 'answered'; invocation: InvocationFact; fact: FactOf<'replied'> }
-  | { kind: 'given-up'; invocation: InvocationFact; fact: FactOf<'expired' | 'unreached'>; taken: boolean }
+  | { kind: 'given-up'; invocation: InvocationFact; fact: FactOf<'expired' | 'unreached'>; accepted: boolean }
 
 /** Pending operations in invocation order, and whether any node has accepted each. Plain JSON. */
-export interface OpenCalls {
-  [request: RequestId]: { invocation: InvocationFact; taken: boolean }
+export interface PendingCalls {
+  [request: RequestId]: { invocation: InvocationFact; accepted: boolean }
 }
 
 /**
  * Updates `pending` with `fact` and returns the resulting invocation or completion, or null if there is none. O(1). A
  * request that reached no node produces no event: no fact records its operation, and it cannot have had any effect.
  */
-export function seeCall(open: OpenCalls, fact: CallFact): CallEvent | null {
-  const known = open[fact.request]
+export function trackCall(pending: PendingCalls, fact: CallFact): CallEvent | null {
+  const call = pending[fact.request]
   switch (fact.kind) {
     case 'asked':
     case 'requested':
-      if (known === undefined) {
-        open[fact.request] = { invocation: fact, taken: fact.kind === 'requested' }
+      if (call === undefined) {
+        pending[fact.request] = { invocation: fact, accepted: fact.kind === 'requested' }
         return { kind: 'called', invocation: fact }
       }
       // The request was redirected, or a paused or slow node has now accepted it.
-      if (fact.kind === 'requested') known.taken = true
+      if (fact.kind === 'requested') call.accepted = true
       return null
     case 'replied':
     case 'expired':
     case 'unreached': {
-      if (known === undefined) return null
-      delete open[fact.request]
-      const { invocation, taken } = known
+      if (call === undefined) return null
+      delete pending[fact.request]
+      const { invocation, accepted } = call
       return fact.kind === 'replied'
         ? { kind: 'answered', invocation, fact }
-        : { kind: 'given-up', invocation, fact, taken }
+        : { kind: 'given-up', invocation, fact, accepted }
     }
   }
 }
 
 /** Returns an operation's status and result in the format of a history. */
-export function endOf<S extends MissionTypes>(
+export function completionOf<S extends MissionTypes>(
   spec: HistorySpec<S>,
   end: CallEnd,
 ): { status: Status; result: Json | undefined } {
   return end.kind === 'answered'
     ? spec.response(end.invocation.operation as S['operation'], end.fact.reply as S['reply'])
-    : { status: end.taken ? 'info' : 'fail', result: undefined }
+    : { status: end.accepted ? 'info' : 'fail', result: undefined }
 }

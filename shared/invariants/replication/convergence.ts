@@ -3,12 +3,12 @@ import type { Invariant } from '../../sim/model/claim.ts'
 import { mixValue } from '../../sim/engine/digest.ts'
 import { finalizeHash, hashText } from '../../sim/engine/hash.ts'
 import type { FactNo, Json, NodeId, SimMs } from '../../sim/model/types.ts'
-import { foldsOf } from '../common/observed.ts'
-import type { TextOverrides, Shows } from '../common/observed.ts'
-import { entryAt } from '../common/table.ts'
+import { foldEvents } from '../common/observed.ts'
+import type { TextOverrides, Extractor } from '../common/observed.ts'
+import { getOrCreate } from '../common/table.ts'
 import type { Table } from '../common/table.ts'
-import { trials } from '../common/trials.ts'
-import { briefly, few, seconds } from '../common/words.ts'
+import { defineCoverage } from '../common/trials.ts'
+import { shortJson, formatNames, formatSeconds } from '../common/words.ts'
 
 /**
  * A replica's state and the names of all updates that it reflects, in any order. `state` must contain only the part on
@@ -20,7 +20,7 @@ export interface Replica {
   state: Json
 }
 
-interface Seen {
+interface FirstReplica {
   node: NodeId
   fact: FactNo
   atMs: SimMs
@@ -28,38 +28,38 @@ interface Seen {
   text: string | null
 }
 interface State {
-  seen: Table<Seen>
+  firstBySet: Table<FirstReplica>
 }
 
 /** Two hashes of an update's name, and the number of the set in which it was last counted. */
-interface Named {
-  one: number
-  other: number
+interface NameHashes {
+  hash1: number
+  hash2: number
   set: number
 }
 /** Cache of hashes, because the same names recur with every write. It is bounded and never affects a result. */
-const known = new Map<string, Named>()
-const KNOWN_MAX = 4_096
-let sets = 0
+const hashCache = new Map<string, NameHashes>()
+const HASH_CACHE_MAX = 4_096
+let setCounter = 0
 
 /** Returns an order-independent key for a set of updates: its size and two sums of the names' hashes. */
 function keyOf(updates: readonly string[]): string {
-  const set = ++sets
+  const set = ++setCounter
   let size = 0
-  let one = 0
-  let other = 0
-  if (known.size + updates.length > KNOWN_MAX) known.clear()
+  let hash1 = 0
+  let hash2 = 0
+  if (hashCache.size + updates.length > HASH_CACHE_MAX) hashCache.clear()
   for (const name of updates) {
-    let named = known.get(name)
-    if (named === undefined) known.set(name, (named = { one: hashText(name), other: hashOf(name), set: 0 }))
+    let hashes = hashCache.get(name)
+    if (hashes === undefined) hashCache.set(name, (hashes = { hash1: hashText(name), hash2: hashOf(name), set: 0 }))
     // A duplicate update counts once.
-    if (named.set === set) continue
-    named.set = set
+    if (hashes.set === set) continue
+    hashes.set = set
     size++
-    one = (one + named.one) | 0
-    other = (other + named.other) | 0
+    hash1 = (hash1 + hashes.hash1) | 0
+    hash2 = (hash2 + hashes.hash2) | 0
   }
-  return `${size} ${one} ${other}`
+  return `${size} ${hash1} ${hash2}`
 }
 
 const digestOf = (state: Json): string => `${finalizeHash(mixValue(0, state))} ${hashOf(state)}`
@@ -74,42 +74,42 @@ const digestOf = (state: Json): string => `${finalizeHash(mixValue(0, state))} $
  * one in 2^64 pairs). Reports one violation per pair of nodes. Time is linear in the size of the fact; stores one entry
  * per set.
  */
-export const strongConvergence = (replicas: Shows<Replica>, own: TextOverrides = {}): Invariant<State> => ({
+export const strongConvergence = (replicas: Extractor<Replica>, overrides: TextOverrides = {}): Invariant<State> => ({
   statement: 'Nodes into which the same updates went have the same state.',
   severity: 'severe',
   concept: 'convergence',
   prevention: 'Merge so that neither the order of the updates, nor how often each arrives, makes a difference.',
-  ...own,
-  init: () => ({ seen: {} }),
-  folds: foldsOf(replicas, (state, { node, updates, state: theirs }, fact, judge) => {
-    const digest = digestOf(theirs)
-    const first = (state.seen[keyOf(updates)] ??= {
+  ...overrides,
+  init: () => ({ firstBySet: {} }),
+  folds: foldEvents(replicas, (state, { node, updates, state: replicaState }, fact, checker) => {
+    const digest = digestOf(replicaState)
+    const first = (state.firstBySet[keyOf(updates)] ??= {
       node,
       fact: fact.n,
       atMs: fact.atMs,
       state: digest,
-      text: briefly(theirs),
+      text: shortJson(replicaState),
     })
     if (first.state === digest) return
-    judge.reportViolation(`${first.node}, ${node}`, [first.fact, fact.n], {
+    checker.reportViolation(`${first.node}, ${node}`, [first.fact, fact.n], {
       first: first.node,
       firstMs: first.atMs,
       firstState: first.text,
       second: node,
       secondMs: fact.atMs,
-      secondState: briefly(theirs),
-      updates: few([...new Set(updates)].toSorted()),
+      secondState: shortJson(replicaState),
+      updates: formatNames([...new Set(updates)].toSorted()),
     })
   }),
   // Exercised when a node has a set of updates that was seen before, at any node. Counts once per set and node.
-  coverage: trials<{ seen: Table<NodeId[]> }>({
-    init: () => ({ seen: {} }),
-    folds: foldsOf(replicas, (state, { node, updates }) => {
+  coverage: defineCoverage<{ firstBySet: Table<NodeId[]> }>({
+    init: () => ({ firstBySet: {} }),
+    folds: foldEvents(replicas, (state, { node, updates }) => {
       const key = keyOf(updates)
-      const isFirst = !Object.hasOwn(state.seen, key)
-      const again = entryAt(state.seen, key, () => [])
-      if (isFirst || again.includes(node)) return
-      again.push(node)
+      const isFirst = !Object.hasOwn(state.firstBySet, key)
+      const nodes = getOrCreate(state.firstBySet, key, () => [])
+      if (isFirst || nodes.includes(node)) return
+      nodes.push(node)
       state.exercisedCount++
     }),
   }),
@@ -120,8 +120,8 @@ export const strongConvergence = (replicas: Shows<Replica>, own: TextOverrides =
         : `but the states ${v['firstState']} and ${v['secondState']}`
     const who =
       v['first'] === v['second']
-        ? `${v['first']} at ${seconds(v['firstMs'])} and again at ${seconds(v['secondMs'])}`
-        : `${v['first']} at ${seconds(v['firstMs'])} and ${v['second']} at ${seconds(v['secondMs'])}`
+        ? `${v['first']} at ${formatSeconds(v['firstMs'])} and again at ${formatSeconds(v['secondMs'])}`
+        : `${v['first']} at ${formatSeconds(v['firstMs'])} and ${v['second']} at ${formatSeconds(v['secondMs'])}`
     return `${who} had the same updates (${v['updates'] === '' ? 'none' : v['updates']}), ${states}.`
   },
 })

@@ -3,7 +3,7 @@
 // the rest of the module reduces the history to a witness that is small enough to explain. The reduction has a step
 // budget, and prefers a witness that reproduces the violation from the object's initial state.
 
-import { capital } from '../../i18n/format.ts'
+import { capitalize } from '../../i18n/format.ts'
 import { fail } from '../../sim/model/assert.ts'
 import type { Invariant, Checker } from '../../sim/model/claim.ts'
 import { cloneJson } from '../../sim/model/json.ts'
@@ -27,9 +27,9 @@ import type { Evidence, EventOutcome } from '../../consistency/online/index.ts'
 import { ONLINE_LIMITS } from '../../consistency/online/state.ts'
 import type { OnlineLimits, OnlineState } from '../../consistency/online/state.ts'
 import { createSharedBudget } from '../../consistency/verdict.ts'
-import { endOf, seeCall } from './calls.ts'
-import type { CallFact, OpenCalls } from './calls.ts'
-import { readsTry } from './reads-try.ts'
+import { completionOf, trackCall } from './calls.ts'
+import type { CallFact, PendingCalls } from './calls.ts'
+import { readCoverage } from './reads-try.ts'
 import type { TextOverrides } from '../common/observed.ts'
 import { clientName } from '../common/words.ts'
 
@@ -37,19 +37,19 @@ import { clientName } from '../common/words.ts'
 export interface LinearizableState {
   online: OnlineState
   /** Pending operations. An operation's id is the number of its first fact. */
-  open: OpenCalls
+  pending: PendingCalls
 }
 
 /**
  * Search budgets for minimizing a witness, in steps: per linearizability check, and for all checks together. When they
  * run out, the witness is not reduced further.
  */
-const STEPS_QUESTION = 5_000
-const STEPS_QUESTIONS = 100_000
+const CANDIDATE_STEPS_MAX = 5_000
+const MINIMISE_STEPS_MAX = 100_000
 /** Maximum number of times that a witness is rechecked and minimized again to reach a fixed point. */
-const RETELLINGS_MAX = 4
+const RECHECKS_MAX = 4
 /** Numbers of most recent responses to search for a witness first. Most violations involve nearby operations. */
-const LATEST: readonly number[] = [4, 8, 16, 32, 64, 128, 256]
+const RECENT_WINDOW_SIZES: readonly number[] = [4, 8, 16, 32, 64, 128, 256]
 /** Maximum number of operations to explain directly. A larger history takes too long, so it is reduced first. */
 const EXPLAIN_OPS_MAX = 32
 /**
@@ -82,15 +82,15 @@ const naming: ClientNaming = { client: clientName }
  */
 export function linearizable<S extends MissionTypes>(
   spec: HistorySpec<S>,
-  own: TextOverrides = {},
+  overrides: TextOverrides = {},
   limits: OnlineLimits = ONLINE_LIMITS,
 ): Invariant<LinearizableState> {
   const kind = Object.hasOwn(models, spec.model) ? models[spec.model] : undefined
   if (kind === undefined) fail(`there is no model ${spec.model}`)
   const model = kind.create(spec.init)
 
-  const see = (state: LinearizableState, fact: CallFact, judge: Checker): void => {
-    const event = seeCall(state.open, fact)
+  const onCallFact = (state: LinearizableState, fact: CallFact, checker: Checker): void => {
+    const event = trackCall(state.pending, fact)
     if (event === null) return
     const { n: id, customer: client, atMs, operation } = event.invocation
     if (event.kind === 'called') {
@@ -106,19 +106,25 @@ export function linearizable<S extends MissionTypes>(
       })
       return
     }
-    const { status, result } = endOf(spec, event)
+    const { status, result } = completionOf(spec, event)
     const outcome: EventOutcome = recordResponse(state.online, model, id, status, result, fact.n, fact.atMs)
-    if (outcome.verdict === 'violated') report(judge, spec.model, model, outcome.evidence, limits)
+    if (outcome.verdict === 'violated') report(checker, spec.model, model, outcome.evidence, limits)
   }
 
   return {
-    statement: own.statement ?? linearizabilityText.statement,
+    statement: overrides.statement ?? linearizabilityText.statement,
     severity: 'severe',
-    concept: own.concept ?? 'consistency',
-    prevention: own.prevention ?? linearizabilityText.prevention,
-    init: () => ({ online: createOnlineChecker(limits), open: {} }),
-    folds: { asked: see, requested: see, replied: see, expired: see, unreached: see },
-    coverage: readsTry(spec, model),
+    concept: overrides.concept ?? 'consistency',
+    prevention: overrides.prevention ?? linearizabilityText.prevention,
+    init: () => ({ online: createOnlineChecker(limits), pending: {} }),
+    folds: {
+      asked: onCallFact,
+      requested: onCallFact,
+      replied: onCallFact,
+      expired: onCallFact,
+      unreached: onCallFact,
+    },
+    coverage: readCoverage(spec, model),
     sentence(values) {
       const {
         object,
@@ -134,14 +140,14 @@ export function linearizable<S extends MissionTypes>(
         from: readonly Json[]
       }
       if (shape === TOO_FAR)
-        return `${capital(describeOperation(operations[0] as Operation, naming))}. No order of all that happened to ${object === '' ? 'it' : object} explains that, but the reason lies too far back to be shown.`
+        return `${capitalize(describeOperation(operations[0] as Operation, naming))}. No order of all that happened to ${object === '' ? 'it' : object} explains that, but the reason lies too far back to be shown.`
       return explainViolation(type, { operations, from, before: realTimeOrder }, naming).sentence
     },
   }
 }
 
-type Breaks = (some: readonly Operation[], from: readonly Json[]) => boolean | 'unknown'
-interface Small {
+type ViolationTest = (subset: readonly Operation[], from: readonly Json[]) => boolean | 'unknown'
+interface SmallWitness {
   operations: readonly Operation[]
   from: readonly Json[]
 }
@@ -150,25 +156,30 @@ interface Small {
  * Reports a violation with a minimized witness. The violation's key is the object and the id of the offending
  * operation, which has the last response in the witness.
  */
-function report(judge: Checker, type: string, model: Model, evidence: Evidence, limits: OnlineLimits): void {
-  const breaks = breaksOf(model)
-  const isShown = breaks(evidence.operations, evidence.from) === true
-  const shown = (): Small => {
+function report(checker: Checker, type: string, model: Model, evidence: Evidence, limits: OnlineLimits): void {
+  const violates = createViolationTest(model)
+  const hasWitness = violates(evidence.operations, evidence.from) === true
+  const minimise = (): SmallWitness => {
     const latest = {
       ...evidence,
       operations: [
-        ...narrowed(evidence.operations, relaxationRulesFor(type, model, realTimeOrder), some =>
-          breaks(some, evidence.from),
+        ...narrowToRecent(evidence.operations, relaxationRulesFor(type, model, realTimeOrder), subset =>
+          violates(subset, evidence.from),
         ),
       ],
     }
-    return retellable(type, model, latest, limits) ?? smallest(type, model, latest, breaksOf(model))
+    return (
+      reproducibleWitness(type, model, latest, limits) ??
+      smallestWitness(type, model, latest, createViolationTest(model))
+    )
   }
-  const { operations, from } = isShown ? shown() : { operations: [evidence.response], from: [] }
-  const shape = isShown ? explainViolation(type, { operations, from, before: realTimeOrder }, naming).anomaly : TOO_FAR
-  const last = lastOf(operations)
+  const { operations, from } = hasWitness ? minimise() : { operations: [evidence.response], from: [] }
+  const shape = hasWitness
+    ? explainViolation(type, { operations, from, before: realTimeOrder }, naming).anomaly
+    : TOO_FAR
+  const last = lastToReturn(operations)
   const witness = operations.flatMap(({ call, ret }) => (ret === null ? [call] : [call, ret])).sort((a, b) => a - b)
-  judge.reportViolation(
+  checker.reportViolation(
     `${evidence.partition} ${last.id}`,
     witness,
     cloneJson({ object: evidence.partition, model: type, shape, operations, from }) as unknown as {
@@ -178,48 +189,48 @@ function report(judge: Checker, type: string, model: Model, evidence: Evidence, 
 }
 
 /** Returns a test for whether operations violate linearizability. All calls to it share one step budget. */
-function breaksOf(model: Model): Breaks {
-  const spend = createSharedBudget({ steps: STEPS_QUESTIONS })
-  return (some, from) => {
-    const outcome = spend(STEPS_QUESTION, meter => isLinearizable(model, some, meter, from))
+function createViolationTest(model: Model): ViolationTest {
+  const spend = createSharedBudget({ steps: MINIMISE_STEPS_MAX })
+  return (subset, from) => {
+    const outcome = spend(CANDIDATE_STEPS_MAX, meter => isLinearizable(model, subset, meter, from))
     return outcome === 'unknown' ? 'unknown' : outcome === 'violated'
   }
 }
 
 /** Returns the operation with the latest response. */
-const lastOf = (operations: readonly Operation[]): Operation =>
-  operations.reduce((latest, one) => ((one.ret ?? -1) > (latest.ret ?? -1) ? one : latest))
+const lastToReturn = (operations: readonly Operation[]): Operation =>
+  operations.reduce((latest, op) => ((op.ret ?? -1) > (latest.ret ?? -1) ? op : latest))
 
 /**
  * Returns a witness that starts from the initial state and for which a fresh checker reports the same witness. Returns
  * null if the start of the history has been discarded, or if rechecking reaches no fixed point. The witness also holds
  * for the whole run: its responses have no linearization even if each other operation may or may not have taken effect.
  */
-function retellable(
+function reproducibleWitness(
   type: string,
   model: Model,
   { partition, operations: all, from }: Evidence,
   limits: OnlineLimits,
-): Small | null {
+): SmallWitness | null {
   const [start] = from
   if (start === undefined || from.length > 1 || !model.equal(start, model.init)) return null
   const rules = relaxationRulesFor(type, model, realTimeOrder)
-  const isTrue = (candidate: readonly Operation[]): boolean => {
-    const answers = new Set(candidate.filter(({ status }) => status === 'ok').map(({ id }) => id))
+  const holdsForRun = (candidate: readonly Operation[]): boolean => {
+    const completedIds = new Set(candidate.filter(({ status }) => status === 'ok').map(({ id }) => id))
     return (
-      breaksOf(model)(
-        relaxSelected(all, ({ id }) => !answers.has(id), rules),
+      createViolationTest(model)(
+        relaxSelected(all, ({ id }) => !completedIds.has(id), rules),
         from,
       ) === true
     )
   }
-  const candidate = (reduce: (operations: readonly Operation[]) => readonly Operation[]): Small | null => {
-    for (let operations = reduce(all), tries = 0; tries < RETELLINGS_MAX; tries++) {
-      const again = alone(model, operations, limits)
-      if (again === null) return null
-      const next = reduce(again.operations)
+  const candidate = (reduce: (operations: readonly Operation[]) => readonly Operation[]): SmallWitness | null => {
+    for (let operations = reduce(all), attempts = 0; attempts < RECHECKS_MAX; attempts++) {
+      const rechecked = recheck(model, operations, limits)
+      if (rechecked === null) return null
+      const next = reduce(rechecked.operations)
       if (sameJson(next as unknown as Json, operations as unknown as Json))
-        return isTrue(operations) ? { operations, from } : null
+        return holdsForRun(operations) ? { operations, from } : null
       operations = next
     }
     return null
@@ -234,14 +245,14 @@ function retellable(
           operations,
           from,
           before: realTimeOrder,
-          violates: breaksOf(model),
+          violates: createViolationTest(model),
           fromStart: true,
           naming,
         }).operations,
     ) ??
     candidate(operations => {
-      const breaks = breaksOf(model)
-      return relax(operations, some => breaks(some, from), rules, 1)
+      const violates = createViolationTest(model)
+      return relax(operations, subset => violates(subset, from), rules, 1)
     })
   )
 }
@@ -251,36 +262,36 @@ function retellable(
  * Earlier operations are treated as having unknown outcomes. A result of more than `EXPLAIN_OPS_MAX` operations is
  * reduced further.
  */
-function narrowed(
+function narrowToRecent(
   operations: readonly Operation[],
   rules: RelaxationRules,
-  breaks: (some: readonly Operation[]) => boolean | 'unknown',
+  violates: (subset: readonly Operation[]) => boolean | 'unknown',
 ): readonly Operation[] {
   const ends = operations.flatMap(({ ret }) => ret ?? []).sort((a, b) => b - a)
-  let found = operations
-  for (const size of LATEST) {
+  let narrowest = operations
+  for (const size of RECENT_WINDOW_SIZES) {
     const since = ends[size]
     if (since === undefined) break
-    const some = relaxSelected(operations, ({ ret }) => ret !== null && ret <= since, rules)
-    if (breaks(some) !== true) continue
-    found = some
+    const subset = relaxSelected(operations, ({ ret }) => ret !== null && ret <= since, rules)
+    if (violates(subset) !== true) continue
+    narrowest = subset
     break
   }
-  return found.length <= EXPLAIN_OPS_MAX ? found : relax(found, breaks, rules, 1)
+  return narrowest.length <= EXPLAIN_OPS_MAX ? narrowest : relax(narrowest, violates, rules, 1)
 }
 
 /** Runs a fresh checker on `operations` alone, and returns the evidence for its last violation, or null. */
-function alone(model: Model, operations: readonly Operation[], limits: OnlineLimits): Evidence | null {
+function recheck(model: Model, operations: readonly Operation[], limits: OnlineLimits): Evidence | null {
   const online = createOnlineChecker(limits)
   const events = operations
-    .flatMap(one => [{ at: one.call, one }, ...(one.ret === null ? [] : [{ at: one.ret, one }])])
-    .sort((a, b) => a.at - b.at)
+    .flatMap(op => [{ position: op.call, op }, ...(op.ret === null ? [] : [{ position: op.ret, op }])])
+    .sort((a, b) => a.position - b.position)
   let evidence: Evidence | null = null
-  for (const { at, one } of events) {
+  for (const { position, op } of events) {
     const outcome: EventOutcome =
-      at === one.call
-        ? recordCall(online, model, one)
-        : recordResponse(online, model, one.id, one.status, one.result, at, one.atMs?.[1] ?? undefined)
+      position === op.call
+        ? recordCall(online, model, op)
+        : recordResponse(online, model, op.id, op.status, op.result, position, op.atMs?.[1] ?? undefined)
     if (outcome.verdict === 'violated') evidence = outcome.evidence
   }
   return evidence
@@ -290,30 +301,30 @@ function alone(model: Model, operations: readonly Operation[], limits: OnlineLim
  * Returns a small witness that violates linearizability from the initial state, and only with its last response, if
  * there is one. Otherwise returns a witness that starts from the object's possible states.
  */
-function smallest(type: string, model: Model, { partition, operations, from }: Evidence, breaks: Breaks): Small {
+function smallestWitness(
+  type: string,
+  model: Model,
+  { partition, operations, from }: Evidence,
+  violates: ViolationTest,
+): SmallWitness {
   const start = [model.init]
-  const small = findWitness({
-    type,
-    model,
-    partition,
-    operations,
-    from,
-    before: realTimeOrder,
-    violates: breaks,
-    naming,
-  })
-  const last = lastOf(small.operations)
+  const small = findWitness({ type, model, partition, operations, from, before: realTimeOrder, violates, naming })
+  const last = lastToReturn(small.operations)
   if (
-    breaks(small.operations, start) === true &&
-    breaks(
-      small.operations.filter(one => one !== last),
+    violates(small.operations, start) === true &&
+    violates(
+      small.operations.filter(op => op !== last),
       start,
     ) === false
   )
     return small
   // The discarded history may have left any state in `from`, so the violation must hold from those states too.
-  const both = from.some(state => model.equal(state, model.init)) ? from : [...start, ...from]
-  if (breaks(operations, both) !== true) return small
-  const alone = relax(operations, some => breaks(some, both), relaxationRulesFor(type, model, realTimeOrder))
-  return alone.length <= FROM_START_MAX ? { operations: alone, from: both } : small
+  const startStates = from.some(state => model.equal(state, model.init)) ? from : [...start, ...from]
+  if (violates(operations, startStates) !== true) return small
+  const relaxedOps = relax(
+    operations,
+    subset => violates(subset, startStates),
+    relaxationRulesFor(type, model, realTimeOrder),
+  )
+  return relaxedOps.length <= FROM_START_MAX ? { operations: relaxedOps, from: startStates } : small
 }

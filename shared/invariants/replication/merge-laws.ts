@@ -2,18 +2,18 @@ import { sameJson } from '../../consistency/json.ts'
 import type { Invariant } from '../../sim/model/claim.ts'
 import { drawBetween } from '../../sim/engine/random.ts'
 import type { FactNo, Json, NodeId } from '../../sim/model/types.ts'
-import { foldsOf } from '../common/observed.ts'
-import type { TextOverrides, Shows } from '../common/observed.ts'
-import { entryAt } from '../common/table.ts'
+import { foldEvents } from '../common/observed.ts'
+import type { TextOverrides, Extractor } from '../common/observed.ts'
+import { getOrCreate } from '../common/table.ts'
 import type { Table } from '../common/table.ts'
-import { eachTries } from '../common/trials.ts'
-import { briefly } from '../common/words.ts'
+import { exercisedByEach } from '../common/trials.ts'
+import { shortJson } from '../common/words.ts'
 
 /**
  * A node's merge of a received state (`right`) into its own (`left`). `by` names the merge function that its team
  * chose.
  */
-export interface Merged {
+export interface MergeEvent {
   node: NodeId
   by: string
   left: Json
@@ -36,45 +36,51 @@ interface State {
 
 type Law = 'commutative' | 'idempotent' | 'inflationary' | 'associative'
 /** A counterexample to a law: the input states, and the two results that should have been equal. */
-interface Broken {
+interface Counterexample {
   law: Law
   states: readonly Json[]
-  gave: readonly [Json, Json]
+  results: readonly [Json, Json]
 }
 
 /** Tests commutativity, idempotence and inflation on two states. Returns at most one counterexample per law. */
-function lawsOfTwo(merge: Merge, left: Json, right: Json): Broken[] {
-  const whole = merge(left, right)
-  const turned = merge(right, left)
-  const broken: Broken[] = sameJson(whole, turned)
+function checkBinaryLaws(merge: Merge, left: Json, right: Json): Counterexample[] {
+  const merged = merge(left, right)
+  const swapped = merge(right, left)
+  const counterexamples: Counterexample[] = sameJson(merged, swapped)
     ? []
-    : [{ law: 'commutative', states: [left, right], gave: [whole, turned] }]
-  const twice = [left, right, whole].find(one => !sameJson(merge(one, one), one))
-  if (twice !== undefined) broken.push({ law: 'idempotent', states: [twice], gave: [merge(twice, twice), twice] })
+    : [{ law: 'commutative', states: [left, right], results: [merged, swapped] }]
+  const twice = [left, right, merged].find(one => !sameJson(merge(one, one), one))
+  if (twice !== undefined)
+    counterexamples.push({ law: 'idempotent', states: [twice], results: [merge(twice, twice), twice] })
   // In a join semilattice, a <= b if and only if merge(a, b) = b.
-  const outside = [left, right].find(one => !sameJson(merge(one, whole), whole))
+  const outside = [left, right].find(one => !sameJson(merge(one, merged), merged))
   if (outside !== undefined)
-    broken.push({ law: 'inflationary', states: [left, right, outside], gave: [whole, merge(outside, whole)] })
-  return broken
+    counterexamples.push({
+      law: 'inflationary',
+      states: [left, right, outside],
+      results: [merged, merge(outside, merged)],
+    })
+  return counterexamples
 }
 
 /**
  * Tests associativity with `third` last and in the middle, which covers every order given commutativity. Returns a
  * counterexample, or null.
  */
-function lawOfThree(merge: Merge, left: Json, right: Json, third: Json): Broken | null {
+function checkAssociativity(merge: Merge, left: Json, right: Json, third: Json): Counterexample | null {
   for (const [a, b, c] of [
     [left, right, third],
     [left, third, right],
   ] as const) {
     const one = merge(merge(a, b), c)
     const other = merge(a, merge(b, c))
-    if (!sameJson(one, other)) return { law: 'associative', states: [a, b, c], gave: [one, other] }
+    if (!sameJson(one, other)) return { law: 'associative', states: [a, b, c], results: [one, other] }
   }
   return null
 }
 
-const formatState = (value: Json | undefined): string => (value === undefined ? '' : (briefly(value) ?? 'a long state'))
+const formatState = (value: Json | undefined): string =>
+  value === undefined ? '' : (shortJson(value) ?? 'a long state')
 
 /**
  * Checks that a merge function is commutative, idempotent, inflationary and associative. These laws make it the join of
@@ -87,40 +93,40 @@ const formatState = (value: Json | undefined): string => (value === undefined ? 
  * merge costs a bounded number of additional merges of states of similar size.
  */
 export const mergeLaws = (
-  shows: Shows<Merged>,
+  extractor: Extractor<MergeEvent>,
   merges: { readonly [by: string]: Merge },
-  own: TextOverrides = {},
+  overrides: TextOverrides = {},
 ): Invariant<State> => ({
   statement: 'Merging is commutative, associative and idempotent, and loses nothing.',
   severity: 'severe',
   concept: 'merge',
   prevention:
     'Merge with a least upper bound: the union of sets, the maximum of each entry, the later of two that have an order.',
-  ...own,
+  ...overrides,
   init: () => ({ merges: {} }),
-  folds: foldsOf(shows, (state, { node, by, left, right }, fact, judge) => {
+  folds: foldEvents(extractor, (state, { node, by, left, right }, fact, checker) => {
     const merge = Object.hasOwn(merges, by) ? merges[by] : undefined
     if (merge === undefined) return
-    const violation = ({ law, states, gave }: Broken, witness: readonly FactNo[]): void =>
-      judge.reportViolation(`${by} ${law}`, witness, {
+    const violation = ({ law, states, results }: Counterexample, witness: readonly FactNo[]): void =>
+      checker.reportViolation(`${by} ${law}`, witness, {
         by,
         law,
         node,
         a: formatState(states[0]),
         b: formatState(states[1]),
         c: formatState(states[2]),
-        one: formatState(gave[0]),
-        other: formatState(gave[1]),
+        one: formatState(results[0]),
+        other: formatState(results[1]),
       })
-    for (const one of lawsOfTwo(merge, left, right)) violation(one, [fact.n])
-    const sample = entryAt(state.merges, by, () => ({ count: 0, states: [] }))
+    for (const one of checkBinaryLaws(merge, left, right)) violation(one, [fact.n])
+    const sample = getOrCreate(state.merges, by, () => ({ count: 0, states: [] }))
     for (const third of [left, right]) {
-      const broken = lawOfThree(merge, left, right, third)
-      if (broken !== null) violation(broken, [fact.n])
+      const counterexample = checkAssociativity(merge, left, right, third)
+      if (counterexample !== null) violation(counterexample, [fact.n])
     }
     for (const { state: third, fact: earlier } of sample.states) {
-      const broken = lawOfThree(merge, left, right, third)
-      if (broken !== null) violation(broken, [earlier, fact.n])
+      const counterexample = checkAssociativity(merge, left, right, third)
+      if (counterexample !== null) violation(counterexample, [earlier, fact.n])
     }
     // Vitter's Algorithm R ("Random sampling with a reservoir", 1985). The draws depend only on the count.
     const slot =
@@ -128,7 +134,7 @@ export const mergeLaws = (
     if (slot < SAMPLE_MAX) sample.states[slot] = { state: right, fact: fact.n }
     sample.count++
   }),
-  coverage: eachTries(shows),
+  coverage: exercisedByEach(extractor),
   sentence(v) {
     const { by, a, b, c, one, other } = v
     switch (v['law'] as Law) {

@@ -1,28 +1,28 @@
-import { and } from '../../i18n/format.ts'
+import { formatList } from '../../i18n/format.ts'
 import type { Invariant, CoverageState } from '../../sim/model/claim.ts'
 import type { FactNo, NodeId } from '../../sim/model/types.ts'
 import { unchangedPrefixLength } from '../consensus/disks.ts'
-import type { Disk, Written } from '../consensus/disks.ts'
-import { foldsOf, joined } from '../common/observed.ts'
-import type { TextOverrides, Shows } from '../common/observed.ts'
-import { entryAt, entryOf } from '../common/table.ts'
+import type { Disk, PersistedEntry } from '../consensus/disks.ts'
+import { foldEvents, combineFolds } from '../common/observed.ts'
+import type { TextOverrides, Extractor } from '../common/observed.ts'
+import { getOrCreate, getEntry } from '../common/table.ts'
 import type { Table } from '../common/table.ts'
-import { trials } from '../common/trials.ts'
-import { inOrder } from '../common/witness.ts'
+import { defineCoverage } from '../common/trials.ts'
+import { sortWitness } from '../common/witness.ts'
 
 /** A node's reply to a client. `dependsOn` is the entry that the reply depends on, as named by `nameOf`, or null. */
-export interface Answered {
+export interface ReplyEvent {
   node: NodeId
-  rests: string | null
+  dependsOn: string | null
 }
 
 /**
  * A mission's description of its persisted entries. `nameOf` returns a readable name that identifies an entry uniquely
  * and is the same on every node, such as `entry 3 of term 2`. `position` is 0-based.
  */
-export interface Stores<E extends Written> {
-  disks: Shows<Disk<E>>
-  nameOf(entry: E, place: number): string
+export interface StorageSpec<E extends PersistedEntry> {
+  disks: Extractor<Disk<E>>
+  nameOf(entry: E, position: number): string
 }
 
 interface State {
@@ -36,44 +36,44 @@ interface State {
  * its write has completed, even if it crashes later; an acknowledgement alone does not count. O(1) per persisted entry,
  * and linear in the number of nodes per reply.
  */
-export const quorumBeforeAck = <E extends Written>(
-  { disks, nameOf }: Stores<E>,
-  answers: Shows<Answered>,
-  own: TextOverrides = {},
+export const quorumBeforeAck = <E extends PersistedEntry>(
+  { disks, nameOf }: StorageSpec<E>,
+  replies: Extractor<ReplyEvent>,
+  overrides: TextOverrides = {},
 ): Invariant<State> => ({
   statement: 'A customer is answered only after more than half of all disks took what the answer rests on.',
   severity: 'minor',
   concept: 'quorum',
   prevention: 'Write to disk, then acknowledge; wait for a majority of acknowledgements, then answer.',
-  ...own,
+  ...overrides,
   init: () => ({ written: {}, stored: {} }),
-  folds: joined(
-    foldsOf<State, Disk<E>>(disks, (state, { node, entries }, fact) => {
-      const seen = state.written[node] ?? 0
-      for (let place = unchangedPrefixLength(entries, seen); place < entries.length; place++) {
-        entryAt(state.stored, nameOf(entries[place] as E, place), () => ({}))[node] ??= fact.n
+  folds: combineFolds(
+    foldEvents<State, Disk<E>>(disks, (state, { node, entries }, fact) => {
+      const lastWriteNumber = state.written[node] ?? 0
+      for (let position = unchangedPrefixLength(entries, lastWriteNumber); position < entries.length; position++) {
+        getOrCreate(state.stored, nameOf(entries[position] as E, position), () => ({}))[node] ??= fact.n
       }
       state.written[node] = entries.at(-1)?.written ?? 0
     }),
-    foldsOf<State, Answered>(answers, (state, { node, rests }, fact, judge, cluster) => {
-      if (rests === null) return
-      const stored = entryOf(state.stored, rests) ?? {}
+    foldEvents<State, ReplyEvent>(replies, (state, { node, dependsOn }, fact, checker, cluster) => {
+      if (dependsOn === null) return
+      const stored = getEntry(state.stored, dependsOn) ?? {}
       const holders = Object.keys(stored).toSorted()
       if (holders.length >= cluster.majority) return
-      judge.reportViolation(`${node} ${rests}`, inOrder(...Object.values(stored), fact.n), {
+      checker.reportViolation(`${node} ${dependsOn}`, sortWitness(...Object.values(stored), fact.n), {
         node,
-        rests,
+        rests: dependsOn,
         count: holders.length,
         nodes: cluster.nodes.length,
         majority: cluster.majority,
-        holders: and(holders),
+        holders: formatList(holders),
       })
     }),
   ),
-  coverage: trials({
+  coverage: defineCoverage({
     init: () => ({}),
-    folds: foldsOf<CoverageState, Answered>(answers, (state, { rests }) => {
-      if (rests !== null) state.exercisedCount++
+    folds: foldEvents<CoverageState, ReplyEvent>(replies, (state, { dependsOn }) => {
+      if (dependsOn !== null) state.exercisedCount++
     }),
   }),
   sentence: v =>

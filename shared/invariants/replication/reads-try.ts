@@ -3,17 +3,17 @@ import type { Coverage } from '../../sim/model/claim.ts'
 import type { FactNo } from '../../sim/model/types.ts'
 import type { HistorySpec } from '../../sim/model/scenario.ts'
 import type { MissionTypes } from '../../sim/model/types.ts'
-import { entryAt } from '../common/table.ts'
+import { getOrCreate } from '../common/table.ts'
 import type { Table } from '../common/table.ts'
-import { trials } from '../common/trials.ts'
-import { endOf, seeCall } from './calls.ts'
-import type { CallFact, OpenCalls } from './calls.ts'
+import { defineCoverage } from '../common/trials.ts'
+import { completionOf, trackCall } from './calls.ts'
+import type { CallFact, PendingCalls } from './calls.ts'
 
 /**
  * Per object: whether a mutating operation was invoked (`changed`), and the first success since then (`firstSuccess`).
  */
 interface State {
-  open: OpenCalls
+  pending: PendingCalls
   objects: Table<{ changed: boolean; firstSuccess: FactNo | null }>
 }
 
@@ -22,13 +22,13 @@ interface State {
  * response constrains. Objects that were never modified do not count, and neither do reads that overlap the first
  * response, because they leave the order unconstrained. O(1) per fact.
  */
-export function readsTry<S extends MissionTypes>(spec: HistorySpec<S>, model: Model): Coverage {
-  const see = (state: State & { exercisedCount: number }, fact: CallFact): void => {
-    const event = seeCall(state.open, fact)
+export function readCoverage<S extends MissionTypes>(spec: HistorySpec<S>, model: Model): Coverage {
+  const onCallFact = (state: State & { exercisedCount: number }, fact: CallFact): void => {
+    const event = trackCall(state.pending, fact)
     if (event === null) return
     const { invocation } = event
     const call = spec.call(invocation.operation as S['operation'])
-    const end = event.kind === 'called' ? null : endOf(spec, event)
+    const end = event.kind === 'called' ? null : completionOf(spec, event)
     const operation = {
       id: invocation.n,
       client: invocation.customer,
@@ -38,19 +38,28 @@ export function readsTry<S extends MissionTypes>(spec: HistorySpec<S>, model: Mo
       ret: end === null ? null : fact.n,
       result: end?.result,
     }
-    const object = entryAt(state.objects, model.partition(operation), () => ({ changed: false, firstSuccess: null }))
-    const isPure = model.isReadOnly(operation)
+    const object = getOrCreate(state.objects, model.partition(operation), () => ({
+      changed: false,
+      firstSuccess: null,
+    }))
+    const isReadOnly = model.isReadOnly(operation)
     if (end === null) {
-      if (!isPure) object.changed = true
+      if (!isReadOnly) object.changed = true
       return
     }
     if (end.status !== 'ok' || !object.changed) return
-    if (end.result !== undefined && object.firstSuccess !== null && (object.firstSuccess < invocation.n || !isPure))
+    if (end.result !== undefined && object.firstSuccess !== null && (object.firstSuccess < invocation.n || !isReadOnly))
       state.exercisedCount++
     object.firstSuccess ??= fact.n
   }
-  return trials<State>({
-    init: () => ({ open: {}, objects: {} }),
-    folds: { asked: see, requested: see, replied: see, expired: see, unreached: see },
+  return defineCoverage<State>({
+    init: () => ({ pending: {}, objects: {} }),
+    folds: {
+      asked: onCallFact,
+      requested: onCallFact,
+      replied: onCallFact,
+      expired: onCallFact,
+      unreached: onCallFact,
+    },
   })
 }

@@ -10,24 +10,24 @@ import type { SessionStep } from './session-step.ts'
 /** Number of recent operations retained. A chain that spans more is not detected. */
 const RECENT_STEPS_MAX = 64
 
-export type SeenStep = SessionStep & { fact: FactNo; atMs: SimMs }
+export type RecordedStep = SessionStep & { fact: FactNo; atMs: SimMs }
 
 /**
  * One session performed `cause` and then `write` on another object. A second session read that write and then the first
  * object.
  */
 export interface Chain {
-  cause: SeenStep
-  write: SeenStep
-  readOfWrite: SeenStep
-  readOfCause: SeenStep
+  cause: RecordedStep
+  write: RecordedStep
+  readOfWrite: RecordedStep
+  readOfCause: RecordedStep
 }
 
 /**
  * Appends `step` to `recent`, and returns the chains that it completes whose cause has the kind `first`. The write may
  * be the completing step, because a version can be read before its writer gets a reply.
  */
-export function chainsEndingWith(recent: SeenStep[], step: SeenStep, first: SessionStep['kind']): Chain[] {
+export function chainsEndingWith(recent: RecordedStep[], step: RecordedStep, first: SessionStep['kind']): Chain[] {
   recent.push(step)
   if (recent.length > RECENT_STEPS_MAX) recent.shift()
   const chains: Chain[] = []
@@ -36,7 +36,8 @@ export function chainsEndingWith(recent: SeenStep[], step: SeenStep, first: Sess
     const { session, key, kind, version } = readOfWrite
     if (kind !== 'read' || (isRead && (session !== step.session || key === step.key))) continue
     const write = (isRead ? recent : [step]).find(
-      one => one.kind === 'wrote' && one.key === key && compareVersions(one.version, version) === 0,
+      candidate =>
+        candidate.kind === 'wrote' && candidate.key === key && compareVersions(candidate.version, version) === 0,
     )
     if (write === undefined || write.session === session) continue
     for (const readOfCause of isRead ? [step] : recent) {

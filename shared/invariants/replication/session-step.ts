@@ -27,12 +27,12 @@ export interface SessionStep {
 export function compareVersions(a: Version, b: Version): number {
   const left = typeof a === 'number' ? [a] : a
   const right = typeof b === 'number' ? [b] : b
-  for (let at = 0; at < left.length && at < right.length; at++) {
-    const one = left[at]!
-    const other = right[at]!
-    if (one === other) continue
-    if (typeof one !== typeof other) return typeof one === 'number' ? -1 : 1
-    return one < other ? -1 : 1
+  for (let index = 0; index < left.length && index < right.length; index++) {
+    const leftPart = left[index]!
+    const rightPart = right[index]!
+    if (leftPart === rightPart) continue
+    if (typeof leftPart !== typeof rightPart) return typeof leftPart === 'number' ? -1 : 1
+    return leftPart < rightPart ? -1 : 1
   }
   return left.length - right.length
 }

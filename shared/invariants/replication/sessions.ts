@@ -4,17 +4,17 @@
 
 import type { Invariant, Checker } from '../../sim/model/claim.ts'
 import type { FactNo, Json, SimMs } from '../../sim/model/types.ts'
-import { foldsOf } from '../common/observed.ts'
-import type { TextOverrides, Shows } from '../common/observed.ts'
-import { entryOf, setEntry } from '../common/table.ts'
+import { foldEvents } from '../common/observed.ts'
+import type { TextOverrides, Extractor } from '../common/observed.ts'
+import { getEntry, setEntry } from '../common/table.ts'
 import type { Table } from '../common/table.ts'
-import { trials } from '../common/trials.ts'
-import { seconds } from '../common/words.ts'
-import { capital } from '../../i18n/format.ts'
+import { defineCoverage } from '../common/trials.ts'
+import { formatSeconds } from '../common/words.ts'
+import { capitalize } from '../../i18n/format.ts'
 import { compareVersions } from './session-step.ts'
 import type { SessionStep, Version } from './session-step.ts'
 import { chainsEndingWith } from './session-chains.ts'
-import type { Chain, SeenStep } from './session-chains.ts'
+import type { Chain, RecordedStep } from './session-chains.ts'
 
 const formatVersion = (version: Json | undefined): string =>
   Array.isArray(version) ? (version.length === 0 ? 'none' : version.join('-')) : String(version)
@@ -23,16 +23,16 @@ const formatVersion = (version: Json | undefined): string =>
 interface State {
   newest: Table<{ version: Version; fact: FactNo; atMs: SimMs }>
   /** The most recent operations of all sessions, for the cross-object checks of writes. */
-  recent: SeenStep[]
+  recent: RecordedStep[]
 }
 
 /** Reports the first chain whose reader saw the write but then missed its cause. */
-function judgeChains(chains: readonly Chain[], judge: Checker): void {
-  const broken = chains.find(({ cause, readOfCause }) => compareVersions(readOfCause.version, cause.version) < 0)
-  if (broken === undefined) return
-  const { cause, write, readOfWrite, readOfCause } = broken
+function checkChains(chains: readonly Chain[], checker: Checker): void {
+  const violating = chains.find(({ cause, readOfCause }) => compareVersions(readOfCause.version, cause.version) < 0)
+  if (violating === undefined) return
+  const { cause, write, readOfWrite, readOfCause } = violating
   const { session: reader, key, version, atMs } = readOfCause
-  judge.reportViolation(
+  checker.reportViolation(
     `${reader} ${key} ${formatVersion(version as Json)} after ${write.key} ${formatVersion(write.version as Json)}`,
     [cause.fact, write.fact, readOfWrite.fact, readOfCause.fact].toSorted((a, b) => a - b),
     {
@@ -47,7 +47,7 @@ function judgeChains(chains: readonly Chain[], judge: Checker): void {
   )
 }
 
-interface Rule {
+interface GuaranteeSpec {
   statement: string
   prevention: string
   /** The kind of operation whose newest version is remembered. */
@@ -62,20 +62,20 @@ interface Rule {
  * `session-chains.ts`). Bounded time per fact; stores one entry per session and object.
  */
 const guarantee =
-  ({ statement, prevention, first, then }: Rule) =>
-  (steps: Shows<SessionStep>, own: TextOverrides = {}): Invariant<State> => ({
+  ({ statement, prevention, first, then }: GuaranteeSpec) =>
+  (steps: Extractor<SessionStep>, overrides: TextOverrides = {}): Invariant<State> => ({
     statement,
     severity: 'severe',
     concept: 'session guarantees',
     prevention,
-    ...own,
+    ...overrides,
     init: () => ({ newest: {}, recent: [] }),
-    folds: foldsOf(steps, (state, { session, key, kind, version }, fact, judge) => {
-      const place = JSON.stringify([session, key])
-      const newest = entryOf(state.newest, place)
-      const ahead = newest === undefined ? -1 : compareVersions(newest.version, version)
-      if (kind === then && newest !== undefined && (ahead > 0 || (ahead === 0 && kind === 'wrote'))) {
-        judge.reportViolation(
+    folds: foldEvents(steps, (state, { session, key, kind, version }, fact, checker) => {
+      const sessionKey = JSON.stringify([session, key])
+      const newest = getEntry(state.newest, sessionKey)
+      const comparison = newest === undefined ? -1 : compareVersions(newest.version, version)
+      if (kind === then && newest !== undefined && (comparison > 0 || (comparison === 0 && kind === 'wrote'))) {
+        checker.reportViolation(
           `${session} ${key} ${formatVersion(version as Json)} after ${formatVersion(newest.version as Json)}`,
           [newest.fact, fact.n],
           {
@@ -88,28 +88,33 @@ const guarantee =
           },
         )
       }
-      if (kind === first && (newest === undefined || ahead < 0))
-        state.newest[place] = { version, fact: fact.n, atMs: fact.atMs }
+      if (kind === first && (newest === undefined || comparison < 0))
+        state.newest[sessionKey] = { version, fact: fact.n, atMs: fact.atMs }
       if (then === 'wrote')
-        judgeChains(
+        checkChains(
           chainsEndingWith(state.recent, { session, key, kind, version, fact: fact.n, atMs: fact.atMs }, first),
-          judge,
+          checker,
         )
     }),
     // Exercised by an operation that an earlier one of its session constrains, if it is a write or its object has had
     // several versions. A completed cross-object chain also counts.
-    coverage: trials<{ sessions: Table<true>; first: Table<Version>; changed: Table<true>; recent: SeenStep[] }>({
+    coverage: defineCoverage<{
+      sessions: Table<true>
+      first: Table<Version>
+      changed: Table<true>
+      recent: RecordedStep[]
+    }>({
       init: () => ({ sessions: {}, first: {}, changed: {}, recent: [] }),
-      folds: foldsOf(steps, (state, { session, key, kind, version }, fact) => {
-        const place = JSON.stringify([session, key])
-        const seen = entryOf(state.first, key)
-        if (seen === undefined) setEntry(state.first, key, version)
-        else if (compareVersions(seen, version) !== 0) setEntry(state.changed, key, true)
+      folds: foldEvents(steps, (state, { session, key, kind, version }, fact) => {
+        const sessionKey = JSON.stringify([session, key])
+        const firstVersion = getEntry(state.first, key)
+        if (firstVersion === undefined) setEntry(state.first, key, version)
+        else if (compareVersions(firstVersion, version) !== 0) setEntry(state.changed, key, true)
         const isChanged = kind === 'wrote' || Object.hasOwn(state.changed, key)
-        if (kind === then && isChanged && Object.hasOwn(state.sessions, place)) state.exercisedCount++
+        if (kind === then && isChanged && Object.hasOwn(state.sessions, sessionKey)) state.exercisedCount++
         const step = { session, key, kind, version, fact: fact.n, atMs: fact.atMs }
         if (then === 'wrote' && chainsEndingWith(state.recent, step, first).length > 0) state.exercisedCount++
-        if (kind === first) state.sessions[place] = true
+        if (kind === first) state.sessions[sessionKey] = true
       }),
     }),
     sentence(v) {
@@ -117,9 +122,9 @@ const guarantee =
       const newest = formatVersion(v['newest'])
       if ('reader' in v)
         return (
-          capital(`${v['session']} ${first} version ${newest} of ${v['key']} and then wrote ${v['written']}. `) +
-          capital(
-            `${v['reader']} read that write, and then the older version ${version} of ${v['key']} at ${seconds(v['atMs'])}.`,
+          capitalize(`${v['session']} ${first} version ${newest} of ${v['key']} and then wrote ${v['written']}. `) +
+          capitalize(
+            `${v['reader']} read that write, and then the older version ${version} of ${v['key']} at ${formatSeconds(v['atMs'])}.`,
           )
         )
       const later =
@@ -128,8 +133,8 @@ const guarantee =
           : version === newest
             ? 'then made that same version by a write'
             : `then wrote the older version ${version}`
-      return capital(
-        `${v['session']} ${first} version ${newest} of ${v['key']} at ${seconds(v['newestMs'])} and ${later} at ${seconds(v['atMs'])}.`,
+      return capitalize(
+        `${v['session']} ${first} version ${newest} of ${v['key']} at ${formatSeconds(v['newestMs'])} and ${later} at ${formatSeconds(v['atMs'])}.`,
       )
     },
   })

@@ -1,4 +1,4 @@
-import type { RightAnswer } from '../../classroom/asking/question.ts'
+import type { CorrectAnswer } from '../../classroom/asking/question.ts'
 import type { Mission } from '../../sim/model/scenario.ts'
 
 /**
@@ -6,24 +6,27 @@ import type { Mission } from '../../sim/model/scenario.ts'
  * round. They are separate from the missions' text because every student's page loads that.
  */
 export interface MissionAnswers {
-  readonly [mission: string]: readonly (RightAnswer | null)[]
+  readonly [mission: string]: readonly (CorrectAnswer | null)[]
 }
 
 /** A question that is ready to be put to a class. */
-export interface ReadyQuestion {
+export interface PreparedQuestion {
   text: string
   options: readonly string[]
-  right?: RightAnswer
+  correctAnswer?: CorrectAnswer
 }
 
 /**
  * Returns a mission's runbook questions, followed by its debrief questions, with any correct answers from `answers`.
  */
-export function questionsOf({ id, lesson }: Pick<Mission, 'id' | 'lesson'>, answers: MissionAnswers): ReadyQuestion[] {
+export function missionQuestions(
+  { id, lesson }: Pick<Mission, 'id' | 'lesson'>,
+  answers: MissionAnswers,
+): PreparedQuestion[] {
   return [...lesson.runbook, ...lesson.questions]
     .flatMap(({ question, answers: options = [] }) => (question === undefined ? [] : [{ text: question, options }]))
-    .map((question, at) => {
-      const right = answers[id]?.[at] ?? null
-      return right === null ? question : { ...question, right }
+    .map((question, index) => {
+      const correctAnswer = answers[id]?.[index] ?? null
+      return correctAnswer === null ? question : { ...question, correctAnswer }
     })
 }

@@ -1,6 +1,6 @@
 import type { SourceId } from '../reading/sources.ts'
 import type { CardId } from './ids.ts'
-import type { CardMark } from './picture.ts'
+import type { CardShape } from './picture.ts'
 import type { CardTable } from './table.ts'
 
 /** Maximum characters in a line of the idea, and in the question, so that the back row can read them when projected. */
@@ -12,7 +12,7 @@ interface Vote {
   /** Two to four options. */
   options: readonly string[]
   /** Index of the correct option, or null if every option is defensible. */
-  right: number | null
+  correctOption: number | null
 }
 
 /** The text of a concept card in one language. Only `idea`, `question`, `labels` and `table` are projected. */
@@ -24,7 +24,7 @@ export interface CardText {
   /** Null for an open-ended question. */
   vote: Vote | null
   /** Typical student responses, each with a suggested reply. */
-  heard: readonly { response: string; reply: string }[]
+  commonResponses: readonly { response: string; reply: string }[]
   /** The location cited in each source, or what it is cited for. '' cites the whole work. */
   sources: { readonly [Id in SourceId]?: string }
   /** Alternative text for the picture. Like the picture, it does not give away the answer. */
@@ -39,8 +39,8 @@ export interface CardText {
 export type DeckPartText = { readonly [Id in CardId]?: CardText }
 
 /** For each card in a catalogue, a function that draws its picture with the labels of any language. */
-export type Pictures<Catalogue extends DeckPartText> = {
+export type CardPictures<Catalogue extends DeckPartText> = {
   readonly [Id in keyof Catalogue]: (
     labels: Catalogue[Id] extends { labels: infer Labels } ? Labels : never,
-  ) => CardMark[]
+  ) => CardShape[]
 }

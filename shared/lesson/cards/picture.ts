@@ -14,21 +14,21 @@ export const CANVAS = { width: 960, height: 340 } as const
 export const LEFT = 34
 export const RIGHT = CANVAS.width - LEFT
 
-type Family = 'beat' | 'ask' | 'answer' | 'order' | 'customer'
+type MessageFamily = 'beat' | 'ask' | 'answer' | 'order' | 'customer'
 
-export interface NodeLook {
+export interface NodeStyle {
   /** Defaults to 28. */
   radius?: number
   state?: 'crashed' | 'paused' | 'suspected'
-  leads?: true
+  isLeader?: true
   /** The remaining fraction of its timer ring, from 0 to 1. Absent for no ring. */
   ring?: number
 }
 
-export interface PacketLook {
+export interface PacketStyle {
   /** Marks a negative reply. */
   hollow?: true
-  back?: true
+  pointsLeft?: true
 }
 
 /** A circular opening in the fog. */
@@ -38,12 +38,12 @@ export interface Clearing {
 }
 
 /** `at` is the centre of a node, packet, event or icon, and the top left corner of fog or hatching. */
-export type CardMark =
+export type CardShape =
   | PlainMark
-  | ({ kind: 'node'; at: Point; letter: string } & NodeLook)
-  | { kind: 'packet'; at: Point; family: Family; letter: string; size: number }
+  | ({ kind: 'node'; at: Point; letter: string } & NodeStyle)
+  | { kind: 'packet'; at: Point; family: MessageFamily; letter: string; size: number }
   /** A packet that is wide enough for a caption. */
-  | ({ kind: 'slip'; at: Point; family: Family; caption: string; width: number; height: number } & PacketLook)
+  | ({ kind: 'slip'; at: Point; family: MessageFamily; caption: string; width: number; height: number } & PacketStyle)
   /** A fan-out with too many links to draw as arrows. */
   | { kind: 'fan'; from: Point; to: readonly Point[] }
   | { kind: 'event'; at: Point }
@@ -53,14 +53,14 @@ export type CardMark =
   | { kind: 'tear'; x: number; top: number; bottom: number }
   | { kind: 'tear-ring'; at: Point; radius: number }
 
-export const node = (at: Point, glyph: string, look: NodeLook = {}): CardMark => ({
+export const node = (at: Point, glyph: string, style: NodeStyle = {}): CardShape => ({
   kind: 'node',
   at,
   letter: glyph,
-  ...look,
+  ...style,
 })
 
-export const packet = (at: Point, family: Family, glyph: string, size = 30): CardMark => ({
+export const packet = (at: Point, family: MessageFamily, glyph: string, size = 30): CardShape => ({
   kind: 'packet',
   at,
   family,
@@ -68,24 +68,24 @@ export const packet = (at: Point, family: Family, glyph: string, size = 30): Car
   size,
 })
 
-export const slip = (
+export const labelledPacket = (
   at: Point,
   width: number,
-  family: Family,
+  family: MessageFamily,
   caption: string,
-  look: PacketLook & { height?: number } = {},
-): CardMark => ({ kind: 'slip', at, family, caption, width, height: 40, ...look })
+  style: PacketStyle & { height?: number } = {},
+): CardShape => ({ kind: 'slip', at, family, caption, width, height: 40, ...style })
 
-export const fan = (from: Point, to: readonly Point[]): CardMark => ({ kind: 'fan', from, to })
+export const fan = (from: Point, to: readonly Point[]): CardShape => ({ kind: 'fan', from, to })
 
-export const event = (at: Point): CardMark => ({ kind: 'event', at })
+export const event = (at: Point): CardShape => ({ kind: 'event', at })
 
-export const icon = (at: Point, name: 'clock' | 'disk', size = 26): CardMark => ({ kind: 'icon', at, name, size })
+export const icon = (at: Point, name: 'clock' | 'disk', size = 26): CardShape => ({ kind: 'icon', at, name, size })
 
 /** Draws the cross that marks a lost message. */
-export const lost = (at: Point): CardMark => ({ kind: 'icon', at, name: 'cross', size: 48 })
+export const lost = (at: Point): CardShape => ({ kind: 'icon', at, name: 'cross', size: 48 })
 
-export const fog = (at: Point, width: number, height: number, clearings: readonly Clearing[] = []): CardMark => ({
+export const fog = (at: Point, width: number, height: number, clearings: readonly Clearing[] = []): CardShape => ({
   kind: 'fog',
   at,
   width,
@@ -93,12 +93,17 @@ export const fog = (at: Point, width: number, height: number, clearings: readonl
   clearings,
 })
 
-export const hatch = (at: Point, width: number, height: number): CardMark => ({ kind: 'hatch', at, width, height })
+export const hatch = (at: Point, width: number, height: number): CardShape => ({ kind: 'hatch', at, width, height })
 
 /** Draws a vertical partition, by default through the whole picture. */
-export const tear = (x: number, top = 12, bottom = CANVAS.height + 10): CardMark => ({ kind: 'tear', x, top, bottom })
+export const partitionLine = (x: number, top = 12, bottom = CANVAS.height + 10): CardShape => ({
+  kind: 'tear',
+  x,
+  top,
+  bottom,
+})
 
-export const tearRing = (at: Point, radius: number): CardMark => ({ kind: 'tear-ring', at, radius })
+export const partitionRing = (at: Point, radius: number): CardShape => ({ kind: 'tear-ring', at, radius })
 
 /** Text in three levels of emphasis: `heading`, `label` and `note`. */
 export const heading = (at: Point, caption: string, style: TextStyle = {}): PlainMark =>
@@ -123,14 +128,14 @@ export function arrow(from: Point, to: Point, gap = 0, style: LineStyle = { colo
     from[1] + (dy * along + dx * aside) / length,
   ]
   const tip = length - gap
-  const { dash: _solid, ...head } = style
-  return [line([point(gap), point(tip)], style), line([point(tip - 11, -7), point(tip), point(tip - 11, 7)], head)]
+  const { dash: _solid, ...headStyle } = style
+  return [line([point(gap), point(tip)], style), line([point(tip - 11, -7), point(tip), point(tip - 11, 7)], headStyle)]
 }
 
-export const between = ([x, y]: Point, [toX, toY]: Point): Point => [(x + toX) / 2, (y + toY) / 2]
+export const midpoint = ([x, y]: Point, [toX, toY]: Point): Point => [(x + toX) / 2, (y + toY) / 2]
 
 /** Draws a node at the left edge, and its timeline. */
-export const lane = (y: number, glyph: string): CardMark[] => [
+export const lane = (y: number, glyph: string): CardShape[] => [
   ...timeLine(y),
   node([LEFT + 26, y], glyph, { radius: 26 }),
 ]
@@ -139,8 +144,8 @@ export const lane = (y: number, glyph: string): CardMark[] => [
 export const timeLine = (y: number, fromX = LEFT + 60): PlainMark[] => arrow([fromX, y], [RIGHT, y], 0, {})
 
 /** Draws a horizontal bracket at `y`, whose ends point towards its content. */
-export function bracket(fromX: number, toX: number, y: number, holds: 'above' | 'below'): PlainMark {
-  const endY = y + (holds === 'above' ? -10 : 10)
+export function bracket(fromX: number, toX: number, y: number, contentSide: 'above' | 'below'): PlainMark {
+  const endY = y + (contentSide === 'above' ? -10 : 10)
   return line(
     [
       [fromX, endY],

@@ -6,7 +6,7 @@ import type { CardId } from './ids.ts'
 export type CardPart = 'basics' | Part | 'further'
 
 /** The metadata that a page needs to name a card or link to it without loading the deck. */
-export interface CardPlace {
+export interface CardInfo {
   part: CardPart
   /** Time needed in class, including the question. */
   minutes: number
@@ -23,7 +23,7 @@ interface CardInfoText {
 }
 
 /** All cards. Their text and pictures are in `deck/`, grouped by part. */
-export const cardPlaces: { readonly [Id in CardId]: CardPlace } = {
+export const cardRegistry: { readonly [Id in CardId]: CardInfo } = {
   definition: {
     part: 'basics',
     minutes: 3,
@@ -240,20 +240,20 @@ export const cardPlaces: { readonly [Id in CardId]: CardPlace } = {
 }
 
 /** The parts, in deck order. */
-export const CARD_PARTS: readonly CardPart[] = [...new Set(CARD_IDS.map(id => cardPlaces[id].part))]
+export const CARD_PARTS: readonly CardPart[] = [...new Set(CARD_IDS.map(id => cardRegistry[id].part))]
 
 /** Returns the cards of a part, in deck order. */
-export const cardsOfPart = (part: CardPart): CardId[] => CARD_IDS.filter(id => cardPlaces[id].part === part)
+export const cardsOfPart = (part: CardPart): CardId[] => CARD_IDS.filter(id => cardRegistry[id].part === part)
 
 /** Returns the cards for a mission: its own first, then those for all missions. */
 export const cardsOfMission = (mission: string): CardId[] => [
   ...CARD_IDS.filter(id => {
-    const { missions } = cardPlaces[id]
+    const { missions } = cardRegistry[id]
     return missions !== 'all' && missions.includes(mission)
   }),
-  ...CARD_IDS.filter(id => cardPlaces[id].missions === 'all'),
+  ...CARD_IDS.filter(id => cardRegistry[id].missions === 'all'),
 ]
 
 /** Returns the cards that explain a glossary term. */
 export const cardsOfTerm = (term: string, language: 'en' | 'es'): CardId[] =>
-  CARD_IDS.filter(id => cardPlaces[id][language].terms.includes(term))
+  CARD_IDS.filter(id => cardRegistry[id][language].terms.includes(term))

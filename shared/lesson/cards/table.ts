@@ -27,5 +27,5 @@ export interface CardTable {
 }
 
 /** Returns a cell's column span and text. */
-export const spanned = (cell: TableCell): readonly [columns: number, words: string] =>
+export const normalizeCell = (cell: TableCell): readonly [columns: number, words: string] =>
   typeof cell === 'string' ? [1, cell] : cell

@@ -1,41 +1,41 @@
 import { AssertionFailed } from '../../sim/model/assert.ts'
-import { reportedResultOf, readSolution } from './code/solution.ts'
-import type { Solution, Task, Unread } from './code/solution.ts'
+import { reportedResultOf, decodeSolution } from './code/solution.ts'
+import type { Solution, HomeworkTask, SolutionDecodeFailure } from './code/solution.ts'
 import { playSteps } from './play.ts'
-import type { Impossible, Outcome } from './play.ts'
-import type { Found } from './result.ts'
+import type { ImpossibleMove, AttemptOutcome } from './play.ts'
+import type { VerifiedResult } from './result.ts'
 
 /** Verifies a homework code by replaying it. The result stated in the code is only compared, never trusted. */
 
 /** Why a code is rejected. `runaway` means that its moves produce more facts than a round allows. */
-export type CodeRefusal =
-  | Unread
-  | Impossible
+export type CodeRejection =
+  | SolutionDecodeFailure
+  | ImpossibleMove
   | { code: 'runaway' }
   | { code: 'does-not-follow'; claimed: number; earned: number }
 
-export interface Accepted {
+export interface AcceptedCode {
   ok: true
-  task: Task
+  task: HomeworkTask
   solution: Solution
-  outcome: Outcome
+  outcome: AttemptOutcome
 }
 /** In a rejection, `name` is the author stated in the code, or null if that is unreadable. */
-export type Checked = Accepted | { ok: false; refusal: CodeRefusal; name: string | null }
+export type CodeCheckResult = AcceptedCode | { ok: false; refusal: CodeRejection; name: string | null }
 
 /** Verifies a code for one of `tasks`. Yields as often as `playSteps`. */
-export function* checkSteps(code: string, tasks: readonly Task[]): Generator<void, Checked, void> {
-  const read = readSolution(code, tasks)
-  if (!read.ok) return { ...read, name: null }
-  const { task, solution } = read
-  const { name, claimed } = solution
+export function* checkCodeSteps(code: string, tasks: readonly HomeworkTask[]): Generator<void, CodeCheckResult, void> {
+  const parsed = decodeSolution(code, tasks)
+  if (!parsed.ok) return { ...parsed, name: null }
+  const { task, solution } = parsed
+  const { name, reported } = solution
   try {
     const played = yield* playSteps(task.mission, task.exercise, solution.moves)
     if (!played.ok) return { ...played, name }
-    const { earned, print } = reportedResultOf(played.outcome)
-    return earned === claimed.earned && print === claimed.print
-      ? { ...read, outcome: played.outcome }
-      : { ok: false, refusal: { code: 'does-not-follow', claimed: claimed.earned, earned }, name }
+    const { earned, fingerprint } = reportedResultOf(played.outcome)
+    return earned === reported.earned && fingerprint === reported.fingerprint
+      ? { ...parsed, outcome: played.outcome }
+      : { ok: false, refusal: { code: 'does-not-follow', claimed: reported.earned, earned }, name }
   } catch (error) {
     if (!(error instanceof AssertionFailed)) throw error
     return { ok: false, refusal: { code: 'runaway' }, name }
@@ -43,9 +43,12 @@ export function* checkSteps(code: string, tasks: readonly Task[]): Generator<voi
 }
 
 /** Returns the result to store for an accepted code. */
-export const foundIn = ({ solution, outcome: { earned, offered, agreed } }: Accepted): Found => ({
+export const verifiedResultOf = ({
+  solution,
+  outcome: { earned, decisionCount, soundCount },
+}: AcceptedCode): VerifiedResult => ({
   earned,
-  offered,
-  agreed,
-  madeAtMs: solution.madeAtMs,
+  offered: decisionCount,
+  agreed: soundCount,
+  madeAtMs: solution.createdAtMs,
 })

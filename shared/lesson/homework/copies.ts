@@ -1,4 +1,4 @@
-import type { Move } from './play.ts'
+import type { HomeworkMove } from './play.ts'
 
 /**
  * Detects copied homework rounds. Two people do not repeatedly act in the same millisecond, so a copy is detected even
@@ -9,14 +9,15 @@ import type { Move } from './play.ts'
 const SHARED_TIMES_MIN = 2
 
 /** Returns, for each attempt, the keys of the others that share at least half of the shorter one's move times. */
-export function copiesAmong<Key>(tries: ReadonlyMap<Key, readonly Move[]>): Map<Key, Key[]> {
-  const all = [...tries].map(([key, moves]) => ({ key, times: new Set(moves.map(({ atMs }) => atMs)) }))
-  const areAlike = (one: ReadonlySet<number>, other: ReadonlySet<number>): boolean =>
-    [...one].filter(atMs => other.has(atMs)).length >= Math.max(SHARED_TIMES_MIN, Math.min(one.size, other.size) / 2)
+export function findSimilarAttempts<Key>(attempts: ReadonlyMap<Key, readonly HomeworkMove[]>): Map<Key, Key[]> {
+  const all = [...attempts].map(([key, moves]) => ({ key, times: new Set(moves.map(({ atMs }) => atMs)) }))
+  const areAlike = (attempt: ReadonlySet<number>, other: ReadonlySet<number>): boolean =>
+    [...attempt].filter(atMs => other.has(atMs)).length >=
+    Math.max(SHARED_TIMES_MIN, Math.min(attempt.size, other.size) / 2)
   return new Map(
-    all.map(one => [
-      one.key,
-      all.filter(other => other !== one && areAlike(one.times, other.times)).map(({ key }) => key),
+    all.map(attempt => [
+      attempt.key,
+      all.filter(other => other !== attempt && areAlike(attempt.times, other.times)).map(({ key }) => key),
     ]),
   )
 }

@@ -1,5 +1,5 @@
 import { distinctName } from '../../classroom/distinct-name.ts'
-import type { Passes } from '../../wire/homework.ts'
+import type { HomeworkPasses } from '../../wire/homework.ts'
 import type { Solution } from './code/solution.ts'
 
 /**
@@ -7,7 +7,7 @@ import type { Solution } from './code/solution.ts'
  * on the roster.
  */
 
-export interface Listed {
+export interface RosterEntry {
   id: string
   name: string
 }
@@ -16,23 +16,23 @@ export interface Listed {
  * `seat`: the code has this student's pass. `namesake`: it only has their name or a look-alike, and `freeName` is a
  * distinct variant. `new`: nobody has that name.
  */
-export type Owner =
-  | { is: 'seat'; student: Listed }
-  | { is: 'namesake'; student: Listed; free: string }
-  | { is: 'new'; free: string }
+export type CodeOwner =
+  | { is: 'seat'; student: RosterEntry }
+  | { is: 'namesake'; student: RosterEntry; freeName: string }
+  | { is: 'new'; freeName: string }
 
 /** `name` must have been sanitised by `cleanName`. */
-export function ownerOf(
+export function findCodeOwner(
   { name, pass }: Pick<Solution, 'name' | 'pass'>,
-  students: readonly Listed[],
-  passes: Passes,
-): Owner {
-  const seated = students.find(({ id }) => passes[id] === pass)
-  if (seated !== undefined) return { is: 'seat', student: seated }
-  const namesake = students.find(one => distinctName(name, [one.name]) !== name)
-  const free = distinctName(
+  students: readonly RosterEntry[],
+  passes: HomeworkPasses,
+): CodeOwner {
+  const passHolder = students.find(({ id }) => passes[id] === pass)
+  if (passHolder !== undefined) return { is: 'seat', student: passHolder }
+  const namesake = students.find(student => distinctName(name, [student.name]) !== name)
+  const freeName = distinctName(
     name,
-    students.map(one => one.name),
+    students.map(student => student.name),
   )
-  return namesake === undefined ? { is: 'new', free } : { is: 'namesake', student: namesake, free }
+  return namesake === undefined ? { is: 'new', freeName } : { is: 'namesake', student: namesake, freeName }
 }

@@ -1,6 +1,6 @@
-import type { AloneChoice } from '../../recording/round-alone.ts'
+import type { SoloRoundOptions } from '../../recording/round-alone.ts'
 import { parStepsOf } from '../../report/par.ts'
-import type { Range } from '../../report/par.ts'
+import type { ScoreRange } from '../../report/par.ts'
 import { assert } from '../../sim/model/assert.ts'
 import type { Mission } from '../../sim/model/scenario.ts'
 import { playSteps } from './play.ts'
@@ -8,7 +8,7 @@ import { playSteps } from './play.ts'
 /**
  * Computes an exercise's reference score for the whole class, under the faults that an idle student would encounter.
  */
-export function* exerciseParSteps(mission: Mission, exercise: AloneChoice): Generator<unknown, Range, void> {
+export function* exerciseParSteps(mission: Mission, exercise: SoloRoundOptions): Generator<unknown, ScoreRange, void> {
   const idle = yield* playSteps(mission, exercise, [])
   assert(idle.ok, 'to do nothing is always possible')
   const par = yield* parStepsOf(mission, idle.outcome.recording)

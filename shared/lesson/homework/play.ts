@@ -2,14 +2,14 @@ import { qualitySummaryAt, watchQuality } from '../../analysis/decisions/decisio
 import { watchEarned } from '../../analysis/earned.ts'
 import { watchLeaders } from '../../chaos/leaders.ts'
 import { RunningPlan } from '../../chaos/plan-runner.ts'
-import { runPlanned } from '../../chaos/run-plan.ts'
+import { runPlanUntil } from '../../chaos/run-plan.ts'
 import { faults } from '../../faults/index.ts'
 import { inputsOf } from '../../recording/format.ts'
 import type { Recording } from '../../recording/format.ts'
-import { headerOf } from '../../recording/header.ts'
-import { roundAlone } from '../../recording/round-alone.ts'
-import type { AloneChoice } from '../../recording/round-alone.ts'
-import { actionOf } from '../../seat/action.ts'
+import { createHeader } from '../../recording/header.ts'
+import { setUpSoloRound } from '../../recording/round-alone.ts'
+import type { SoloRoundOptions } from '../../recording/round-alone.ts'
+import { parseAction } from '../../seat/action.ts'
 import type { SentAction } from '../../seat/action.ts'
 import { assert } from '../../sim/model/assert.ts'
 import type { Fact } from '../../sim/model/facts.ts'
@@ -24,7 +24,7 @@ import type { Simulation } from '../../sim/simulation.ts'
 /** Replays a homework round, which is fully determined by the exercise and the student's moves. */
 
 /** A student's action as their page sent it. It refers to messages and requests by the node's local numbers. */
-export interface Move {
+export interface HomeworkMove {
   atMs: SimMs
   action: SentAction
 }
@@ -37,25 +37,25 @@ const FACTS_MAX = 400_000
 const SLICE_MS = 1_000
 
 /** The result of an attempt. `recording` has no digests. The counts are as in `SeatQuality`. */
-export interface Outcome {
+export interface AttemptOutcome {
   recording: Recording
   digest: string
   earned: number
-  offered: number
-  agreed: number
+  decisionCount: number
+  soundCount: number
 }
 
 /** `move` counts from 1. `reason` is the rejection that the page would have shown, or null if the round had ended. */
-export interface Impossible {
+export interface ImpossibleMove {
   code: 'impossible'
   move: number
   atMs: SimMs
-  why: ActionRefusal | null
+  reason: ActionRefusal | null
 }
 
-export type Played = { ok: true; outcome: Outcome } | { ok: false; refusal: Impossible }
+export type AttemptResult = { ok: true; outcome: AttemptOutcome } | { ok: false; refusal: ImpossibleMove }
 
-export const seatIn = (mission: Mission): number => mission.practiceSeat ?? 0
+export const studentSeatOf = (mission: Mission): number => mission.practiceSeat ?? 0
 
 /**
  * Replays an attempt, validating each move as the student's page does. It always runs to the end of the round, because
@@ -64,12 +64,12 @@ export const seatIn = (mission: Mission): number => mission.practiceSeat ?? 0
  */
 export function* playSteps(
   mission: Mission,
-  exercise: AloneChoice,
-  moves: readonly Move[],
-): Generator<void, Played, void> {
-  const seat = seatIn(mission)
+  exercise: SoloRoundOptions,
+  moves: readonly HomeworkMove[],
+): Generator<void, AttemptResult, void> {
+  const seat = studentSeatOf(mission)
   const { seed } = exercise
-  const { settings, steps } = roundAlone(mission, exercise, seat)
+  const { settings, steps } = setUpSoloRound(mission, exercise, seat)
   const endMs = settings.durationMs
   const leaders = watchLeaders(mission)
   const earned = watchEarned(mission, { seed, settings })
@@ -78,52 +78,55 @@ export function* playSteps(
   const inputs: Input[] = []
   const sink = (fact: Fact): void => {
     assert(fact.n < FACTS_MAX, `a try has at most ${FACTS_MAX} facts`)
-    for (const watch of [leaders, earned, quality]) watch.onFact(fact)
+    for (const watcher of [leaders, earned, quality]) watcher.onFact(fact)
   }
   const sim: Simulation = startSimulation({ mission: mission, faults, sink }, seed, settings)
-  const put = (input: Input): void => {
+  const submit = (input: Input): void => {
     inputs.push(input)
     sim.submit(input)
-    plan.took(input)
+    plan.markApplied(input)
   }
   function* runTo(atMs: SimMs): Generator<void, void, void> {
     do {
       const toMs = Math.min(atMs, sim.world.nowMs + SLICE_MS)
-      runPlanned(sim, leaders, plan, Math.min(endMs, toMs + 1), put)
+      runPlanUntil(sim, leaders, plan, Math.min(endMs, toMs + 1), submit)
       sim.runUntil(toMs)
       yield
     } while (sim.world.nowMs < atMs)
   }
-  for (const [place, { atMs, action }] of moves.entries()) {
-    const impossible = { code: 'impossible', move: place + 1, atMs } as const
-    if (atMs >= endMs) return { ok: false, refusal: { ...impossible, why: null } }
+  for (const [index, { atMs, action }] of moves.entries()) {
+    const impossible = { code: 'impossible', move: index + 1, atMs } as const
+    if (atMs >= endMs) return { ok: false, refusal: { ...impossible, reason: null } }
     yield* runTo(atMs)
-    const read = actionOf({ mission: mission, sim }, seat, action)
-    if (!read.ok) return { ok: false, refusal: { ...impossible, why: read.refusal } }
-    put({ kind: 'act', atMs, seat, action: read.action })
+    const parsed = parseAction({ mission: mission, sim }, seat, action)
+    if (!parsed.ok) return { ok: false, refusal: { ...impossible, reason: parsed.refusal } }
+    submit({ kind: 'act', atMs, seat, action: parsed.action })
   }
   yield* runTo(endMs)
-  put({ kind: 'end', atMs: endMs })
-  const { offered = 0, agreed = 0 } = qualitySummaryAt(quality, seat) ?? {}
+  submit({ kind: 'end', atMs: endMs })
+  const { decisionCount = 0, soundCount = 0 } = qualitySummaryAt(quality, seat) ?? {}
   const recording: Recording = {
-    header: headerOf(mission, seed, settings, 'Homework', 1),
+    header: createHeader(mission, seed, settings, 'Homework', 1),
     entries: inputs.map(input => ({ t: 'input', input })),
   }
-  return { ok: true, outcome: { recording, digest: sim.digest(), earned: earned.result(endMs).total, offered, agreed } }
+  return {
+    ok: true,
+    outcome: { recording, digest: sim.digest(), earned: earned.result(endMs).total, decisionCount, soundCount },
+  }
 }
 
 /** Extracts the moves from the recording of a solo round. Bets are omitted because they have no effect. */
-export function movesIn(mission: Mission, recording: Recording): Move[] {
+export function extractMoves(mission: Mission, recording: Recording): HomeworkMove[] {
   const { seed, settings } = recording.header
   const sim = startSimulation({ mission: mission, faults, sink: () => undefined }, seed, settings)
-  const moves: Move[] = []
+  const moves: HomeworkMove[] = []
   for (const input of inputsOf(recording)) {
     sim.runUntil(input.atMs)
     if (input.kind === 'act') {
       const node = sim.world.nodes[input.seat]
-      const found = node === undefined ? null : toLocalAction(node, input.action)
-      assert(found?.ok === true, 'what a recorded move answers was there at its time')
-      moves.push({ atMs: input.atMs, action: { ...found.local, kind: input.action.kind } })
+      const localized = node === undefined ? null : toLocalAction(node, input.action)
+      assert(localized?.ok === true, 'what a recorded move answers was there at its time')
+      moves.push({ atMs: input.atMs, action: { ...localized.local, kind: input.action.kind } })
     }
     sim.submit(input)
   }

@@ -1,10 +1,10 @@
 import type { Exercise } from '../../classroom/exercises.ts'
-import type { Handed } from '../../wire/work.ts'
+import type { Submission } from '../../wire/work.ts'
 
 /** The result of a homework round, for instructors. This module does not import the simulation. */
 
 /** The result of replaying a submission. The server stores it with the piece, so that it survives software updates. */
-export type Found = {
+export type VerifiedResult = {
   earned: number
   /** Decision quality, as in `SeatQuality`. */
   offered: number
@@ -19,20 +19,23 @@ export type Found = {
  */
 export type Lateness = { is: 'in-time' } | { is: 'said-in-time' } | { is: 'late'; byMs: number }
 
-export interface HomeworkResult extends Found {
+export interface HomeworkResult extends VerifiedResult {
   par: Exercise['par']
   lateness: Lateness
 }
 
-function latenessOf(dueAtMs: number, { by, atMs }: Pick<Handed, 'by' | 'atMs'>, madeAtMs: number): Lateness {
+function latenessOf(dueAtMs: number, { by, atMs }: Pick<Submission, 'by' | 'atMs'>, createdAtMs: number): Lateness {
   if (atMs <= dueAtMs) return { is: 'in-time' }
   if (by === 'student') return { is: 'late', byMs: atMs - dueAtMs }
-  return madeAtMs <= dueAtMs ? { is: 'said-in-time' } : { is: 'late', byMs: Math.min(atMs, madeAtMs) - dueAtMs }
+  return createdAtMs <= dueAtMs ? { is: 'said-in-time' } : { is: 'late', byMs: Math.min(atMs, createdAtMs) - dueAtMs }
 }
 
 /** Returns the result of the latest submission of an exercise's round (`roundItemOf`). */
-export function resultOf({ dueAtMs, par }: Exercise, handed: Pick<Handed, 'by' | 'atMs' | 'found'>): HomeworkResult {
+export function homeworkResultOf(
+  { dueAtMs, par }: Exercise,
+  handed: Pick<Submission, 'by' | 'atMs' | 'found'>,
+): HomeworkResult {
   // The server computes `checkResult` for every stored round, so the cast is safe.
-  const found = handed.found as Found
-  return { ...found, par, lateness: latenessOf(dueAtMs, handed, found.madeAtMs) }
+  const verified = handed.found as VerifiedResult
+  return { ...verified, par, lateness: latenessOf(dueAtMs, handed, verified.madeAtMs) }
 }

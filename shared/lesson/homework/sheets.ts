@@ -1,10 +1,10 @@
 import { replaySteps } from '../../recording/replay.ts'
 import { isSheetId } from '../sheets/ids.ts'
-import { beginWork, isBlank, readWork } from '../sheets/sheet-work.ts'
+import { createSheetWork, isBlank, parseSheetWork } from '../sheets/sheet-work.ts'
 import type { SheetWork } from '../sheets/sheet-work.ts'
-import type { Task } from './code/solution.ts'
-import { seatIn } from './play.ts'
-import type { Outcome } from './play.ts'
+import type { HomeworkTask } from './code/solution.ts'
+import { studentSeatOf } from './play.ts'
+import type { AttemptOutcome } from './play.ts'
 
 /**
  * The worksheets of an exercise. A code contains only the answers, because the prefilled data follows from the round.
@@ -12,26 +12,26 @@ import type { Outcome } from './play.ts'
 
 /** Returns the exercise's unanswered worksheets in order, prefilled from an attempt's round. */
 export function* blankSheetSteps(
-  { exercise, mission }: Task,
-  { recording }: Outcome,
+  { exercise, mission }: HomeworkTask,
+  { recording }: AttemptOutcome,
 ): Generator<unknown, SheetWork[], void> {
   if (exercise.sheets.length === 0) return []
   const { header } = recording
   const { facts } = yield* replaySteps(recording)
-  const round = { header, mission: mission, facts, node: header.nodes[seatIn(mission)] ?? '' }
-  return exercise.sheets.filter(isSheetId).map(id => beginWork(id, round))
+  const round = { header, mission: mission, facts, node: header.nodes[studentSeatOf(mission)] ?? '' }
+  return exercise.sheets.filter(isSheetId).map(id => createSheetWork(id, round))
 }
 
 /** Serialises a worksheet's answers for a solution. Returns '' if it is blank. */
-export const answersOf = (work: SheetWork): string => (isBlank(work) ? '' : JSON.stringify(work.answers))
+export const serializeAnswers = (work: SheetWork): string => (isBlank(work) ? '' : JSON.stringify(work.answers))
 
 /** Fills a blank worksheet with serialised answers. Returns null if they are invalid for it. Never throws. */
 export function withAnswers(blank: SheetWork, text: string): SheetWork | null {
   if (text === '') return blank
   try {
     const answers: unknown = JSON.parse(text)
-    const read = readWork({ ...blank, answers })
-    return read.ok ? read.work : null
+    const parsed = parseSheetWork({ ...blank, answers })
+    return parsed.ok ? parsed.work : null
   } catch {
     return null
   }

@@ -1,5 +1,5 @@
 import type { CardId } from '../cards/ids.ts'
-import { cardPlaces, cardsOfTerm } from '../cards/registry.ts'
+import { cardRegistry, cardsOfTerm } from '../cards/registry.ts'
 
 type Language = 'en' | 'es'
 
@@ -17,46 +17,46 @@ export interface GlossaryEntry {
 }
 
 /** Merges the terms of the lesson and of the missions into one alphabetical glossary. */
-export function glossaryOf(
-  ofLesson: readonly { term: string; meaning: string }[],
-  ofMissions: { readonly [mission: string]: { readonly [term: string]: string } },
+export function buildGlossary(
+  lessonTerms: readonly { term: string; meaning: string }[],
+  missionGlossaries: { readonly [mission: string]: { readonly [term: string]: string } },
   language: Language,
 ): GlossaryEntry[] {
-  const all = [
-    ...ofLesson.map(({ term, meaning }) => ({ term, text: meaning, missions: [] })),
-    ...Object.entries(ofMissions).flatMap(([mission, glossary]) =>
+  const definitions = [
+    ...lessonTerms.map(({ term, meaning }) => ({ term, text: meaning, missions: [] })),
+    ...Object.entries(missionGlossaries).flatMap(([mission, glossary]) =>
       Object.entries(glossary).map(([term, text]) => ({ term, text, missions: [mission] })),
     ),
   ]
-  return [...new Set(all.map(({ term }) => term))]
-    .toSorted((one, other) => one.localeCompare(other, language))
+  return [...new Set(definitions.map(({ term }) => term))]
+    .toSorted((item, other) => item.localeCompare(other, language))
     .map(term => {
-      const termDefinitions = all.filter(one => one.term === term)
+      const termDefinitions = definitions.filter(item => item.term === term)
       const meanings = [...new Set(termDefinitions.map(({ text }) => text))].map(text => ({
         text,
-        missions: termDefinitions.flatMap(one => (one.text === text ? one.missions : [])),
+        missions: termDefinitions.flatMap(item => (item.text === text ? item.missions : [])),
       }))
       return { term, meanings, cards: cardsOfTerm(term, language) }
     })
 }
 
 /** Removes accents, case and hyphens. */
-const plain = (text: string): string =>
+const normalizeForSearch = (text: string): string =>
   text.normalize('NFD').replaceAll(/\p{M}/gu, '').replaceAll('-', ' ').toLowerCase().trim()
 
 /**
  * Returns exact matches, then terms that contain the query, then terms whose definition does. If there are none,
  * returns the terms of cards whose title contains it. An empty query matches everything.
  */
-export function lookUp(glossary: readonly GlossaryEntry[], typed: string, language: Language): GlossaryEntry[] {
-  const query = plain(typed)
-  const holds = (text: string): boolean => plain(text).includes(query)
-  const found = new Set([
-    ...glossary.filter(({ term }) => plain(term) === query),
-    ...glossary.filter(({ term }) => holds(term)),
-    ...glossary.filter(({ meanings }) => meanings.some(({ text }) => holds(text))),
+export function searchGlossary(glossary: readonly GlossaryEntry[], typed: string, language: Language): GlossaryEntry[] {
+  const query = normalizeForSearch(typed)
+  const containsQuery = (text: string): boolean => normalizeForSearch(text).includes(query)
+  const matches = new Set([
+    ...glossary.filter(({ term }) => normalizeForSearch(term) === query),
+    ...glossary.filter(({ term }) => containsQuery(term)),
+    ...glossary.filter(({ meanings }) => meanings.some(({ text }) => containsQuery(text))),
   ])
-  return found.size > 0
-    ? [...found]
-    : glossary.filter(({ cards }) => cards.some(id => holds(cardPlaces[id][language].title)))
+  return matches.size > 0
+    ? [...matches]
+    : glossary.filter(({ cards }) => cards.some(id => containsQuery(cardRegistry[id][language].title)))
 }

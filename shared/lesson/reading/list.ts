@@ -3,7 +3,7 @@ import type { english } from './en.ts'
 import type { SourceId } from './sources.ts'
 
 /** Something to read or watch. The locale text gives the section of the source and a guiding question. */
-export interface Reading {
+export interface ReadingItem {
   id: keyof typeof english.readings
   part: CardPart
   source: SourceId
@@ -14,7 +14,7 @@ export interface Reading {
 }
 
 /** The reading list, in the recommended order within each part. */
-export const readings: readonly Reading[] = [
+export const readings: readonly ReadingItem[] = [
   { id: 'reliable', part: 'basics', source: 'bailis-2014a', minutes: 25 },
   { id: 'stories', part: 'basics', source: 'kingsbury-2013', minutes: 10 },
   { id: 'github', part: 'basics', source: 'github-2018', minutes: 20 },

@@ -1,5 +1,5 @@
 /** A book, paper or web page. Titles are not translated. */
-export interface Source {
+export interface Citation {
   authors: string
   /** Absent for a source that is continuously updated. */
   year?: number
@@ -174,11 +174,11 @@ const all = {
     title: 'How Figma’s multiplayer technology works',
     url: 'https://www.figma.com/blog/how-figmas-multiplayer-technology-works/',
   },
-} as const satisfies Record<string, Source>
+} as const satisfies Record<string, Citation>
 
 export type SourceId = keyof typeof all
 
 /** All sources that the cards and the reading list cite. */
-export const sources: { readonly [Id in SourceId]: Source } = all
+export const sources: { readonly [Id in SourceId]: Citation } = all
 
 export const isSourceId = (text: string): text is SourceId => Object.hasOwn(sources, text)

@@ -1,15 +1,16 @@
 import type { RunningSession, SessionPlan, SessionStep } from '../../classroom/session/plan.ts'
 import { canShorten, shortMinutes } from './cues.ts'
-import type { Way } from './cues.ts'
+import type { EffectivePlan } from './cues.ts'
 
 /** Timekeeping for a session. `nowMs` is always Unix ms on the server's clock. */
 
 /** A session is late once it is this far behind its plan. */
-export const LATE_MS = 60_000
+export const LATE_THRESHOLD_MS = 60_000
 
-const sum = (numbers: readonly number[]): number => numbers.reduce((all, one) => all + one, 0)
+const sum = (numbers: readonly number[]): number => numbers.reduce((total, value) => total + value, 0)
 
-export const minutesOf = ({ steps }: Pick<SessionPlan, 'steps'>): number => sum(steps.map(({ minutes }) => minutes))
+export const plannedMinutes = ({ steps }: Pick<SessionPlan, 'steps'>): number =>
+  sum(steps.map(({ minutes }) => minutes))
 
 /**
  * Returns the length of a shortened step in whole minutes. Rounds and worksheets have their own lengths. The other cues
@@ -27,7 +28,7 @@ function shortenedMinutes({ minutes, cues }: SessionStep): number {
 }
 
 /** Returns a step's length, allowing for shortening. */
-export function stepMinutes({ plan, shortened }: Way, index: number): number {
+export function stepMinutes({ plan, shortened }: EffectivePlan, index: number): number {
   const step = plan.steps[index]
   if (step === undefined) return 0
   return shortened.includes(index) ? shortenedMinutes(step) : step.minutes
@@ -43,7 +44,7 @@ export const stepLeftMs = (running: RunningSession, nowMs: number): number =>
 export function behindMs(running: RunningSession, nowMs: number): number {
   const { plan, at, beganMs } = running
   const laterMinutes = sum(plan.steps.map((_, index) => (index > at.step ? stepMinutes(running, index) : 0)))
-  return nowMs + Math.max(0, stepLeftMs(running, nowMs)) + (laterMinutes - minutesOf(plan)) * 60_000 - beganMs
+  return nowMs + Math.max(0, stepLeftMs(running, nowMs)) + (laterMinutes - plannedMinutes(plan)) * 60_000 - beganMs
 }
 
 /**
@@ -52,10 +53,10 @@ export function behindMs(running: RunningSession, nowMs: number): number {
  */
 export function stepToShorten(running: RunningSession): number | null {
   const { plan, at, shortened, seen } = running
-  const found = plan.steps.findIndex((step, index) => {
+  const stepIndex = plan.steps.findIndex((step, index) => {
     if (index < at.step || shortened.includes(index)) return false
     const from = index === at.step ? at.cue + Number(seen.isPlaying) : 0
     return canShorten({ ...step, cues: step.cues.slice(from) })
   })
-  return found < 0 ? null : found
+  return stepIndex < 0 ? null : stepIndex
 }

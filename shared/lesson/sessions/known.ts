@@ -1,37 +1,37 @@
 import type { Cue, SessionPlan } from '../../classroom/session/plan.ts'
 import type { Slide } from '../../classroom/session/shown.ts'
-import { stops } from '../../missions/registry.ts'
+import { courseStops } from '../../missions/registry.ts'
 import { CARD_IDS } from '../cards/ids.ts'
 import { SHEET_IDS } from '../sheets/ids.ts'
 
 /** An id that this version does not have, and the ids of that kind that it does have. */
-export interface Unknown {
+export interface UnknownId {
   what: 'card' | 'sheet' | 'mission'
-  found: string
+  unknownName: string
   known: readonly string[]
 }
 
-const KNOWN: { readonly [What in Unknown['what']]: readonly string[] } = {
+const KNOWN_IDS: { readonly [What in UnknownId['what']]: readonly string[] } = {
   card: CARD_IDS,
   sheet: SHEET_IDS,
-  mission: stops.map(({ id }) => id),
+  mission: courseStops.map(({ id }) => id),
 }
 
-function firstUnknown(what: Unknown['what'], names: readonly string[]): Unknown | null {
-  const found = names.find(name => !KNOWN[what].includes(name))
-  return found === undefined ? null : { what, found, known: KNOWN[what] }
+function firstUnknown(what: UnknownId['what'], names: readonly string[]): UnknownId | null {
+  const unknownName = names.find(name => !KNOWN_IDS[what].includes(name))
+  return unknownName === undefined ? null : { what, unknownName, known: KNOWN_IDS[what] }
 }
 
 /** Returns the first unknown id in a slide or cue, or null. */
-export function unknownOf(one: Slide | Cue): Unknown | null {
-  if (one.kind === 'card') return firstUnknown('card', [one.card])
-  if (one.kind === 'sheet') return firstUnknown('sheet', [one.sheet])
-  if (one.kind === 'home') return firstUnknown('sheet', one.sheets)
-  return 'scenario' in one ? firstUnknown('mission', [one.scenario]) : null
+export function findUnknownId(item: Slide | Cue): UnknownId | null {
+  if (item.kind === 'card') return firstUnknown('card', [item.card])
+  if (item.kind === 'sheet') return firstUnknown('sheet', [item.sheet])
+  if (item.kind === 'home') return firstUnknown('sheet', item.sheets)
+  return 'scenario' in item ? firstUnknown('mission', [item.scenario]) : null
 }
 
 /** Returns the first unknown id in a plan, or null. */
-export const unknownIn = ({ mission, steps }: SessionPlan): Unknown | null =>
+export const findUnknownIdInPlan = ({ mission, steps }: SessionPlan): UnknownId | null =>
   firstUnknown('mission', [mission.scenario]) ??
-  steps.flatMap(({ cues }) => cues.flatMap(cue => unknownOf(cue) ?? []))[0] ??
+  steps.flatMap(({ cues }) => cues.flatMap(cue => findUnknownId(cue) ?? []))[0] ??
   null

@@ -3,12 +3,12 @@
 // up a round.
 
 import { PLAN_FORMAT } from '../../chaos/plan.ts'
-import type { ChaosPlan } from '../../chaos/plan.ts'
-import { brief, choosePlan, setUp } from '../../classroom/class-phases.ts'
-import { no, yes } from '../../classroom/class-record.ts'
-import type { Change, ClassRecord } from '../../classroom/class-record.ts'
-import type { Cue, CueAt, RunningSession, SessionFaults, SessionPlan } from '../../classroom/session/plan.ts'
-import { SENTENCE_COUNT } from '../../classroom/session/shown.ts'
+import type { FaultPlan } from '../../chaos/plan.ts'
+import { startBriefing, setFaultPlan, configureRound } from '../../classroom/class-phases.ts'
+import { rejectChange, acceptChange } from '../../classroom/class-record.ts'
+import type { ClassChange, ClassRecord } from '../../classroom/class-record.ts'
+import type { Cue, CuePosition, RunningSession, SessionFaults, SessionPlan } from '../../classroom/session/plan.ts'
+import { SUMMARY_SENTENCE_COUNT } from '../../classroom/session/shown.ts'
 import type { Slide } from '../../classroom/session/shown.ts'
 import { ROUND_MINUTES_DEFAULT } from '../../classroom/round-length.ts'
 import { scenarios } from '../../missions/index.ts'
@@ -18,24 +18,24 @@ import {
   cueAt,
   isSameCue,
   isSkipped,
-  placesFrom,
-  roundAhead,
+  cuePositionsFrom,
+  nextUnplayedRound,
   shortMinutes,
   unfinishedSheets,
   wasPlayed,
 } from './cues.ts'
-import { unknownIn, unknownOf } from './known.ts'
+import { findUnknownIdInPlan, findUnknownId } from './known.ts'
 
 /** `connected` holds the ids of the connected students. `nowMs` is Unix ms on the server's clock. */
-export interface Moment {
-  here: readonly string[]
+export interface SessionContext {
+  connected: readonly string[]
   nowMs: number
 }
 
-const PLAYING = 'A round is being played. End it first.'
+const ROUND_IN_PROGRESS = 'A round is being played. End it first.'
 const NO_SESSION = 'This class follows no session plan.'
 const NO_CUE = 'The session plan has no such step.'
-const UNKNOWN = 'This server has no such card, sheet or mission.'
+const UNKNOWN_ID = 'This server has no such card, sheet or mission.'
 
 /** Number of summary sentences shown when time is short. */
 const SENTENCE_COUNT_SHORT = 2
@@ -56,80 +56,88 @@ const FAULTS: { readonly [F in Exclude<SessionFaults, 'mission'>]: readonly Plan
 }
 
 /** Returns the fault plan for a session's rounds, titled with its id. Null means the mission's default. */
-const chaosOf = (faults: SessionFaults): ChaosPlan | null =>
+const faultPlanFor = (faults: SessionFaults): FaultPlan | null =>
   faults === 'mission'
     ? null
     : { format: PLAN_FORMAT, title: faults, scenario: null, seed: null, steps: FAULTS[faults] }
 
 /** Shows a slide between rounds. Null clears it. */
-export function show(record: ClassRecord, slide: Slide | null, nowMs: number): Change {
+export function showSlide(record: ClassRecord, slide: Slide | null, nowMs: number): ClassChange {
   const { shown: _before, ...rest } = record
-  if (slide === null) return yes(rest)
-  if (record.phase === 'round') return no(PLAYING)
-  return unknownOf(slide) === null ? yes({ ...rest, shown: { slide, sinceMs: nowMs, isBlanked: false } }) : no(UNKNOWN)
+  if (slide === null) return acceptChange(rest)
+  if (record.phase === 'round') return rejectChange(ROUND_IN_PROGRESS)
+  return findUnknownId(slide) === null
+    ? acceptChange({ ...rest, shown: { slide, sinceMs: nowMs, isBlanked: false } })
+    : rejectChange(UNKNOWN_ID)
 }
 
 /** Blanks or restores the projector view. */
-export function blank(record: ClassRecord, isOn: boolean, nowMs: number): Change {
-  const { shown } = record
-  if (shown === undefined || shown.slide.kind === 'blank') return show(record, isOn ? { kind: 'blank' } : null, nowMs)
-  return yes({ ...record, shown: { ...shown, isBlanked: isOn } })
+export function blankProjector(record: ClassRecord, isOn: boolean, nowMs: number): ClassChange {
+  const { shown: activeSlide } = record
+  if (activeSlide === undefined || activeSlide.slide.kind === 'blank')
+    return showSlide(record, isOn ? { kind: 'blank' } : null, nowMs)
+  return acceptChange({ ...record, shown: { ...activeSlide, isBlanked: isOn } })
 }
 
 /** Starts a session at its first cue. A round in progress counts as its first round. A null plan ends the session. */
-export function beginSession(record: ClassRecord, plan: SessionPlan | null, moment: Moment): Change {
+export function beginSession(record: ClassRecord, plan: SessionPlan | null, context: SessionContext): ClassChange {
   const { session: _before, ...rest } = record
-  const { nowMs } = moment
-  if (plan === null) return show(rest, null, nowMs)
-  const wrong = unknownIn(plan) === null ? unplayable(record, plan) : UNKNOWN
-  if (wrong !== null) return no(wrong)
-  const at = { step: 0, cue: 0 }
-  const seen = { round: record.round, isPlaying: false }
-  const begun = { ...rest, session: { plan, at, beganMs: nowMs, sinceMs: nowMs, shortened: [], played: [], seen } }
-  return record.phase === 'round' ? yes(followClass(begun, nowMs)) : goTo(begun, at, moment)
+  const { nowMs } = context
+  if (plan === null) return showSlide(rest, null, nowMs)
+  const error = findUnknownIdInPlan(plan) === null ? validateRounds(record, plan) : UNKNOWN_ID
+  if (error !== null) return rejectChange(error)
+  const position = { step: 0, cue: 0 }
+  const lastSynced = { round: record.round, isPlaying: false }
+  const started = {
+    ...rest,
+    session: { plan, at: position, beganMs: nowMs, sinceMs: nowMs, shortened: [], played: [], seen: lastSynced },
+  }
+  return record.phase === 'round' ? acceptChange(syncSession(started, nowMs)) : goToCue(started, position, context)
 }
 
 /** Returns the cluster size for a round: that of its start position, or else the class's current size. */
-const sizeFor = (record: ClassRecord, missionId: string, position: string | undefined): number =>
+const clusterSizeFor = (record: ClassRecord, missionId: string, position: string | undefined): number =>
   findPosition(scenarios[missionId], position)?.nodes ?? record.setUp.clusterSize
 
 /**
  * Returns why a round of the plan cannot be played, or null, so that the error appears before the lesson and not during
  * it.
  */
-function unplayable(record: ClassRecord, { mission: { faults, ...mission }, steps }: SessionPlan): string | null {
+function validateRounds(record: ClassRecord, { mission: { faults, ...mission }, steps }: SessionPlan): string | null {
   const rounds = steps.flatMap(({ cues }) => cues.filter(cue => cue.kind === 'round'))
   for (const { minutes, position } of [{ minutes: 1, position: undefined }, ...rounds]) {
-    const clusterSize = sizeFor(record, mission.scenario, position)
-    const set = setUp({ ...record, phase: 'lobby' }, { ...mission, clusterSize, minutes, position })
-    if (!set.ok) return set.reason
+    const clusterSize = clusterSizeFor(record, mission.scenario, position)
+    const configured = configureRound({ ...record, phase: 'lobby' }, { ...mission, clusterSize, minutes, position })
+    if (!configured.ok) return configured.reason
   }
   return faults === 'leader-paused' && scenarios[mission.scenario]?.leading === undefined
     ? 'Nobody leads in this mission. Choose other faults for the session plan.'
     : null
 }
 
-const movedTo = (running: RunningSession, at: CueAt, nowMs: number): RunningSession => ({
+const movedTo = (running: RunningSession, position: CuePosition, nowMs: number): RunningSession => ({
   ...running,
-  at,
-  sinceMs: at.step === running.at.step ? running.sinceMs : nowMs,
+  at: position,
+  sinceMs: position.step === running.at.step ? running.sinceMs : nowMs,
 })
 
 /** Moves to a cue between rounds and performs it: shows its slide, or sets up its round and starts the briefing. */
-export function goTo(record: ClassRecord, at: CueAt, { here, nowMs }: Moment): Change {
-  if (record.session === undefined) return no(NO_SESSION)
-  if (record.phase === 'round') return no(PLAYING)
-  const session = movedTo(record.session, at, nowMs)
-  const cue = cueAt(session.plan, at)
+export function goToCue(record: ClassRecord, position: CuePosition, { connected, nowMs }: SessionContext): ClassChange {
+  if (record.session === undefined) return rejectChange(NO_SESSION)
+  if (record.phase === 'round') return rejectChange(ROUND_IN_PROGRESS)
+  const session = movedTo(record.session, position, nowMs)
+  const cue = cueAt(session.plan, position)
   const moved = { ...record, session }
-  if (cue === undefined) return no(NO_CUE)
-  const round = roundAhead(session, at)
+  if (cue === undefined) return rejectChange(NO_CUE)
+  const round = nextUnplayedRound(session, position)
   // Paging back through a finished round leaves its results on all screens.
   const isOver =
-    cue.kind === 'round' ? wasPlayed(session, at) : placesFrom(session, at, 1).some(later => wasPlayed(session, later))
+    cue.kind === 'round'
+      ? wasPlayed(session, position)
+      : cuePositionsFrom(session, position, 1).some(later => wasPlayed(session, later))
   return (cue.kind === 'rules' || cue.kind === 'round') && !isOver
-    ? briefed(moved, session, round, here)
-    : show(moved, slideOf(session, cue), nowMs)
+    ? briefRound(moved, session, round, connected)
+    : showSlide(moved, slideOf(session, cue), nowMs)
 }
 
 function slideOf(running: RunningSession, cue: Cue): Slide | null {
@@ -146,7 +154,7 @@ function slideOf(running: RunningSession, cue: Cue): Slide | null {
     case 'demo':
       return { kind: 'demo', scenario: running.plan.mission.scenario }
     case 'sentences':
-      return { kind: 'sentences', count: isShort ? SENTENCE_COUNT_SHORT : SENTENCE_COUNT }
+      return { kind: 'sentences', count: isShort ? SENTENCE_COUNT_SHORT : SUMMARY_SENTENCE_COUNT }
     case 'sheet':
       return isShort ? { ...slide, minutes: shortMinutes(slide) } : slide
     case 'home':
@@ -160,61 +168,77 @@ function slideOf(running: RunningSession, cue: Cue): Slide | null {
  * Sets up a round of the plan and starts its briefing. Retains the cluster parameters if the mission and cluster size
  * are unchanged.
  */
-function briefed(record: ClassRecord, running: RunningSession, at: CueAt | undefined, here: readonly string[]): Change {
+function briefRound(
+  record: ClassRecord,
+  running: RunningSession,
+  cuePosition: CuePosition | undefined,
+  connected: readonly string[],
+): ClassChange {
   const { faults, ...mission } = running.plan.mission
-  const cue = at && cueAt(running.plan, at)
-  const isShort = at !== undefined && cue?.late === 'short' && running.shortened.includes(at.step)
+  const cue = cuePosition && cueAt(running.plan, cuePosition)
+  const isShort = cuePosition !== undefined && cue?.late === 'short' && running.shortened.includes(cuePosition.step)
   const minutes = cue?.kind !== 'round' ? ROUND_MINUTES_DEFAULT : isShort ? shortMinutes(cue) : cue.minutes
-  const position = cue?.kind === 'round' ? cue.position : undefined
-  const clusterSize = sizeFor(record, mission.scenario, position)
+  const startPosition = cue?.kind === 'round' ? cue.position : undefined
+  const clusterSize = clusterSizeFor(record, mission.scenario, startPosition)
   const { chosen, scenario: missionId } = record.setUp
-  const isAlike = missionId === mission.scenario && clusterSize === record.setUp.clusterSize
-  const set = setUp(record, { ...mission, clusterSize, minutes, position, ...(isAlike ? { chosen } : {}) })
-  if (!set.ok) return set
-  const planned = choosePlan(set.record, chaosOf(faults))
+  const isSameSetup = missionId === mission.scenario && clusterSize === record.setUp.clusterSize
+  const configured = configureRound(record, {
+    ...mission,
+    clusterSize,
+    minutes,
+    position: startPosition,
+    ...(isSameSetup ? { chosen } : {}),
+  })
+  if (!configured.ok) return configured
+  const planned = setFaultPlan(configured.record, faultPlanFor(faults))
   if (!planned.ok) return planned
   // A class that is already in a briefing retains its seating, which the instructor may have changed.
   return record.phase === 'briefing' &&
     planned.record.clusters[0]?.seats.length === clusterSize &&
-    position === record.setUp.position
-    ? show({ ...planned.record, phase: 'briefing' }, null, 0)
-    : brief(planned.record, here)
+    startPosition === record.setUp.position
+    ? showSlide({ ...planned.record, phase: 'briefing' }, null, 0)
+    : startBriefing(planned.record, connected)
 }
 
 /** Shortens a step as its plan specifies, or undoes that. The current slide is updated immediately. */
-export function shorten(record: ClassRecord, step: number, isOn: boolean, moment: Moment): Change {
-  if (record.session === undefined) return no(NO_SESSION)
-  if (record.session.plan.steps[step] === undefined) return no(NO_CUE)
-  const others = record.session.shortened.filter(one => one !== step)
+export function shortenStep(record: ClassRecord, step: number, isOn: boolean, context: SessionContext): ClassChange {
+  if (record.session === undefined) return rejectChange(NO_SESSION)
+  if (record.session.plan.steps[step] === undefined) return rejectChange(NO_CUE)
+  const others = record.session.shortened.filter(index => index !== step)
   const session = { ...record.session, shortened: isOn ? [...others, step] : others }
   const changed = { ...record, session }
-  const { at, plan } = session
-  if (record.phase === 'round' || at.step !== step || cueAt(plan, at)?.late === undefined) return yes(changed)
-  if (isSkipped(session, at)) return goTo(changed, placesFrom(session, at, 1)[0] ?? at, moment)
+  const { at: position, plan } = session
+  if (record.phase === 'round' || position.step !== step || cueAt(plan, position)?.late === undefined)
+    return acceptChange(changed)
+  if (isSkipped(session, position))
+    return goToCue(changed, cuePositionsFrom(session, position, 1)[0] ?? position, context)
   // A worksheet in progress retains its start time.
-  return goTo(changed, at, { ...moment, nowMs: record.shown?.sinceMs ?? moment.nowMs })
+  return goToCue(changed, position, { ...context, nowMs: record.shown?.sinceMs ?? context.nowMs })
 }
 
 /**
  * Synchronises the session with the class. Any round that starts counts as the plan's next one, and when it ends, the
  * following result slide is shown. Returns the same record if nothing changed.
  */
-export function followClass(record: ClassRecord, nowMs: number): ClassRecord {
+export function syncSession(record: ClassRecord, nowMs: number): ClassRecord {
   const { session, round } = record
   const isPlaying = record.phase === 'round'
   if (session === undefined || (session.seen.round === round && session.seen.isPlaying === isPlaying)) return record
   const running = { ...session, seen: { round, isPlaying } }
   if (isPlaying) {
-    const at = roundAhead(running, running.at)
+    const position = nextUnplayedRound(running, running.at)
     return {
       ...record,
-      session: at === undefined ? running : { ...movedTo(running, at, nowMs), played: [...running.played, at] },
+      session:
+        position === undefined
+          ? running
+          : { ...movedTo(running, position, nowMs), played: [...running.played, position] },
     }
   }
-  const [next] = placesFrom(running, running.at, 1)
+  const [next] = cuePositionsFrom(running, running.at, 1)
   const last = running.played.at(-1)
-  const followed = { ...record, session: running }
-  if (last === undefined || !isSameCue(last, running.at) || next === undefined) return followed
-  const gone = cueAt(running.plan, next)?.kind === 'result' ? goTo(followed, next, { here: [], nowMs }) : null
-  return gone?.ok === true ? gone.record : followed
+  const synced = { ...record, session: running }
+  if (last === undefined || !isSameCue(last, running.at) || next === undefined) return synced
+  const advanced = cueAt(running.plan, next)?.kind === 'result' ? goToCue(synced, next, { connected: [], nowMs }) : null
+  return advanced?.ok === true ? advanced.record : synced
 }

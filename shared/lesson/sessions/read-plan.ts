@@ -1,9 +1,9 @@
 import { z } from 'zod'
 import { CUE_KINDS, SESSION_BYTES_MAX, SESSION_FORMAT } from '../../classroom/session/plan.ts'
 import type { SessionPlan } from '../../classroom/session/plan.ts'
-import { sessionPlan } from '../../wire/session/shapes.ts'
-import { unknownIn } from './known.ts'
-import type { Unknown } from './known.ts'
+import { sessionPlanSchema } from '../../wire/session/shapes.ts'
+import { findUnknownIdInPlan } from './known.ts'
+import type { UnknownId } from './known.ts'
 
 /** Serialises and validates session plan files. */
 
@@ -14,7 +14,7 @@ z.config({ jitless: true })
 export const SESSION_TEXT_MAX = 65_536
 
 /** The constraint that a field violates. Bounds apply to a string's length, a list's length or a number. */
-export type Expected =
+export type FieldConstraint =
   | { is: 'type'; type: string }
   | { is: 'most' | 'least'; of: 'text' | 'list' | 'number'; bound: number }
   | { is: 'one-of'; values: readonly string[] }
@@ -26,14 +26,14 @@ export type Expected =
  */
 export type SessionError =
   | { code: 'not-json' | 'not-a-plan' | 'too-large' }
-  | { code: 'field'; step: number | null; field: string; expected: Expected }
-  | ({ code: 'unknown' } & Unknown)
+  | { code: 'field'; step: number | null; field: string; expected: FieldConstraint }
+  | ({ code: 'unknown' } & UnknownId)
 
-export type ReadSession = { ok: true; plan: SessionPlan } | { ok: false; error: SessionError }
+export type SessionParseResult = { ok: true; plan: SessionPlan } | { ok: false; error: SessionError }
 
 export const encodeSession = (plan: SessionPlan): string => `${JSON.stringify(plan, null, 2)}\n`
 
-function expectedBy(issue: z.core.$ZodIssue): Expected {
+function constraintOf(issue: z.core.$ZodIssue): FieldConstraint {
   switch (issue.code) {
     case 'too_big':
     case 'too_small':
@@ -60,12 +60,12 @@ function fieldError(issue: z.core.$ZodIssue): SessionError {
     code: 'field',
     step: isInStep ? second + 1 : null,
     field: (isInStep ? rest : issue.path).map(part => (typeof part === 'number' ? part + 1 : String(part))).join('.'),
-    expected: expectedBy(issue),
+    expected: constraintOf(issue),
   }
 }
 
 /** Parses a plan from a file or link, or returns its first error. Never throws. */
-export function readSession(text: string): ReadSession {
+export function parseSession(text: string): SessionParseResult {
   if (text.length > SESSION_TEXT_MAX) return { ok: false, error: { code: 'too-large' } }
   let value: unknown
   try {
@@ -76,10 +76,10 @@ export function readSession(text: string): ReadSession {
   }
   if (typeof value !== 'object' || value === null || !('format' in value) || value.format !== SESSION_FORMAT)
     return { ok: false, error: { code: 'not-a-plan' } }
-  const parsed = sessionPlan.safeParse(value)
+  const parsed = sessionPlanSchema.safeParse(value)
   if (!parsed.success) return { ok: false, error: fieldError(parsed.error.issues[0] as z.core.$ZodIssue) }
   const plan = parsed.data
-  const unknown = unknownIn(plan)
+  const unknown = findUnknownIdInPlan(plan)
   if (unknown !== null) return { ok: false, error: { code: 'unknown', ...unknown } }
   const isTooLarge = new TextEncoder().encode(JSON.stringify(plan)).length > SESSION_BYTES_MAX
   return isTooLarge ? { ok: false, error: { code: 'too-large' } } : { ok: true, plan }

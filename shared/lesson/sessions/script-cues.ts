@@ -4,10 +4,10 @@ import type { ScriptId } from './ready.ts'
 
 /** Decides at which of a step's cues its script text is shown. */
 
-type Line = 'students' | 'say'
+type ScriptField = 'students' | 'say'
 
 /** The built-in texts that apply to only one card or one kind of cue. */
-const ABOUT: { readonly [Id in ScriptId]?: { readonly [L in Line]?: CardId | Cue['kind'] } } = {
+const TARGET_CUES: { readonly [Id in ScriptId]?: { readonly [L in ScriptField]?: CardId | Cue['kind'] } } = {
   join: { students: 'code', say: 'code' },
   'time-concepts': { students: 'lamport', say: 'failures' },
   pairs: { students: 'blank', say: 'blank' },
@@ -25,10 +25,10 @@ const ABOUT: { readonly [Id in ScriptId]?: { readonly [L in Line]?: CardId | Cue
  * Returns true if a step's text applies at cue `index`. Built-in text with a target applies only there. Otherwise the
  * student activity applies throughout, and the instructor's notes at `first`, the step's first cue.
  */
-export function holdsAt(step: SessionStep, line: Line, index: number, first: number): boolean {
-  const about =
-    step[line] === undefined ? Object.entries(ABOUT).find(([id]) => id === step.script)?.[1][line] : undefined
+export function appliesAtCue(step: SessionStep, field: ScriptField, index: number, first: number): boolean {
+  const target =
+    step[field] === undefined ? Object.entries(TARGET_CUES).find(([id]) => id === step.script)?.[1][field] : undefined
   const cue = step.cues[index]
-  if (about === undefined) return line === 'students' || index === first
-  return (cue?.kind === 'card' ? cue.card : cue?.kind) === about
+  if (target === undefined) return field === 'students' || index === first
+  return (cue?.kind === 'card' ? cue.card : cue?.kind) === target
 }

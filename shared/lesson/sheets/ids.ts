@@ -1,12 +1,12 @@
 /** Ids and titles of the worksheets. This module imports nothing, so any page can list them without loading one. */
 
-interface Offer {
+interface SheetInfo {
   /** The missions whose rounds can prefill the worksheet, best first, or `any`. */
   missions: readonly string[] | 'any'
   title: { en: string; es: string }
 }
 
-const offers = {
+const sheetInfo = {
   'partition-table': {
     missions: ['quorum-store'],
     title: { en: 'What the cut left behind', es: 'Lo que dejó el corte' },
@@ -26,29 +26,29 @@ const offers = {
     title: { en: 'Replication or sharding?', es: '¿Replicación o fragmentación?' },
   },
   reflection: { missions: 'any', title: { en: 'One question to take home', es: 'Una pregunta para llevar a casa' } },
-} as const satisfies { [id: string]: Offer }
+} as const satisfies { [id: string]: SheetInfo }
 
-export type SheetId = keyof typeof offers
+export type SheetId = keyof typeof sheetInfo
 /** In display order. */
-export const SHEET_IDS = Object.keys(offers) as readonly SheetId[]
+export const SHEET_IDS = Object.keys(sheetInfo) as readonly SheetId[]
 
-export const isSheetId = (text: unknown): text is SheetId => typeof text === 'string' && Object.hasOwn(offers, text)
+export const isSheetId = (text: unknown): text is SheetId => typeof text === 'string' && Object.hasOwn(sheetInfo, text)
 
-export const sheetTitle = (id: SheetId, language: keyof Offer['title']): string => offers[id].title[language]
+export const sheetTitle = (id: SheetId, language: keyof SheetInfo['title']): string => sheetInfo[id].title[language]
 
 /** Returns the missions whose rounds can prefill a worksheet. */
-export const missionsOfSheet = (id: SheetId): Offer['missions'] => offers[id].missions
+export const missionsOfSheet = (id: SheetId): SheetInfo['missions'] => sheetInfo[id].missions
 
-export function isFilledBy(id: SheetId, mission: string): boolean {
+export function canPrefillFrom(id: SheetId, mission: string): boolean {
   const missions = missionsOfSheet(id)
   return missions === 'any' || missions.includes(mission)
 }
 
 /** Returns the worksheets that a mission's round can prefill: those specific to it first, then the generic ones. */
-export function sheetsAfter(mission: string): SheetId[] {
-  const fitting = SHEET_IDS.filter(id => isFilledBy(id, mission))
+export function sheetsForMission(mission: string): SheetId[] {
+  const matching = SHEET_IDS.filter(id => canPrefillFrom(id, mission))
   return [
-    ...fitting.filter(id => missionsOfSheet(id) !== 'any'),
-    ...fitting.filter(id => missionsOfSheet(id) === 'any'),
+    ...matching.filter(id => missionsOfSheet(id) !== 'any'),
+    ...matching.filter(id => missionsOfSheet(id) === 'any'),
   ]
 }

@@ -1,5 +1,5 @@
 import { linkEffectOf } from '../../faults/effects.ts'
-import type { Named } from '../../faults/effects.ts'
+import type { FaultRef } from '../../faults/effects.ts'
 import type { Fact } from '../../sim/model/facts.ts'
 import type { LinkEffect } from '../../sim/model/fault.ts'
 import type { NodeId } from '../../sim/model/types.ts'
@@ -7,18 +7,18 @@ import type { NodeId } from '../../sim/model/types.ts'
 /** Tracks the effects of active faults on a cluster's links. */
 export function watchLinks(ids: readonly NodeId[]): {
   /** Returns true if the fact may have changed a link. */
-  take(fact: Fact): boolean
+  onFact(fact: Fact): boolean
   effects(from: NodeId, to: NodeId): LinkEffect[]
 } {
-  const acting = new Map<string, { fault: Named; phase: number }>()
+  const activeFaults = new Map<string, { fault: FaultRef; phase: number }>()
   return {
-    take(fact) {
-      if (fact.kind === 'fault-ended') return acting.delete(fact.fault)
+    onFact(fact) {
+      if (fact.kind === 'fault-ended') return activeFaults.delete(fact.fault)
       if (fact.kind !== 'fault-started' && fact.kind !== 'fault-turned') return false
-      acting.set(fact.fault, { fault: fact, phase: fact.kind === 'fault-turned' ? fact.phase : 0 })
+      activeFaults.set(fact.fault, { fault: fact, phase: fact.kind === 'fault-turned' ? fact.phase : 0 })
       return true
     },
     effects: (from, to) =>
-      [...acting.values()].flatMap(({ fault, phase }) => linkEffectOf(fault, from, to, { ids, phase }) ?? []),
+      [...activeFaults.values()].flatMap(({ fault, phase }) => linkEffectOf(fault, from, to, { ids, phase }) ?? []),
   }
 }

@@ -5,7 +5,7 @@ import type { SheetId } from './ids.ts'
 import { leaderMap } from './leader-map/sheet.ts'
 import { partitionTable } from './partition-table/sheet.ts'
 import { reflection } from './reflection/sheet.ts'
-import { stamps } from './stamps/sheet.ts'
+import { timestamps } from './stamps/sheet.ts'
 import { timeBudget } from './time-budget/sheet.ts'
 import type { Worksheet } from './worksheet.ts'
 
@@ -14,10 +14,11 @@ export const sheets: readonly Worksheet[] = [
   partitionTable,
   timeBudget,
   leaderMap,
-  stamps,
+  timestamps,
   detector,
   explain,
   reflection,
 ]
 
-export const sheetOf = (id: SheetId): Worksheet => sheets.find(one => one.id === id) ?? fail(`there is no sheet ${id}`)
+export const sheetOf = (id: SheetId): Worksheet =>
+  sheets.find(sheet => sheet.id === id) ?? fail(`there is no sheet ${id}`)

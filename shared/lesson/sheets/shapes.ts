@@ -4,12 +4,12 @@ import { NODE_IDS } from '../../sim/model/types.ts'
 /** Bounded field schemas from which worksheets build theirs. */
 
 /** Returns a schema for possibly empty text of at most `charsMax` UTF-16 code units, as `maxlength` counts them. */
-export const typed = (charsMax: number): z.ZodString => z.string().max(charsMax)
+export const boundedText = (charsMax: number): z.ZodString => z.string().max(charsMax)
 
 /** Returns a schema for an integer from 0 to `max`. */
-export const whole = (max: number): z.ZodNumber => z.number().int().min(0).max(max)
+export const boundedInt = (max: number): z.ZodNumber => z.number().int().min(0).max(max)
 
 export const nodeId: z.ZodType<string> = z.enum(NODE_IDS)
 
 /** A time in a round or a duration, in ms. At most one day. */
-export const timeMs = whole(86_400_000)
+export const timeMs = boundedInt(86_400_000)

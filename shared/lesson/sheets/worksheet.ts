@@ -22,19 +22,24 @@ export const RUBRIC_LEVELS = ['minimum', 'target', 'excellent'] as const
 export type RubricLevel = (typeof RUBRIC_LEVELS)[number]
 
 /** An automatically checkable criterion. It is not a grade: the instructor judges the reasoning. */
-export interface Count<Code extends string = string> {
+export interface Criterion<Code extends string = string> {
   code: Code
   /** The measured value and its threshold. A yes-or-no criterion has 1 or 0, and a threshold of 1. */
-  have: number
-  want: number
+  actual: number
+  required: number
   isMet: boolean
   /** The rubric level that requires it. */
   level: RubricLevel
 }
 
 /** Returns a criterion that is met if `actual` is at least `required`. */
-export function atLeast<Code extends string>(code: Code, have: number, want: number, level: RubricLevel): Count<Code> {
-  return { code, have, want, isMet: have >= want, level }
+export function atLeast<Code extends string>(
+  code: Code,
+  actual: number,
+  required: number,
+  level: RubricLevel,
+): Criterion<Code> {
+  return { code, actual, required, isMet: actual >= required, level }
 }
 
 /**
@@ -43,10 +48,10 @@ export function atLeast<Code extends string>(code: Code, have: number, want: num
 export interface SheetText<Answers = unknown, Code extends string = string> {
   task: string
   /** What the worksheet uses from a round: "From your round it takes ..." */
-  takes: string
+  prefillDescription: string
   rubric: { readonly [level in RubricLevel]: string }
   /** Formats each criterion, met or not, e.g. "2 of 4 rows marked". */
-  counts: { readonly [code in Code]: (count: Count) => string }
+  criteria: { readonly [code in Code]: (criterion: Criterion) => string }
   /** Model answers for the example data. They meet all criteria. */
   example: Answers
 }
@@ -56,29 +61,29 @@ export interface SheetText<Answers = unknown, Code extends string = string> {
  * enters. Both are plain JSON with codes and values instead of localised text. Their schemas bound their size, because
  * they come back as untrusted input.
  */
-export interface Worksheet<Given = unknown, Answers = unknown, Text extends SheetText = SheetText> {
+export interface Worksheet<Prefill = unknown, Answers = unknown, Text extends SheetText = SheetText> {
   id: SheetId
-  givenShape: z.ZodType<Given>
+  prefillSchema: z.ZodType<Prefill>
   /** Accepts anything that the form can produce, including incomplete answers. `evaluate` reports what is missing. */
-  answersShape: z.ZodType<Answers>
+  answersSchema: z.ZodType<Answers>
   /** The prefill of the worked example, and the default for students without a suitable round. */
-  exampleGiven: Given
+  examplePrefill: Prefill
   /** Replaces that default if the example's answers could otherwise be copied. */
-  practiceGiven?: Given
+  practicePrefill?: Prefill
   /**
    * Extracts the prefill from a round of one of the worksheet's missions (`ids.ts`). Returns null if the round lacks
    * material. Never throws.
    */
-  given(round: OwnRound): Given | null
+  prefill(round: OwnRound): Prefill | null
   /** Returns the empty answers. `question` preselects one of several questions, counting from 1. */
-  blank(given: Given, question?: number): Answers
+  blank(prefill: Prefill, question?: number): Answers
   /** Never throws for values that match the schemas, even if they do not belong together. */
-  count(given: Given, answers: Answers): Count[]
+  evaluate(prefill: Prefill, answers: Answers): Criterion[]
   /**
    * Checks correctness, if there is a unique solution. Students see this only with their grade, or they could guess
    * until it passes.
    */
-  check?(given: Given, answers: Answers): Count[]
+  check?(prefill: Prefill, answers: Answers): Criterion[]
   /** Lazy loaders, so that a page loads only one language. */
   text: { readonly [language in 'en' | 'es']: () => Promise<{ text: Text }> }
 }

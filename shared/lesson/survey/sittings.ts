@@ -1,8 +1,8 @@
-import type { Sitting, SurveyTime } from '../../classroom/asking/sittings.ts'
-import { no, yes } from '../../classroom/class-record.ts'
-import type { Change, ClassRecord } from '../../classroom/class-record.ts'
+import type { SurveyState, SurveyTime } from '../../classroom/asking/sittings.ts'
+import { rejectChange, acceptChange } from '../../classroom/class-record.ts'
+import type { ClassChange, ClassRecord } from '../../classroom/class-record.ts'
 import type { SurveySummaries, SurveySummary, StudentSurveyView } from '../../wire/survey.ts'
-import { RIGHT_OPTIONS } from './key.ts'
+import { CORRECT_OPTIONS } from './key.ts'
 import { DO_NOT_KNOW, SURVEY_QUESTIONS, SURVEY_STUDENTS_MIN } from './questions.ts'
 
 /**
@@ -12,30 +12,30 @@ import { DO_NOT_KNOW, SURVEY_QUESTIONS, SURVEY_STUDENTS_MIN } from './questions.
 /** Maximum receipts per survey. They remain when students leave, so the roster's limit does not bound them. */
 export const RECEIPTS_MAX = 500
 
-const withSitting = (record: ClassRecord, time: SurveyTime, sitting: Sitting): Change =>
-  yes({ ...record, survey: { ...record.survey, [time]: sitting } })
+const withSurveyState = (record: ClassRecord, time: SurveyTime, state: SurveyState): ClassChange =>
+  acceptChange({ ...record, survey: { ...record.survey, [time]: state } })
 
 /**
  * Opens a survey. One whose counts were shown cannot be reopened, because the difference would reveal the next
  * student's answers. The post-course survey may be opened without the pre-course one.
  */
-export function openSurvey(record: ClassRecord, time: SurveyTime): Change {
-  if (record.phase === 'closed') return no('This class has ended.')
+export function openSurvey(record: ClassRecord, time: SurveyTime): ClassChange {
+  if (record.phase === 'closed') return rejectChange('This class has ended.')
   const { before, after } = record.survey ?? {}
-  const sitting = record.survey?.[time]
-  if (sitting?.open === true) return yes(record)
-  if (time === 'after' && before?.open === true) return no('The first time is still open. Close it first.')
-  if (after !== undefined || (sitting?.receipts.length ?? 0) >= SURVEY_STUDENTS_MIN)
-    return no('These questions are closed for good.')
-  const sums = SURVEY_QUESTIONS.map(() => Array.from({ length: DO_NOT_KNOW + 1 }, () => 0))
-  return withSitting(record, time, { receipts: [], sums, ...sitting, open: true })
+  const state = record.survey?.[time]
+  if (state?.open === true) return acceptChange(record)
+  if (time === 'after' && before?.open === true) return rejectChange('The first time is still open. Close it first.')
+  if (after !== undefined || (state?.receipts.length ?? 0) >= SURVEY_STUDENTS_MIN)
+    return rejectChange('These questions are closed for good.')
+  const counts = SURVEY_QUESTIONS.map(() => Array.from({ length: DO_NOT_KNOW + 1 }, () => 0))
+  return withSurveyState(record, time, { receipts: [], sums: counts, ...state, open: true })
 }
 
 /** Closes a survey. Closing the post-course survey shows students the correct answers. */
-export function closeSurvey(record: ClassRecord, time: SurveyTime): Change {
-  const sitting = record.survey?.[time]
-  if (sitting === undefined) return no('These questions are not open.')
-  return sitting.open ? withSitting(record, time, { ...sitting, open: false }) : yes(record)
+export function closeSurvey(record: ClassRecord, time: SurveyTime): ClassChange {
+  const state = record.survey?.[time]
+  if (state === undefined) return rejectChange('These questions are not open.')
+  return state.open ? withSurveyState(record, time, { ...state, open: false }) : acceptChange(record)
 }
 
 /**
@@ -47,17 +47,17 @@ export function answerSurvey(
   time: SurveyTime,
   receipt: string,
   choices: readonly number[],
-): Change {
-  const sitting = record.survey?.[time]
-  if (sitting?.receipts.includes(receipt) === true) return yes(record)
-  if (sitting?.open !== true) return no('These questions are not open.')
-  if (choices.length !== sitting.sums.length || choices.some(option => option > DO_NOT_KNOW))
-    return no('Choose one answer for each question.')
-  if (sitting.receipts.length >= RECEIPTS_MAX) return no('Too many have answered these questions.')
-  return withSitting(record, time, {
+): ClassChange {
+  const state = record.survey?.[time]
+  if (state?.receipts.includes(receipt) === true) return acceptChange(record)
+  if (state?.open !== true) return rejectChange('These questions are not open.')
+  if (choices.length !== state.sums.length || choices.some(option => option > DO_NOT_KNOW))
+    return rejectChange('Choose one answer for each question.')
+  if (state.receipts.length >= RECEIPTS_MAX) return rejectChange('Too many have answered these questions.')
+  return withSurveyState(record, time, {
     open: true,
-    receipts: [...sitting.receipts, receipt].toSorted(),
-    sums: sitting.sums.map((row, at) => row.map((count, option) => count + (choices[at] === option ? 1 : 0))),
+    receipts: [...state.receipts, receipt].toSorted(),
+    sums: state.sums.map((row, index) => row.map((count, option) => count + (choices[index] === option ? 1 : 0))),
   })
 }
 
@@ -65,28 +65,26 @@ export function answerSurvey(
  * Returns a student's view, or null if there is nothing to answer or see. `receiptOf` returns their receipt for a
  * survey.
  */
-export function surveyFor(
+export function studentSurveyView(
   { survey = {} }: ClassRecord,
   receiptOf: (time: SurveyTime) => string,
 ): StudentSurveyView | null {
-  if (survey.after?.open === false) return { stage: 'solved', right: RIGHT_OPTIONS }
+  if (survey.after?.open === false) return { stage: 'solved', right: CORRECT_OPTIONS }
   const time = survey.after === undefined ? 'before' : 'after'
-  const sitting = survey[time]
-  return sitting?.open === true
-    ? { stage: 'open', time, hasAnswered: sitting.receipts.includes(receiptOf(time)) }
-    : null
+  const state = survey[time]
+  return state?.open === true ? { stage: 'open', time, hasAnswered: state.receipts.includes(receiptOf(time)) } : null
 }
 
 /**
  * Returns the instructors' view: the number of responses and, once a survey is closed, its counts. Ending the class
  * closes both. `record` is null if the class's personal data was deleted.
  */
-export function sittingsOf(record: ClassRecord | null): SurveySummaries {
-  const summarize = (sitting: Sitting | undefined): SurveySummary | null => {
-    if (sitting === undefined) return null
-    const open = sitting.open && record?.phase !== 'closed'
-    const answered = sitting.receipts.length
-    return { open, answered, sums: open || answered < SURVEY_STUDENTS_MIN ? null : sitting.sums }
+export function summarizeSurveys(record: ClassRecord | null): SurveySummaries {
+  const summarize = (state: SurveyState | undefined): SurveySummary | null => {
+    if (state === undefined) return null
+    const open = state.open && record?.phase !== 'closed'
+    const responseCount = state.receipts.length
+    return { open, responseCount, counts: open || responseCount < SURVEY_STUDENTS_MIN ? null : state.sums }
   }
   return { before: summarize(record?.survey?.before), after: summarize(record?.survey?.after) }
 }

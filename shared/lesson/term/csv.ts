@@ -1,14 +1,14 @@
-import { csvParts } from '../../export/csv-dialect.ts'
-import type { Cell, Dialect } from '../../export/csv-dialect.ts'
-import { typedText } from '../../export/typed-text.ts'
-import { standingOf } from '../../wire/work.ts'
-import type { HandedPiece } from '../../wire/work.ts'
+import { csvChunks } from '../../export/csv-dialect.ts'
+import type { Cell, CsvDialect } from '../../export/csv-dialect.ts'
+import { escapeSpreadsheetText } from '../../export/typed-text.ts'
+import { gradingStatusOf } from '../../wire/work.ts'
+import type { SubmittedPiece } from '../../wire/work.ts'
 import { fullTitle, homeworkResult, itemTitle, latenessOf, missionTitle, occasionTitle } from './items.ts'
-import type { Naming } from './items.ts'
+import type { LabelContext } from './items.ts'
 import { pointsFor } from './points.ts'
-import type { Points } from './points.ts'
-import { qualityIn, summaryOf } from './table.ts'
-import type { Part, Summary, Term } from './table.ts'
+import type { PointScale } from './points.ts'
+import { qualityPercentOf, summaryOf } from './table.ts'
+import type { Participation, StudentSummary, TermTableData } from './table.ts'
 
 /**
  * Exports the term as CSV, one table per file. A column holds either numbers or text. Missing data is an empty cell, so
@@ -21,12 +21,12 @@ export type TermTable = (typeof TERM_TABLES)[number]
 
 export function termCsv(
   table: TermTable,
-  term: Term,
-  points: Points,
-  naming: Naming,
-  dialect: Dialect,
+  term: TermTableData,
+  points: PointScale,
+  context: LabelContext,
+  dialect: CsvDialect,
 ): Iterable<string> {
-  return csvParts({ students: studentRows, rounds: roundRows, work: workRows }[table](term, naming, points), dialect)
+  return csvChunks({ students: studentRows, rounds: roundRows, work: workRows }[table](term, context, points), dialect)
 }
 
 const inPercent = (label: string): string => `${label} [%]`
@@ -37,47 +37,47 @@ const SUMMARY = [
   'marked',
   'pointsSum',
   'pointsMean',
-] as const satisfies (keyof Summary)[]
+] as const satisfies (keyof StudentSummary)[]
 
-function studentRows({ rounds, items, rows }: Term, naming: Naming, points: Points): Cell[][] {
-  const { t } = naming
+function studentRows({ rounds, items, rows }: TermTableData, context: LabelContext, points: PointScale): Cell[][] {
+  const { t } = context
   return [
     [
       t.student,
       ...SUMMARY.map(key => (key === 'quality' ? inPercent(t.summary[key]) : t.summary[key])),
-      ...items.map(item => `${fullTitle(item, naming)} [${t.head.points}]`),
+      ...items.map(item => `${fullTitle(item, context)} [${t.head.points}]`),
       ...rounds.map(({ round }) => inPercent(`${t.round(round)}: ${t.summary.quality}`)),
     ],
     ...rows.map(row => {
       const summary = summaryOf(row, points)
       return [
-        typedText(row.name),
+        escapeSpreadsheetText(row.name),
         ...SUMMARY.map(key => summary[key]),
         ...row.pieces.map(piece => pointsFor(piece, points)),
-        ...row.parts.map(part => (part.is === 'played' ? qualityIn(part.decisions) : null)),
+        ...row.participations.map(part => (part.status === 'played' ? qualityPercentOf(part.decisions) : null)),
       ]
     }),
   ]
 }
 
 /** Column definitions: a heading, and a function that returns the cell for an item. */
-type Columns<T> = readonly (readonly [heading: string, cell: (one: T) => Cell | undefined])[]
+type Columns<T> = readonly (readonly [heading: string, cell: (item: T) => Cell | undefined])[]
 
 const headings = <T>(columns: Columns<T>): string[] => columns.map(([heading]) => heading)
-const cells = <T>(columns: Columns<T>, one: T | null): Cell[] =>
-  columns.map(([, cell]) => (one === null ? null : (cell(one) ?? null)))
+const cells = <T>(columns: Columns<T>, item: T | null): Cell[] =>
+  columns.map(([, cell]) => (item === null ? null : (cell(item) ?? null)))
 
-function roundRows({ rounds, rows }: Term, naming: Naming): Cell[][] {
-  const { t } = naming
+function roundRows({ rounds, rows }: TermTableData, context: LabelContext): Cell[][] {
+  const { t } = context
   const { head } = t
-  const columns: Columns<Extract<Part, { is: 'played' }>> = [
+  const columns: Columns<Extract<Participation, { status: 'played' }>> = [
     [head.cluster, ({ cluster }) => cluster],
     [head.node, ({ node }) => node],
     [head.level, ({ level }) => level],
     [inPercent(head.played), ({ played }) => played],
     [head.offered, ({ decisions }) => decisions?.offered],
     [head.agreed, ({ decisions }) => decisions?.agreed],
-    [inPercent(t.summary.quality), ({ decisions }) => qualityIn(decisions)],
+    [inPercent(t.summary.quality), ({ decisions }) => qualityPercentOf(decisions)],
     [head.clusterEarned, ({ earned }) => earned],
     [head.par, ({ par }) => (par === 'pending' ? null : par?.total)],
     [head.low, ({ par }) => (par === 'pending' ? null : par?.low)],
@@ -85,47 +85,47 @@ function roundRows({ rounds, rows }: Term, naming: Naming): Cell[][] {
   ]
   return [
     [t.student, head.round, head.mission, head.part, ...headings(columns)],
-    ...rows.flatMap(({ name, parts }) =>
-      rounds.map(({ round, mission }, at) => {
-        const part = parts[at] ?? { is: 'unknown' }
+    ...rows.flatMap(({ name, participations }) =>
+      rounds.map(({ round, mission }, index) => {
+        const part = participations[index] ?? { status: 'unknown' }
         return [
-          typedText(name),
+          escapeSpreadsheetText(name),
           round,
-          missionTitle(mission, naming),
-          t.parts[part.is],
-          ...cells(columns, part.is === 'played' ? part : null),
+          missionTitle(mission, context),
+          t.parts[part.status],
+          ...cells(columns, part.status === 'played' ? part : null),
         ]
       }),
     ),
   ]
 }
 
-function workRows({ items, rows }: Term, naming: Naming, points: Points): Cell[][] {
-  const { t } = naming
+function workRows({ items, rows }: TermTableData, context: LabelContext, points: PointScale): Cell[][] {
+  const { t } = context
   const { head } = t
-  const lateness = (piece: HandedPiece): Cell => {
-    const is = latenessOf(piece, naming)
-    return is === null ? null : t.lateness[is]
+  const lateness = (piece: SubmittedPiece): Cell => {
+    const status = latenessOf(piece, context)
+    return status === null ? null : t.lateness[status]
   }
-  const columns: Columns<HandedPiece> = [
-    [head.mark, ({ mark }) => mark && t.levels[mark.level]],
+  const columns: Columns<SubmittedPiece> = [
+    [head.grade, ({ grade }) => grade && t.levels[grade.level]],
     [head.points, piece => pointsFor(piece, points)],
-    [head.line, ({ mark }) => mark && typedText(mark.line)],
+    [head.feedback, ({ grade }) => grade && escapeSpreadsheetText(grade.line)],
     [head.lateness, lateness],
-    [inPercent(t.summary.quality), piece => qualityIn(homeworkResult(piece, naming))],
-    [head.earned, piece => homeworkResult(piece, naming)?.earned],
-    [head.par, piece => homeworkResult(piece, naming)?.par?.total],
+    [inPercent(t.summary.quality), piece => qualityPercentOf(homeworkResult(piece, context))],
+    [head.earned, piece => homeworkResult(piece, context)?.earned],
+    [head.par, piece => homeworkResult(piece, context)?.par?.total],
   ]
   return [
-    [t.student, head.occasion, head.item, head.standing, ...headings(columns)],
+    [t.student, head.occasion, head.item, head.status, ...headings(columns)],
     ...rows.flatMap(({ name, pieces }) =>
-      items.map((item, at) => {
-        const piece = pieces[at] ?? null
+      items.map((item, index) => {
+        const piece = pieces[index] ?? null
         return [
-          typedText(name),
-          occasionTitle(item, naming),
-          itemTitle(item, naming),
-          t.standings[piece === null ? 'none' : standingOf(piece)],
+          escapeSpreadsheetText(name),
+          occasionTitle(item, context),
+          itemTitle(item, context),
+          t.statuses[piece === null ? 'none' : gradingStatusOf(piece)],
           ...cells(columns, piece),
         ]
       }),

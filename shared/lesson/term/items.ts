@@ -1,8 +1,8 @@
 import type { Exercise } from '../../classroom/exercises.ts'
-import { stops } from '../../missions/registry.ts'
-import { readOccasion } from '../../wire/work.ts'
-import type { HandedPiece, Item } from '../../wire/work.ts'
-import { resultOf } from '../homework/result.ts'
+import { courseStops } from '../../missions/registry.ts'
+import { parseOccasion } from '../../wire/work.ts'
+import type { SubmittedPiece, WorkItem } from '../../wire/work.ts'
+import { homeworkResultOf } from '../homework/result.ts'
 import type { HomeworkResult, Lateness } from '../homework/result.ts'
 import { isSheetId, sheetTitle } from '../sheets/ids.ts'
 import type { TermText } from './words.ts'
@@ -10,54 +10,54 @@ import type { TermText } from './words.ts'
 /** Titles of items and details of submissions, for the term table. */
 
 /** The viewer's language and text, and the class's homework, oldest first. */
-export interface Naming {
+export interface LabelContext {
   language: 'en' | 'es'
   t: TermText
   exercises: readonly Exercise[]
 }
 
 /** Returns a mission's title, or its id if this version does not have the mission. */
-export const missionTitle = (id: string, { language }: Naming): string =>
-  stops.find(stop => stop.id === id)?.[language].name ?? id
+export const missionTitle = (id: string, { language }: LabelContext): string =>
+  courseStops.find(stop => stop.id === id)?.[language].name ?? id
 
-export function itemTitle({ kind, name }: Item, naming: Naming): string {
-  if (kind === 'round') return missionTitle(name, naming)
-  return isSheetId(name) ? sheetTitle(name, naming.language) : name
+export function itemTitle({ kind, name }: WorkItem, context: LabelContext): string {
+  if (kind === 'round') return missionTitle(name, context)
+  return isSheetId(name) ? sheetTitle(name, context.language) : name
 }
 
-function exerciseOf({ occasion }: Item, { exercises }: Naming): Exercise | undefined {
-  const when = readOccasion(occasion)
+function exerciseOf({ occasion }: WorkItem, { exercises }: LabelContext): Exercise | undefined {
+  const when = parseOccasion(occasion)
   return when !== null && 'homework' in when ? exercises.find(({ id }) => id === when.homework) : undefined
 }
 
 /** Describes when an item was assigned, e.g. `After round 3` or `Homework 2`. */
-export function occasionTitle(item: Item, naming: Naming): string {
-  const { t, exercises } = naming
-  const when = readOccasion(item.occasion)
-  const exercise = exerciseOf(item, naming)
+export function occasionTitle(item: WorkItem, context: LabelContext): string {
+  const { t, exercises } = context
+  const when = parseOccasion(item.occasion)
+  const exercise = exerciseOf(item, context)
   if (when !== null && 'round' in when) return t.after(when.round)
   return exercise === undefined ? t.someHomework : t.homework(exercises.indexOf(exercise) + 1)
 }
 
 /** Returns the occasion and the title, for a column heading in an export. */
-export const fullTitle = (item: Item, naming: Naming): string =>
-  `${occasionTitle(item, naming)}: ${itemTitle(item, naming)}`
+export const fullTitle = (item: WorkItem, context: LabelContext): string =>
+  `${occasionTitle(item, context)}: ${itemTitle(item, context)}`
 
 /** Returns the result of a homework round, or null for a worksheet. */
-export function homeworkResult({ item, handed }: HandedPiece, naming: Naming): HomeworkResult | null {
-  const exercise = exerciseOf(item, naming)
-  return item.kind === 'round' && exercise !== undefined ? resultOf(exercise, handed) : null
+export function homeworkResult({ item, submission }: SubmittedPiece, context: LabelContext): HomeworkResult | null {
+  const exercise = exerciseOf(item, context)
+  return item.kind === 'round' && exercise !== undefined ? homeworkResultOf(exercise, submission) : null
 }
 
 /**
  * Returns null if there is no due date, or for a worksheet imported from a code after the due date. That code's round
  * has better information.
  */
-export function latenessOf(piece: HandedPiece, naming: Naming): Lateness['is'] | null {
-  const { item, handed } = piece
-  const exercise = exerciseOf(item, naming)
+export function latenessOf(piece: SubmittedPiece, context: LabelContext): Lateness['is'] | null {
+  const { item, submission } = piece
+  const exercise = exerciseOf(item, context)
   if (exercise === undefined) return null
-  if (item.kind === 'round') return resultOf(exercise, handed).lateness.is
-  if (handed.atMs <= exercise.dueAtMs) return 'in-time'
-  return handed.by === 'student' ? 'late' : null
+  if (item.kind === 'round') return homeworkResultOf(exercise, submission).lateness.is
+  if (submission.atMs <= exercise.dueAtMs) return 'in-time'
+  return submission.by === 'student' ? 'late' : null
 }

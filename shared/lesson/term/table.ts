@@ -1,58 +1,62 @@
-import type { Range } from '../../report/par.ts'
+import type { ScoreRange } from '../../report/par.ts'
 import type { Level, NodeId } from '../../sim/model/types.ts'
 import type { SeatedRound } from '../../wire/rounds.ts'
-import { itemKey, readOccasion } from '../../wire/work.ts'
-import type { ClassWork, HandedPiece, Item } from '../../wire/work.ts'
-import type { Decisions, RoundMetrics } from './figures.ts'
+import { itemKey, parseOccasion } from '../../wire/work.ts'
+import type { ClassWork, SubmittedPiece, WorkItem } from '../../wire/work.ts'
+import type { DecisionCounts, RoundMetrics } from './figures.ts'
 import { pointsFor } from './points.ts'
-import type { Points } from './points.ts'
+import type { PointScale } from './points.ts'
 
 /**
  * The term table: each student's results over all rounds, worksheets and homework. Missing data is never shown as zero.
  */
 
 /** Results by recording id. An entry is absent until it is computed, and null if it cannot be. */
-export interface Reckoned {
+export interface ComputedRounds {
   figures: ReadonlyMap<string, RoundMetrics | null>
-  pars: ReadonlyMap<string, Range | null>
+  pars: ReadonlyMap<string, ScoreRange | null>
 }
 
 /** `playedPercent` and `decisions` are as in `SeatMetrics`. `earned` and `par` are the whole cluster's. */
-export interface Played {
-  is: 'played'
+export interface PlayedParticipation {
+  status: 'played'
   recording: string
   cluster: string
   node: NodeId
   level: Level
   played: number
-  decisions: Decisions | null
+  decisions: DecisionCounts | null
   earned: number
-  par: Range | null | 'pending'
+  par: ScoreRange | null | 'pending'
 }
 
 /**
  * A student's participation in a round. `unknown` means that the recording is unreadable or the seating was not
  * recorded.
  */
-export type Part = Played | { is: 'absent' | 'pending' | 'unknown' }
+export type Participation = PlayedParticipation | { status: 'absent' | 'pending' | 'unknown' }
 
 /** `participations` and `pieces` follow the order of the term's rounds and items. A null piece was not submitted. */
 export interface StudentRow {
   id: string
   name: string
-  parts: readonly Part[]
-  pieces: readonly (HandedPiece | null)[]
+  participations: readonly Participation[]
+  pieces: readonly (SubmittedPiece | null)[]
 }
 
-export interface Term {
+export interface TermTableData {
   rounds: readonly SeatedRound[]
   /** Items with at least one submission: in-class worksheets by round, then homework by first submission. */
-  items: readonly Item[]
+  items: readonly WorkItem[]
   rows: readonly StudentRow[]
 }
 
 /** Builds the table, with rows in roster order. `rounds` must be oldest first. */
-export function termOf({ students, pieces }: ClassWork, rounds: readonly SeatedRound[], reckoned: Reckoned): Term {
+export function buildTermTable(
+  { students, pieces }: ClassWork,
+  rounds: readonly SeatedRound[],
+  computed: ComputedRounds,
+): TermTableData {
   const items = itemsOf(pieces)
   const byKey = new Map(pieces.map(piece => [`${piece.student} ${itemKey(piece.item)}`, piece]))
   return {
@@ -61,65 +65,74 @@ export function termOf({ students, pieces }: ClassWork, rounds: readonly SeatedR
     rows: students.map(({ id, name }) => ({
       id,
       name,
-      parts: rounds.map(round => partOf(id, round, reckoned)),
+      participations: rounds.map(round => participationOf(id, round, computed)),
       pieces: items.map(item => byKey.get(`${id} ${itemKey(item)}`) ?? null),
     })),
   }
 }
 
-function itemsOf(pieces: readonly HandedPiece[]): Item[] {
-  const inOrder = pieces.toSorted((a, b) => a.handed.firstAtMs - b.handed.firstAtMs)
-  const items = [...new Map(inOrder.map(({ item }) => [itemKey(item), item])).values()]
-  const place = ({ occasion }: Item): number => {
-    const when = readOccasion(occasion)
+function itemsOf(pieces: readonly SubmittedPiece[]): WorkItem[] {
+  const sorted = pieces.toSorted((a, b) => a.submission.firstAtMs - b.submission.firstAtMs)
+  const items = [...new Map(sorted.map(({ item }) => [itemKey(item), item])).values()]
+  const sortKey = ({ occasion }: WorkItem): number => {
+    const when = parseOccasion(occasion)
     return when !== null && 'round' in when
       ? when.round
-      : Number.MAX_SAFE_INTEGER - items.length + items.findIndex(one => one.occasion === occasion)
+      : Number.MAX_SAFE_INTEGER - items.length + items.findIndex(item => item.occasion === occasion)
   }
-  return items.toSorted((a, b) => place(a) - place(b))
+  return items.toSorted((a, b) => sortKey(a) - sortKey(b))
 }
 
 /**
  * For a student who was moved during the round, sums the time and decisions of all seats and names the one played
  * longest.
  */
-function partOf(student: string, { clusters }: SeatedRound, { figures: metrics, pars }: Reckoned): Part {
-  if (clusters.every(({ seats }) => seats.length === 0)) return { is: 'unknown' }
-  const had: Played[] = []
+function participationOf(
+  student: string,
+  { clusters }: SeatedRound,
+  { figures: metrics, pars }: ComputedRounds,
+): Participation {
+  if (clusters.every(({ seats }) => seats.length === 0)) return { status: 'unknown' }
+  const seatsPlayed: PlayedParticipation[] = []
   for (const { id, name, seats } of clusters)
-    for (const [seat, who] of seats.entries()) {
-      if (who !== student) continue
+    for (const [seat, occupant] of seats.entries()) {
+      if (occupant !== student) continue
       const round = metrics.get(id)
       const own = round?.seats[seat]
-      if (round === undefined) return { is: 'pending' }
-      if (round === null || own === undefined) return { is: 'unknown' }
+      if (round === undefined) return { status: 'pending' }
+      if (round === null || own === undefined) return { status: 'unknown' }
       const { level, earned } = round
       const par = pars.has(id) ? (pars.get(id) ?? null) : 'pending'
-      if (own.played > 0) had.push({ is: 'played', recording: id, cluster: name, ...own, level, earned, par })
+      if (own.played > 0)
+        seatsPlayed.push({ status: 'played', recording: id, cluster: name, ...own, level, earned, par })
     }
-  const [longest] = had.toSorted((a, b) => b.played - a.played)
-  if (longest === undefined) return { is: 'absent' }
-  return { ...longest, played: Math.min(100, sum(had.map(({ played }) => played))), decisions: together(had) }
+  const [longest] = seatsPlayed.toSorted((a, b) => b.played - a.played)
+  if (longest === undefined) return { status: 'absent' }
+  return {
+    ...longest,
+    played: Math.min(100, sum(seatsPlayed.map(({ played }) => played))),
+    decisions: sumDecisions(seatsPlayed),
+  }
 }
 
-const sum = (values: readonly number[]): number => values.reduce((total, one) => total + one, 0)
+const sum = (values: readonly number[]): number => values.reduce((total, item) => total + item, 0)
 
-function together(parts: readonly Played[]): Decisions | null {
-  const all = parts.flatMap(({ decisions }) => decisions ?? [])
+function sumDecisions(participations: readonly PlayedParticipation[]): DecisionCounts | null {
+  const all = participations.flatMap(({ decisions }) => decisions ?? [])
   return all.length === 0
     ? null
     : { offered: sum(all.map(({ offered }) => offered)), agreed: sum(all.map(({ agreed }) => agreed)) }
 }
 
 /** Returns decision quality in whole percent, or null if there were no decisions. */
-export const qualityIn = (decisions: Decisions | null): number | null =>
+export const qualityPercentOf = (decisions: DecisionCounts | null): number | null =>
   decisions === null || decisions.offered === 0 ? null : Math.round((100 * decisions.agreed) / decisions.offered)
 
 /** Returns the cluster's points minus the reference score, or null if that is unknown. */
-export const overPar = ({ earned, par }: Played): number | null =>
+export const overPar = ({ earned, par }: PlayedParticipation): number | null =>
   par === null || par === 'pending' ? null : earned - par.total
 
-export interface Summary {
+export interface StudentSummary {
   /** The number of rounds played. Null while any is still being computed. */
   rounds: number | null
   /** Over all decisions of the term, so rounds are weighted by their number of decisions. */
@@ -131,26 +144,26 @@ export interface Summary {
   pointsMean: number | null
 }
 
-export function summaryOf({ parts, pieces }: StudentRow, points: Points): Summary {
-  const played = parts.filter(part => part.is === 'played')
-  const isPending = parts.some(part => part.is === 'pending')
-  const marks = pieces.flatMap(piece => pointsFor(piece, points) ?? [])
-  const per = (count: number): number | null =>
-    marks.length === 0 ? null : Math.round((100 * sum(marks)) / count) / 100
+export function summaryOf({ participations, pieces }: StudentRow, points: PointScale): StudentSummary {
+  const played = participations.filter(part => part.status === 'played')
+  const isPending = participations.some(part => part.status === 'pending')
+  const gradePoints = pieces.flatMap(piece => pointsFor(piece, points) ?? [])
+  const sumDividedBy = (count: number): number | null =>
+    gradePoints.length === 0 ? null : Math.round((100 * sum(gradePoints)) / count) / 100
   return {
     rounds: isPending ? null : played.length,
-    quality: isPending ? null : qualityIn(together(played)),
+    quality: isPending ? null : qualityPercentOf(sumDecisions(played)),
     handedIn: pieces.filter(piece => piece !== null).length,
-    marked: marks.length,
-    pointsSum: per(1),
-    pointsMean: per(marks.length),
+    marked: gradePoints.length,
+    pointsSum: sumDividedBy(1),
+    pointsMean: sumDividedBy(gradePoints.length),
   }
 }
 
 /** Sorts rows by a number. Rows without one come last in both directions. */
 export function sortedBy<Row>(rows: readonly Row[], value: (row: Row) => number | null, descending: boolean): Row[] {
-  return rows.toSorted((one, other) => {
-    const [a, b] = [value(one), value(other)]
+  return rows.toSorted((row, other) => {
+    const [a, b] = [value(row), value(other)]
     if (a === null || b === null) return Number(a === null) - Number(b === null)
     return descending ? b - a : a - b
   })

@@ -16,7 +16,7 @@ export const termText: TermText = {
   },
   parts: { played: 'participó', absent: 'ausente', pending: 'aún sin calcular', unknown: 'no se sabe' },
   levels: { 'not-yet': 'Todavía no', minimum: 'Mínimo', target: 'Objetivo', excellent: 'Excelente' },
-  standings: {
+  statuses: {
     none: 'sin entregar',
     unmarked: 'entregado',
     marked: 'calificado',
@@ -40,10 +40,10 @@ export const termText: TermText = {
     high: 'Par por suerte, hasta',
     occasion: 'Cuándo',
     item: 'Trabajo',
-    standing: 'Estado',
+    status: 'Estado',
     lateness: 'Plazo',
-    mark: 'Nota',
+    grade: 'Nota',
     points: 'Puntos',
-    line: 'Comentario',
+    feedback: 'Comentario',
   },
 }

@@ -18,7 +18,7 @@ export const termText = {
   },
   parts: { played: 'took part', absent: 'absent', pending: 'not worked out yet', unknown: 'not known' },
   levels: { 'not-yet': 'Not yet', minimum: 'Minimum', target: 'Target', excellent: 'Excellent' },
-  standings: {
+  statuses: {
     none: 'not handed in',
     unmarked: 'handed in',
     marked: 'marked',
@@ -42,11 +42,11 @@ export const termText = {
     high: 'Par by luck, to',
     occasion: 'Set',
     item: 'Work',
-    standing: 'State',
+    status: 'State',
     lateness: 'Last day',
-    mark: 'Mark',
+    grade: 'Mark',
     points: 'Points',
-    line: 'Line back',
+    feedback: 'Line back',
   },
 }
 export type TermText = Translation<typeof termText>

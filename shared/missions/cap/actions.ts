@@ -169,13 +169,13 @@ const lend =
   (isKept: boolean) =>
   (self: Self, action: { letter: number }, out: Effects<Cap>): void => {
     const asking = messageOf(self, action.letter)
-    const { from, body: message } = asking
+    const { from, body } = asking
     const amount = loanOn(self, asking)
-    if (message.kind !== 'ask-loan') return
+    if (body.kind !== 'ask-loan') return
     if (amount > 0) newEntry(self).lent[from] = lentBy(self.disk.lists, self.id, from) + amount
     if (isKept) self.disk.kept += amount
     out.sync()
-    out.send(from, { kind: 'loan', request: message.request, ...copiesFor(self, from) })
+    out.send(from, { kind: 'loan', request: body.request, ...copiesFor(self, from) })
   }
 
 function amongPeers(say: Say): Pick<Specs, 'lend' | 'lend-and-keep' | 'ask-all' | 'tell' | 'merge' | 'news'> {
@@ -216,10 +216,10 @@ function amongPeers(say: Say): Pick<Specs, 'lend' | 'lend-and-keep' | 'ask-all' 
       label: () => say.tell,
       isOffered: (_self, on) => isOpen(on, 'ask-lists'),
       perform(self, action, out) {
-        const { from, body: message } = messageOf(self, action.letter)
-        if (message.kind !== 'ask-lists') return
+        const { from, body } = messageOf(self, action.letter)
+        if (body.kind !== 'ask-lists') return
         out.sync()
-        out.send(from, { kind: 'lists', request: message.request, ...copiesFor(self, from) })
+        out.send(from, { kind: 'lists', request: body.request, ...copiesFor(self, from) })
       },
     },
     merge: {
@@ -229,10 +229,10 @@ function amongPeers(say: Say): Pick<Specs, 'lend' | 'lend-and-keep' | 'ask-all' 
       consequence: () => say.longerStays,
       isOffered: (_self, on) => isOpen(on, 'news', 'lists', 'loan'),
       perform(self, action) {
-        const { from, body: message } = messageOf(self, action.letter)
-        if (!hasCopies(message)) return
-        merge(self, message)
-        const answered = message.kind === 'news' ? undefined : inquiryOf(self, { n: message.request })?.answered
+        const { from, body } = messageOf(self, action.letter)
+        if (!hasCopies(body)) return
+        merge(self, body)
+        const answered = body.kind === 'news' ? undefined : inquiryOf(self, { n: body.request })?.answered
         if (answered?.includes(from) === false) answered.push(from)
       },
     },

@@ -86,7 +86,7 @@ export const rules = {
   },
 } as const satisfies { [id: string]: CapRule }
 
-const chores = ['merge', 'tell', 'deposit', 'post', 'show', 'ask-all', 'news'] as const
+const routines = ['merge', 'tell', 'deposit', 'post', 'show', 'ask-all', 'news'] as const
 
 /** What runs by itself at each level; a bot runs all. */
-export const levels = { L0: [], L1: chores, L2: [...chores, 'lend'], L3: Object.keys(rules) } as const
+export const levels = { L0: [], L1: routines, L2: [...routines, 'lend'], L3: Object.keys(rules) } as const

@@ -31,14 +31,14 @@ export function lendersFor(self: Self, request: Request): NodeId[] {
  * What a node lends on a letter: what is asked and was not lent yet, as far as its part goes. It keeps what it can pay
  * to a customer of its own, or a loan would be lent on before it was paid out.
  */
-export function loanOn(self: Self, { from, body: message }: InboxMessage<Message>): number {
-  if (message.kind !== 'ask-loan') return 0
+export function loanOn(self: Self, { from, body }: InboxMessage<Message>): number {
+  if (body.kind !== 'ask-loan') return 0
   const spare = self.requests.reduce(
     (left, { operation }) =>
       operation.kind === 'withdraw' && operation.amount <= left ? left - operation.amount : left,
     ownPart(self),
   )
-  return Math.max(0, Math.min(spare, message.total - lentBy(self.disk.lists, self.id, from)))
+  return Math.max(0, Math.min(spare, body.total - lentBy(self.disk.lists, self.id, from)))
 }
 
 /** The peer whose loan for a customer has not come yet, however long ago it was asked. */

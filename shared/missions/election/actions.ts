@@ -126,19 +126,19 @@ export const actionsIn = (say: ElectionWords['keys']): Mission<Election>['action
     consequence: (_self, on) => (isMessage(on) ? say.to(on.from) : ''),
     isOffered: (_self, on) => asks(on, 'ask-vote'),
     warning(self, action) {
-      const { from, body: message } = messageOf(self, action.letter)
+      const { from, body } = messageOf(self, action.letter)
       const { term, votedFor } = self.disk
-      if (message.term < term) return say.termOver(message.term)
-      if (message.term === term && votedFor !== null && votedFor !== from) return say.voteTwice(votedFor, term)
+      if (body.term < term) return say.termOver(body.term)
+      if (body.term === term && votedFor !== null && votedFor !== from) return say.voteTwice(votedFor, term)
       return null
     },
     perform(self, action, out) {
-      const { from, body: message } = messageOf(self, action.letter)
-      takeTerm(self, message.term)
-      if (self.disk.term === message.term) self.disk.votedFor = from
+      const { from, body } = messageOf(self, action.letter)
+      takeTerm(self, body.term)
+      if (self.disk.term === body.term) self.disk.votedFor = from
       self.memory.waitsSinceMs = self.clockMs
       if (action.durable) out.sync()
-      out.send(from, { kind: 'vote', term: message.term, granted: true })
+      out.send(from, { kind: 'vote', term: body.term, granted: true })
     },
   },
   deny: {
@@ -176,14 +176,14 @@ export const actionsIn = (say: ElectionWords['keys']): Mission<Election>['action
     consequence: (_self, on) => (isMessage(on) ? say.to(on.from) : ''),
     isOffered: (_self, on) => asks(on, 'beat'),
     perform(self, action, out) {
-      const { from, body: message } = messageOf(self, action.letter)
+      const { from, body } = messageOf(self, action.letter)
       const { term } = self.disk
-      if (message.kind === 'beat')
+      if (body.kind === 'beat')
         out.send(from, {
           kind: 'beat-ack',
           term,
-          beat: message.beat,
-          ...(message.term < term ? { of: message.term } : {}),
+          beat: body.beat,
+          ...(body.term < term ? { of: body.term } : {}),
         })
     },
   },
@@ -194,10 +194,10 @@ export const actionsIn = (say: ElectionWords['keys']): Mission<Election>['action
     consequence: (_self, on) => (isMessage(on) ? say.hearsYou(on.from) : ''),
     isOffered: (_self, on) => asks(on, 'beat-ack'),
     perform(self, action) {
-      const { from, body: message } = messageOf(self, action.letter)
+      const { from, body } = messageOf(self, action.letter)
       const sent =
-        message.kind === 'beat-ack' && message.of === undefined
-          ? self.memory.beats.find(one => one.beat === message.beat)
+        body.kind === 'beat-ack' && body.of === undefined
+          ? self.memory.beats.find(one => one.beat === body.beat)
           : undefined
       if (sent !== undefined) self.memory.acks[from] = Math.max(self.memory.acks[from] ?? sent.atMs, sent.atMs)
     },

@@ -7,7 +7,7 @@ import { holdsLease, leaseEndsAtMs, mustWait, timeoutOf } from './state.ts'
 import { inReach, nodesWhere } from '../from-above.ts'
 import { knowsLeader } from './rules.ts'
 import { messageOf } from '../usual/in-hand.ts'
-import { secondsText } from '../../i18n/format.ts'
+import { formatSecondsWithUnit } from '../../i18n/format.ts'
 
 /** Of the nodes that believe that they lead, the one of the highest term. `but`: a node that is left out. */
 export const leaderOf = ({ nodes }: GlobalState<Election>, but?: NodeId): Self | undefined =>
@@ -47,7 +47,7 @@ function reviewVote(
   return {
     knowledge:
       kind === 'grant' && bar === null && leader !== null && mustWait(self)
-        ? did.grantEarly(message.from, secondsText(self.clockMs - leader.atMs, 'whole'))
+        ? did.grantEarly(message.from, formatSecondsWithUnit(self.clockMs - leader.atMs, 'whole'))
         : did[kind](message.from, term),
     actual: bar ?? whoLed(was, truth),
     suitedActual: kind === 'grant' ? isDeserved : bar !== null || governs(truth, ruling),
@@ -65,7 +65,7 @@ export const debriefIn = ({ did, was, believed }: DebriefWords): DebriefSpec<Ele
     switch (action.kind) {
       case 'serve': {
         const how = holdsLease(self)
-          ? did.stampLeased(secondsText((leaseEndsAtMs(self) ?? 0) - clockMs, 'left'))
+          ? did.stampLeased(formatSecondsWithUnit((leaseEndsAtMs(self) ?? 0) - clockMs, 'left'))
           : memory.role === 'leader'
             ? did.stampUnleased
             : did.stampFollower
@@ -89,8 +89,8 @@ export const debriefIn = ({ did, was, believed }: DebriefWords): DebriefSpec<Ele
         return {
           knowledge:
             memory.leader !== null && mustWait(self)
-              ? did.standEarly(secondsText(clockMs - memory.leader.atMs, 'whole'))
-              : did.stand(disk.term + 1, secondsText(clockMs - memory.waitsSinceMs, 'whole')),
+              ? did.standEarly(formatSecondsWithUnit(clockMs - memory.leader.atMs, 'whole'))
+              : did.stand(disk.term + 1, formatSecondsWithUnit(clockMs - memory.waitsSinceMs, 'whole')),
           actual: rivalWas,
           suitedActual: !governs(truth, rival),
           weight: 7,
@@ -108,7 +108,7 @@ export const debriefIn = ({ did, was, believed }: DebriefWords): DebriefSpec<Ele
           peer => peer.state === 'ok' && peer.self.id !== id && timeoutOf(peer.self) < action.timeoutMs,
         )
         return {
-          knowledge: did.timeout(secondsText(action.timeoutMs, 'whole')),
+          knowledge: did.timeout(formatSecondsWithUnit(action.timeoutMs, 'whole')),
           actual: was.sooner(sooner.length),
           suitedActual: true,
           weight: 9,

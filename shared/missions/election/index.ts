@@ -101,7 +101,7 @@ export function electionIn(words: ElectionWords): Mission<Election> {
 }
 
 export const election = electionIn(english)
-export { election as mission, electionIn as missionIn }
+export { election as register, electionIn as missionIn }
 
 /** What a node that plays well could have done, with what it knew. */
 function allows(self: Self, event: Parameters<Mission<Election>['allows']>[1], action: Action | 'nothing'): boolean {

@@ -29,7 +29,7 @@ export function isSound(self: Self, action: Action): boolean {
     case 'busy':
       return (
         waiting(self) >= Math.min(self.disk.places, PLACES - 1) ||
-        self.inbox.some(({ n, body: message }) => n === action.letter && isInLine(self, message.key))
+        self.inbox.some(({ n, body }) => n === action.letter && isInLine(self, body.key))
       )
     case 'book':
     case 'repeat':

@@ -1,5 +1,5 @@
 import { withLatest } from '../usual/latest.ts'
-import { secondsText, unbroken } from '../../i18n/format.ts'
+import { formatSecondsWithUnit, nonBreaking } from '../../i18n/format.ts'
 import { fail } from '../../sim/model/assert.ts'
 import { integerField, messageField } from '../../sim/model/fields.ts'
 import type { Effects, Mission } from '../../sim/model/scenario.ts'
@@ -62,7 +62,8 @@ export function bankActionsIn(say: OnceWords['keys']): Pick<Mission<ExactlyOnce>
       ...atDoor,
       shortcut: 1,
       label: () => say.take,
-      consequence: self => say.doneIn(unbroken(secondsText((self.memory.line.length + 1) * deskMsOf(self)))),
+      consequence: self =>
+        say.doneIn(nonBreaking(formatSecondsWithUnit((self.memory.line.length + 1) * deskMsOf(self)))),
       warning: self => (waiting(self) >= PLACES ? say.full(PLACES) : null),
       perform(self, action) {
         if (self.memory.line.length === 0) self.memory.readAtMs = self.clockMs + deskMsOf(self)

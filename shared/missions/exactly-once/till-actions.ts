@@ -1,5 +1,5 @@
 import { withLatest } from '../usual/latest.ts'
-import { unbroken } from '../../i18n/format.ts'
+import { nonBreaking } from '../../i18n/format.ts'
 import { fail } from '../../sim/model/assert.ts'
 import { integerField, requestField } from '../../sim/model/fields.ts'
 import type { Effects, Mission } from '../../sim/model/scenario.ts'
@@ -51,7 +51,7 @@ export function tillActionsIn(say: OnceWords['keys']): Pick<Mission<ExactlyOnce>
       ...onTicket,
       shortcut: 2,
       label: () => say.charge,
-      consequence: (_self, on) => (isRequest(on) ? say.withKey(unbroken(purchaseOf(on.operation))) : ''),
+      consequence: (_self, on) => (isRequest(on) ? say.withKey(nonBreaking(purchaseOf(on.operation))) : ''),
       isOffered: (self, on) => isRequest(on) && triesOn(self, on) === undefined,
       refusal: (self, action) => (self.memory.tries[action.request] === undefined ? null : { code: 'charged-already' }),
       perform: (self, { request: n }, out) => sendCharge(self, n, purchaseOf(requestOf(self, n).operation), out),
@@ -69,7 +69,7 @@ export function tillActionsIn(say: OnceWords['keys']): Pick<Mission<ExactlyOnce>
       ...onTicket,
       shortcut: 2,
       label: () => say.again,
-      consequence: (self, on) => say.sameKey(unbroken(triesOn(self, on)?.keys.at(-1) ?? '')),
+      consequence: (self, on) => say.sameKey(nonBreaking(triesOn(self, on)?.keys.at(-1) ?? '')),
       isOffered: isUnanswered,
       refusal: (self, action) => (self.memory.tries[action.request] === undefined ? { code: 'charge-first' } : null),
       perform: (self, { request: n }, out) =>

@@ -2,13 +2,13 @@ import type { DebriefWords } from './words/hindsight-en.ts'
 import type { Action, Self } from './types.ts'
 import type { BotLogLine } from '../../sim/model/shown/screen.ts'
 import { clears, silentMs, suspects, timing } from './state.ts'
-import { secondsText } from '../../i18n/format.ts'
+import { formatSecondsWithUnit } from '../../i18n/format.ts'
 
 /** What a bot notes of its own play. */
 export const botLogIn =
   ({ botLog }: DebriefWords) =>
   (self: Self, action: Action | null): BotLogLine | null => {
-    const time = (peer: string): string => secondsText(silentMs(self, peer), 'whole')
+    const time = (peer: string): string => formatSecondsWithUnit(silentMs(self, peer), 'whole')
     if (action?.kind === 'suspect')
       return {
         text: botLog.suspect(action.peer, time(action.peer)),

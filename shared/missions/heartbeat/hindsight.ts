@@ -3,7 +3,7 @@ import type { Heartbeat } from './types.ts'
 import type { DebriefSpec, GlobalState } from '../../sim/model/shown/screen.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import { nodesWhere } from '../from-above.ts'
-import { secondsText } from '../../i18n/format.ts'
+import { formatSecondsWithUnit } from '../../i18n/format.ts'
 import { silentMs, suspects } from './state.ts'
 
 /** What keeps a peer's heartbeats from a node; `open` for nothing. */
@@ -27,7 +27,7 @@ export const debriefIn = ({ did, was, believed }: DebriefWords): DebriefSpec<Hea
       const { peer } = action
       const cause = causeOf(truth, peer, self.id)
       return {
-        knowledge: did.suspect(peer, secondsText(silentMs(self, peer), 'whole')),
+        knowledge: did.suspect(peer, formatSecondsWithUnit(silentMs(self, peer), 'whole')),
         actual: was[cause === 'open' ? 'late' : cause](peer),
         suitedActual: cause !== 'open',
         weight: cause === 'crashed' ? 5 : 7,
@@ -37,7 +37,7 @@ export const debriefIn = ({ did, was, believed }: DebriefWords): DebriefSpec<Hea
     if (message === undefined) return null
     const cause = causeOf(truth, message.from, self.id)
     return {
-      knowledge: did.trust(message.from, secondsText(self.clockMs - message.atMs, 'whole')),
+      knowledge: did.trust(message.from, formatSecondsWithUnit(self.clockMs - message.atMs, 'whole')),
       actual: was[cause](message.from),
       suitedActual: cause === 'open',
       weight: 2,

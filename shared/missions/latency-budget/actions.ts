@@ -128,10 +128,10 @@ const atTheDesk = (say: Say): Pick<Specs, 'take' | 'busy' | 'serve'> => ({
     isOffered: isOpenGet,
     warning: self => (isFull(self) ? say.lineIsFull(placesOf(self)) : null),
     perform(self, action) {
-      const { from, body: message } = messageOf(self, action.letter)
+      const { from, body } = messageOf(self, action.letter)
       const { memory } = self
       if (memory.line.length === 0) memory.readyAtMs = readyAtMs(self)
-      memory.line.push({ from, request: message.request, page: message.page, part: message.part })
+      memory.line.push({ from, request: body.request, page: body.page, part: body.part })
     },
   },
   busy: {
@@ -141,8 +141,8 @@ const atTheDesk = (say: Say): Pick<Specs, 'take' | 'busy' | 'serve'> => ({
     consequence: (_self, on) => (isMessage(on) ? say.goesElsewhere(on.from) : ''),
     isOffered: isOpenGet,
     perform(self, action, out) {
-      const { from, body: message } = messageOf(self, action.letter)
-      out.send(from, { ...message, kind: 'busy' })
+      const { from, body } = messageOf(self, action.letter)
+      out.send(from, { ...body, kind: 'busy' })
     },
   },
   serve: {

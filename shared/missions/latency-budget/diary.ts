@@ -1,4 +1,4 @@
-import { secondsText } from '../../i18n/format.ts'
+import { formatSecondsWithUnit } from '../../i18n/format.ts'
 import type { BotLogLine } from '../../sim/model/shown/screen.ts'
 import { isFull } from './desk.ts'
 import { lateOf, missingOf, requestOf, waitedMs } from './pages.ts'
@@ -14,7 +14,7 @@ const NOTICED_MS = 6_000
 export const botLogIn =
   ({ botLog }: DebriefWords) =>
   (self: Self, action: Action | null): BotLogLine | null => {
-    const waited = (request: Request): string => secondsText(waitedMs(self, request), 'whole')
+    const waited = (request: Request): string => formatSecondsWithUnit(waitedMs(self, request), 'whole')
     const { length } = self.memory.line
     if (action === null) {
       const then = { ...self, clockMs: self.clockMs - NOTICED_MS }

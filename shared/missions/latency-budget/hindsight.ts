@@ -1,4 +1,4 @@
-import { secondsText } from '../../i18n/format.ts'
+import { formatSecondsWithUnit } from '../../i18n/format.ts'
 import type { DebriefSpec, Surprise, GlobalState } from '../../sim/model/shown/screen.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import { closedForMs, isFull, placesOf } from './desk.ts'
@@ -21,7 +21,7 @@ const SLOWER_MS = 3_000
 export const runningOf = ({ nodes }: Cluster): Self[] =>
   nodes.flatMap(({ self, state }) => (state === 'ok' ? self : []))
 
-const wholeSeconds = (ms: number): string => secondsText(ms, 'whole')
+const wholeSeconds = (ms: number): string => formatSecondsWithUnit(ms, 'whole')
 
 /** What a node believed and did, beside what was the case. */
 export function debriefIn({ did, was, believed }: DebriefWords): DebriefSpec<LatencyBudget> {

@@ -70,7 +70,7 @@ export const rules = {
     on: ['message busy'],
     sort: 'handler',
     sentence: english.rules['fail-over'],
-    ...forMessage('fail-over', (self, { body: message }) => canFailOver(self, message)),
+    ...forMessage('fail-over', (self, { body }) => canFailOver(self, body)),
   },
   admit: {
     on: ['message get'],

@@ -20,9 +20,9 @@ function isCurrent({ inbox, disk }: Self, n: number): boolean {
 }
 
 /** A holder that asks anew has let its lease go, though its release may still be on the way. */
-function isFreeFor(self: Self, asker: Pick<Asker, 'node' | 'ask'> | undefined): boolean {
+function isFreeFor(self: Self, requester: Pick<Asker, 'node' | 'ask'> | undefined): boolean {
   const grant = running(self)
-  return grant === null || (grant.node === asker?.node && asker.ask > grant.ask)
+  return grant === null || (grant.node === requester?.node && requester.ask > grant.ask)
 }
 
 /** With so much of a lease left, work and write can just be done, in ms. */

@@ -17,7 +17,7 @@ import { debriefIn } from './shown/hindsight.ts'
 import { lockDrawing } from './shown/lock-drawing.ts'
 import { tellingIn } from './shown/view.ts'
 import { workerDrawing } from './shown/worker-drawing.ts'
-import { aboutOf as about, timers, arrive, cast, roleOf, state, timings } from './state.ts'
+import { aboutOf as subject, timers, arrive, cast, roleOf, state, timings } from './state.ts'
 import type { Lease } from './types.ts'
 import { english } from './words/en.ts'
 import type { LeaseWords } from './words/en.ts'
@@ -51,15 +51,15 @@ const base: Omit<
   latency: { shape: 'log-normal', medianMs: 1_000, leastMs: 700, mostMs: 2_000 },
   state,
   messages: {
-    ask: { letter: 'R', family: 'ask', name: 'ACQUIRE', subject: about },
-    wait: { letter: 'W', family: 'answer', name: 'WAIT', subject: about, isHollow: () => true },
-    granted: { letter: 'Y', family: 'answer', name: 'GRANTED', subject: about },
-    free: { letter: 'U', family: 'beat', name: 'RELEASE', subject: about },
-    read: { letter: 'Q', family: 'ask', name: 'READ', subject: about },
-    copy: { letter: 'V', family: 'answer', name: 'COPY', subject: about },
-    write: { letter: 'S', family: 'order', name: 'WRITE', subject: about },
-    stored: { letter: 'K', family: 'answer', name: 'STORED', subject: about },
-    'too-old': { letter: 'N', family: 'answer', name: 'TOO_OLD', subject: about, isHollow: () => true },
+    ask: { letter: 'R', family: 'ask', name: 'ACQUIRE', subject },
+    wait: { letter: 'W', family: 'answer', name: 'WAIT', subject, isHollow: () => true },
+    granted: { letter: 'Y', family: 'answer', name: 'GRANTED', subject },
+    free: { letter: 'U', family: 'beat', name: 'RELEASE', subject },
+    read: { letter: 'Q', family: 'ask', name: 'READ', subject },
+    copy: { letter: 'V', family: 'answer', name: 'COPY', subject },
+    write: { letter: 'S', family: 'order', name: 'WRITE', subject },
+    stored: { letter: 'K', family: 'answer', name: 'STORED', subject },
+    'too-old': { letter: 'N', family: 'answer', name: 'TOO_OLD', subject, isHollow: () => true },
   },
   arrive,
   timers,
@@ -103,4 +103,4 @@ export function leaseIn(words: LeaseWords): Mission<Lease> {
 }
 
 export const lease = leaseIn(english)
-export { lease as mission, leaseIn as missionIn }
+export { lease as register, leaseIn as missionIn }

@@ -92,12 +92,12 @@ export function actionsIn(say: ClockWords['keys']): Mission<LogicalClocks>['acti
         return entry === null || isReady(self, entry) ? null : say.lacks(entry.name)
       },
       perform(self, action, out) {
-        const { from, body: message } = messageOf(self, action.letter)
-        if (message.kind !== 'op' || entryOf(self, message.entry.name) !== undefined) return
+        const { from, body } = messageOf(self, action.letter)
+        if (body.kind !== 'op' || entryOf(self, body.entry.name) !== undefined) return
         self.disk.stamp = action.stamp as unknown as Stamp
-        insert(self, message.entry)
+        insert(self, body.entry)
         out.sync()
-        out.send(from, { kind: 'got', name: message.entry.name })
+        out.send(from, { kind: 'got', name: body.entry.name })
       },
     },
     ack: {
@@ -110,10 +110,10 @@ export function actionsIn(say: ClockWords['keys']): Mission<LogicalClocks>['acti
         return entry !== null && entryOf(self, entry.name) !== undefined
       },
       perform(self, action, out) {
-        const { from, body: message } = messageOf(self, action.letter)
-        if (message.kind !== 'op' || entryOf(self, message.entry.name) === undefined) return
+        const { from, body } = messageOf(self, action.letter)
+        if (body.kind !== 'op' || entryOf(self, body.entry.name) === undefined) return
         out.sync()
-        out.send(from, { kind: 'got', name: message.entry.name })
+        out.send(from, { kind: 'got', name: body.entry.name })
       },
     },
     note: {
@@ -123,8 +123,8 @@ export function actionsIn(say: ClockWords['keys']): Mission<LogicalClocks>['acti
       consequence: (_self, on) => (isMessage(on) ? say.hasIt(on.from) : ''),
       isOffered: (_self, on) => isMessage(on) && !on.handled && on.body.kind === 'got',
       perform(self, action) {
-        const { from, body: message } = messageOf(self, action.letter)
-        const one = message.kind === 'got' ? self.disk.outbox.find(({ name }) => name === message.name) : undefined
+        const { from, body } = messageOf(self, action.letter)
+        const one = body.kind === 'got' ? self.disk.outbox.find(({ name }) => name === body.name) : undefined
         if (one !== undefined && !one.acks.includes(from)) one.acks.push(from)
         self.disk.outbox = self.disk.outbox.filter(({ acks }) => acks.length < self.peers.length)
       },

@@ -12,11 +12,11 @@ export const botLogIn =
   ({ botLog }: DebriefWords) =>
   (self: Self, action: Action | null): BotLogLine | null => {
     if (action?.kind === 'apply') {
-      const { body: message } = messageOf(self, action.letter)
+      const { body } = messageOf(self, action.letter)
       const [clock = 0] = action.stamp
-      if (message.kind !== 'op') return null
-      const { name, stamp } = message.entry
-      return isReady(self, message.entry)
+      if (body.kind !== 'op') return null
+      const { name, stamp } = body.entry
+      return isReady(self, body.entry)
         ? { text: botLog.apply(self.disk.stamp[0], stamp[0], clock), isClue: clock !== nextStamp(self, stamp)[0] }
         : { text: botLog.early(name), isClue: true }
     }

@@ -38,14 +38,14 @@ export const debriefIn = ({ did, was, believed }: DebriefWords): DebriefSpec<Log
       }
     }
     if (action.kind === 'apply') {
-      const { body: message } = messageOf(self, action.letter)
-      if (message.kind !== 'op') return null
-      const fitted = isReady(self, message.entry)
+      const { body } = messageOf(self, action.letter)
+      if (body.kind !== 'op') return null
+      const suitedActual = isReady(self, body.entry)
       return {
-        knowledge: did.apply(message.entry.name, action.stamp[0] ?? 0),
-        ...(miscounted(action.stamp, message.entry.stamp) ?? {
-          actual: fitted ? was.ready : was.early,
-          suitedActual: fitted,
+        knowledge: did.apply(body.entry.name, action.stamp[0] ?? 0),
+        ...(miscounted(action.stamp, body.entry.stamp) ?? {
+          actual: suitedActual ? was.ready : was.early,
+          suitedActual,
           weight: 1,
         }),
       }

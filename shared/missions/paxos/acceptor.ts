@@ -10,8 +10,8 @@ import type { On } from '../usual/in-hand.ts'
 const askOn = (on: On<Paxos>): Ask | undefined => (on !== null && 'body' in on ? openAsk(on) : undefined)
 
 function askedIn(self: Self, n: number): { from: NodeId; ask: Ask } {
-  const { from, body: message } = messageAt(self, n) ?? fail(`letter ${n} is gone`)
-  return isAsk(message) ? { from, ask: message } : fail(`letter ${n} asks nothing`)
+  const { from, body } = messageAt(self, n) ?? fail(`letter ${n} is gone`)
+  return isAsk(body) ? { from, ask: body } : fail(`letter ${n} asks nothing`)
 }
 
 const refusal = (self: Self, action: AcceptorAction): Refusal | null =>

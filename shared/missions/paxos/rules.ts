@@ -112,7 +112,7 @@ export const rules = {
   },
 } as const satisfies { [id: string]: PaxosRule }
 
-const chores = ['promise-plain', 'accept-plain', 'tell'] as const
+const routines = ['promise-plain', 'accept-plain', 'tell'] as const
 
 /** What runs by itself at each level; a bot runs all. */
-export const levels = { L0: [], L1: chores, L2: [...chores, 'prepare', 'answer'], L3: Object.keys(rules) } as const
+export const levels = { L0: [], L1: routines, L2: [...routines, 'prepare', 'answer'], L3: Object.keys(rules) } as const

@@ -229,10 +229,10 @@ export function actionsIn(say: QuorumWords['keys']): Specs {
       consequence: (self, on) => (isMessage(on) ? say.yourCopy(copyOf(self, on.body.key).value) : ''),
       isOffered: (_self, on) => messageAsks(on, 'query'),
       perform(self, action, out) {
-        const { from, body: message } = messageOf(self, action.letter)
+        const { from, body } = messageOf(self, action.letter)
         // What others will build on must be on disk first.
         if (action.durable) out.sync()
-        out.send(from, { kind: 'value', op: message.op, key: message.key, copy: copyOf(self, message.key) })
+        out.send(from, { kind: 'value', op: body.op, key: body.key, copy: copyOf(self, body.key) })
       },
     },
     ack: {
@@ -242,11 +242,11 @@ export function actionsIn(say: QuorumWords['keys']): Specs {
       consequence: (_self, on) => (isMessage(on) ? say.tells(on.from) : ''),
       isOffered: (_self, on) => messageAsks(on, 'store'),
       perform(self, action, out) {
-        const { from, body: message } = messageOf(self, action.letter)
-        if (message.kind !== 'store') return
-        take(self, message.key, message.copy)
+        const { from, body } = messageOf(self, action.letter)
+        if (body.kind !== 'store') return
+        take(self, body.key, body.copy)
         if (action.durable) out.sync()
-        out.send(from, { kind: 'stored', op: message.op, key: message.key, version: message.copy.version })
+        out.send(from, { kind: 'stored', op: body.op, key: body.key, version: body.copy.version })
       },
     },
     count: {
@@ -257,15 +257,15 @@ export function actionsIn(say: QuorumWords['keys']): Specs {
       isOffered: (self, on) =>
         messageAsks(on, 'value', 'stored') && under(self).some(({ one }) => one.op === on.body.op),
       perform(self, action) {
-        const { from, body: message } = messageOf(self, action.letter)
-        const one = under(self).find(each => each.one.op === message.op)?.one
+        const { from, body } = messageOf(self, action.letter)
+        const one = under(self).find(each => each.one.op === body.op)?.one
         if (one === undefined) return
-        if (message.kind === 'value' && one.phase === 'query') {
+        if (body.kind === 'value' && one.phase === 'query') {
           const before = one.answers[from]
-          if (before === undefined || newest({ ...one, answers: { before, after: message.copy } }) === message.copy)
-            one.answers[from] = message.copy
+          if (before === undefined || newest({ ...one, answers: { before, after: body.copy } }) === body.copy)
+            one.answers[from] = body.copy
         }
-        if (message.kind === 'stored' && one.phase === 'store' && !one.acks.includes(from)) one.acks.push(from)
+        if (body.kind === 'stored' && one.phase === 'store' && !one.acks.includes(from)) one.acks.push(from)
       },
     },
     repeat: {

@@ -4,7 +4,7 @@ import type { QuorumStore, Self, Version } from './types.ts'
 import { answered, copyOf, isNewer, knownHolders, newest, underOf } from './state.ts'
 import { inReach, nodesWhere } from '../from-above.ts'
 import { keysOf } from './types.ts'
-import { secondsText } from '../../i18n/format.ts'
+import { formatSecondsWithUnit } from '../../i18n/format.ts'
 
 /** The number of a node's version of a key, as screens show it. */
 export const counterOf = (self: Self, key: string): number => copyOf(self, key).version[0]
@@ -17,11 +17,11 @@ const newestAt = ({ nodes }: GlobalState<QuorumStore>, own: Self, key: string): 
 export const debriefIn = ({ did, was, believed }: DebriefWords): DebriefSpec<QuorumStore> => ({
   review(self, action, truth) {
     if (action.kind === 'set-quorum') {
-      const fitted = action.read + action.write > truth.nodes.length
+      const suitedActual = action.read + action.write > truth.nodes.length
       return {
         knowledge: did.quorum(action.read, action.write, truth.nodes.length),
-        actual: fitted ? was.overlap : was.noOverlap,
-        suitedActual: fitted,
+        actual: suitedActual ? was.overlap : was.noOverlap,
+        suitedActual,
         weight: 9,
       }
     }
@@ -33,7 +33,7 @@ export const debriefIn = ({ did, was, believed }: DebriefWords): DebriefSpec<Quo
     const reached = inReach(truth, self.id).length
     if (action.kind === 'reply-fail')
       return {
-        knowledge: did.failed(secondsText(self.clockMs - request.atMs, 'whole')),
+        knowledge: did.failed(formatSecondsWithUnit(self.clockMs - request.atMs, 'whole')),
         actual: was.reach(reached, nodes),
         suitedActual: reached < Math.max(read, write),
         weight: 7,

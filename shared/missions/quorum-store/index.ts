@@ -126,7 +126,7 @@ export function quorumStoreIn(words: QuorumWords): Mission<QuorumStore> {
 }
 
 export const quorumStore = quorumStoreIn(english)
-export { quorumStore as mission, quorumStoreIn as missionIn }
+export { quorumStore as register, quorumStoreIn as missionIn }
 
 /** What a node that plays well could have done, with what it knew. */
 function allows(self: Self, event: NodeEvent<QuorumStore>, action: Action | 'nothing'): boolean {
@@ -154,10 +154,10 @@ function allows(self: Self, event: NodeEvent<QuorumStore>, action: Action | 'not
     case 'request':
       return kind === 'nothing' ? false : kind === 'query'
     case 'message': {
-      const { body: message } = event.letter
-      if (message.kind === 'query') return kind === 'answer'
+      const { body } = event.letter
+      if (body.kind === 'query') return kind === 'answer'
       // To store what is older changes nothing, but its sender waits to hear of it.
-      if (message.kind === 'store') return kind === 'ack'
+      if (body.kind === 'store') return kind === 'ack'
       return kind === 'nothing' && !ready
     }
     case 'alarm':

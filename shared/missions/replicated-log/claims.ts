@@ -1,6 +1,6 @@
-import type { Shows } from '../../invariants/common/observed.ts'
-import type { Applied, Committed, DiskLog } from '../../invariants/consensus/logs.ts'
-import type { Leads } from '../../invariants/consensus/terms.ts'
+import type { Extractor } from '../../invariants/common/observed.ts'
+import type { ApplyEvent, CommitEvent, DiskLog } from '../../invariants/consensus/logs.ts'
+import type { LeaderEvent } from '../../invariants/consensus/terms.ts'
 import {
   electionSafety,
   leaderCompleteness,
@@ -15,20 +15,20 @@ import type { HistorySpec } from '../../sim/model/scenario.ts'
 import { votes, votesAsked } from '../voting/shown.ts'
 import type { Acted, Disk, Message, ReplicatedLog } from './types.ts'
 
-export const disks: Shows<DiskLog> = { stored: ({ node, disk }) => ({ node, entries: (disk as Disk).log }) }
+export const disks: Extractor<DiskLog> = { stored: ({ node, disk }) => ({ node, entries: (disk as Disk).log }) }
 
-export const leads: Shows<Leads> = {
+export const leads: Extractor<LeaderEvent> = {
   sent: ({ node, body }) => (body.kind === 'append' ? { node, term: (body as Message).term } : null),
 }
 
-const commits: Shows<Committed> = {
+const commits: Extractor<CommitEvent> = {
   acted(fact) {
     const action = fact.action as Acted
     return action.kind === 'commit' ? { node: fact.node, index: action.index, term: action.term } : null
   },
 }
 
-const applies: Shows<Applied[]> = {
+const applies: Extractor<ApplyEvent[]> = {
   acted(fact) {
     const action = fact.action as Acted
     if (action.kind !== 'apply') return null

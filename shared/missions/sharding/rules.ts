@@ -161,7 +161,7 @@ export const rules = {
   },
 } as const satisfies { [id: string]: ShardingRule }
 
-const chores = ['learn', 'serve', 'redirect', 'repeat', 'tell']
+const routines = ['learn', 'serve', 'redirect', 'repeat', 'tell']
 
 /** What runs by itself at each level; a bot runs all. */
-export const levels = { L0: [], L1: chores, L2: [...chores, 'forget'], L3: Object.keys(rules) } as const
+export const levels = { L0: [], L1: routines, L2: [...routines, 'forget'], L3: Object.keys(rules) } as const

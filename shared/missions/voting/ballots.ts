@@ -45,5 +45,5 @@ export function latestOfMajority(acks: { readonly [peer: NodeId]: number }, majo
 /** The node that has the vote for which a letter asks, if that is another than its sender. */
 export const otherVote = (
   { disk }: { disk: { term: number; votedFor: NodeId | null } },
-  { from, body: message }: InboxMessage<{ term: number }>,
-): NodeId | null => (message.term === disk.term && disk.votedFor !== from ? disk.votedFor : null)
+  { from, body }: InboxMessage<{ term: number }>,
+): NodeId | null => (body.term === disk.term && disk.votedFor !== from ? disk.votedFor : null)

@@ -1,5 +1,5 @@
-import type { Shows } from '../../invariants/common/observed.ts'
-import type { VoteRequestDelivered, Votes } from '../../invariants/consensus/terms.ts'
+import type { Extractor } from '../../invariants/common/observed.ts'
+import type { VoteRequestDelivered, VoteCast } from '../../invariants/consensus/terms.ts'
 import type { FactOf } from '../../sim/model/facts.ts'
 import type { AskVote, Vote } from './ballots.ts'
 
@@ -7,7 +7,7 @@ import type { AskVote, Vote } from './ballots.ts'
 const bodyOf = (fact: FactOf<'sent'> | FactOf<'delivered'>): AskVote | Vote => fact.body as AskVote | Vote
 
 /** Who asks for votes has voted for itself. */
-export const votes: Shows<Votes> = {
+export const votes: Extractor<VoteCast> = {
   sent(fact) {
     const body = bodyOf(fact)
     const to = body.kind === 'ask-vote' ? fact.node : body.kind === 'vote' && body.granted ? fact.to : null
@@ -15,7 +15,7 @@ export const votes: Shows<Votes> = {
   },
 }
 
-export const votesAsked: Shows<VoteRequestDelivered> = {
+export const votesAsked: Extractor<VoteRequestDelivered> = {
   delivered(fact) {
     const body = bodyOf(fact)
     return body.kind === 'ask-vote' ? { node: fact.node, term: body.term, from: fact.from } : null

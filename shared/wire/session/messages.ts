@@ -1,4 +1,4 @@
-import type { CueAt, RunningSession, SessionPlan } from '../../classroom/session/plan.ts'
+import type { CuePosition, RunningSession, SessionPlan } from '../../classroom/session/plan.ts'
 import type { Slide } from '../../classroom/session/shown.ts'
 
 /** Instructor commands that control the session plan and the slides. */
@@ -10,7 +10,7 @@ export type SessionCommand =
   /** Starts a session at its first cue and starts its clock. Null ends the session. */
   | { kind: 'session'; plan: SessionPlan | null }
   /** Moves to a cue and performs it, between rounds. */
-  | ({ kind: 'session-go' } & CueAt)
+  | ({ kind: 'session-go' } & CuePosition)
   /** Shortens a step as its plan specifies for a session that is running late, or undoes that. */
   | { kind: 'session-shorten'; step: number; on: boolean }
 

@@ -11,10 +11,10 @@ import {
   WHEN_LATE,
 } from '../../classroom/session/plan.ts'
 import type { SessionPlan } from '../../classroom/session/plan.ts'
-import { RESULT_PARTS, SENTENCE_COUNT } from '../../classroom/session/shown.ts'
+import { RESULT_PARTS, SUMMARY_SENTENCE_COUNT } from '../../classroom/session/shown.ts'
 import type { Slide } from '../../classroom/session/shown.ts'
 import { LEVELS } from '../../sim/model/types.ts'
-import { line } from '../line.ts'
+import { singleLineText } from '../line.ts'
 
 /** Schemas for slides and session plans. `shared/lesson` checks that the ids in them exist. */
 
@@ -23,12 +23,16 @@ const QUESTIONS_MAX = 5
 
 const id = z.string().min(1).max(60)
 const minutes = z.int().min(1).max(STEP_MINUTES_MAX)
-const plain = <Kind extends string>(kind: Kind) => z.strictObject({ kind: z.literal(kind) })
+const variant = <Kind extends string>(kind: Kind) => z.strictObject({ kind: z.literal(kind) })
 
-const card = plain('card').extend({ card: id })
-const sheet = plain('sheet').extend({ sheet: id, minutes, question: z.int().min(1).max(QUESTIONS_MAX).exactOptional() })
-const home = plain('home').extend({ sheets: z.array(id).max(HOME_SHEETS_MAX) })
-const result = plain('result').extend({ part: z.enum(RESULT_PARTS) })
+const card = variant('card').extend({ card: id })
+const sheet = variant('sheet').extend({
+  sheet: id,
+  minutes,
+  question: z.int().min(1).max(QUESTIONS_MAX).exactOptional(),
+})
+const home = variant('home').extend({ sheets: z.array(id).max(HOME_SHEETS_MAX) })
+const result = variant('result').extend({ part: z.enum(RESULT_PARTS) })
 
 const slide = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.enum(['code', 'blank', 'terms']) }),
@@ -36,8 +40,8 @@ const slide = z.discriminatedUnion('kind', [
   sheet,
   home,
   result,
-  plain('sentences').extend({ count: z.int().min(1).max(SENTENCE_COUNT) }),
-  plain('demo').extend({ scenario: id }),
+  variant('sentences').extend({ count: z.int().min(1).max(SUMMARY_SENTENCE_COUNT) }),
+  variant('demo').extend({ scenario: id }),
 ]) satisfies z.ZodType<Slide>
 
 const late = { late: z.enum(WHEN_LATE).exactOptional() }
@@ -47,7 +51,7 @@ const cue = z.discriminatedUnion('kind', [
   sheet.extend(late),
   home.extend(late),
   result.extend(late),
-  plain('round').extend({ minutes: z.int().min(1).max(ROUND_MINUTES_MAX), position: id.exactOptional(), ...late }),
+  variant('round').extend({ minutes: z.int().min(1).max(ROUND_MINUTES_MAX), position: id.exactOptional(), ...late }),
 ])
 
 const step = z.strictObject({
@@ -55,14 +59,14 @@ const step = z.strictObject({
   minutes,
   cues: z.array(cue).min(1).max(CUES_MAX),
   script: id.exactOptional(),
-  students: line(STEP_TEXT_LENGTH_MAX, 0).exactOptional(),
-  say: line(STEP_TEXT_LENGTH_MAX, 0).exactOptional(),
+  students: singleLineText(STEP_TEXT_LENGTH_MAX, 0).exactOptional(),
+  say: singleLineText(STEP_TEXT_LENGTH_MAX, 0).exactOptional(),
 })
 
-export const sessionPlan = z.strictObject({
+export const sessionPlanSchema = z.strictObject({
   format: z.literal(SESSION_FORMAT),
   ready: id,
-  title: line(TITLE_LENGTH_MAX).exactOptional(),
+  title: singleLineText(TITLE_LENGTH_MAX).exactOptional(),
   mission: z.strictObject({
     scenario: id,
     level: z.enum(LEVELS),
@@ -72,17 +76,17 @@ export const sessionPlan = z.strictObject({
   steps: z.array(step).min(1).max(STEPS_MAX),
 }) satisfies z.ZodType<SessionPlan>
 
-const place = (length: number) =>
+const indexBelow = (length: number) =>
   z
     .int()
     .min(0)
     .max(length - 1)
 
 /** Schemas for the variants of `SessionCommand`. */
-export const sessionCommands = [
-  plain('show').extend({ slide: slide.nullable() }),
-  plain('blank').extend({ on: z.boolean() }),
-  plain('session').extend({ plan: sessionPlan.nullable() }),
-  plain('session-go').extend({ step: place(STEPS_MAX), cue: place(CUES_MAX) }),
-  plain('session-shorten').extend({ step: place(STEPS_MAX), on: z.boolean() }),
+export const sessionCommandSchemas = [
+  variant('show').extend({ slide: slide.nullable() }),
+  variant('blank').extend({ on: z.boolean() }),
+  variant('session').extend({ plan: sessionPlanSchema.nullable() }),
+  variant('session-go').extend({ step: indexBelow(STEPS_MAX), cue: indexBelow(CUES_MAX) }),
+  variant('session-shorten').extend({ step: indexBelow(STEPS_MAX), on: z.boolean() }),
 ] as const

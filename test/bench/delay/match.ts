@@ -1,7 +1,7 @@
 import { clockAt, createClock } from '#shared/sim/engine/clock.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
-import type { Seen } from '#shared/seat/visibility.ts'
+import type { VisibleFact } from '#shared/seat/visibility.ts'
 
 /**
  * A send or delivery reported to a student's page. `atMs` is the frame's arrival time on a clock shared by all pages,
@@ -9,7 +9,7 @@ import type { Seen } from '#shared/seat/visibility.ts'
  */
 export interface PageEvent {
   node: NodeId
-  seen: Extract<Seen, { kind: 'sent' | 'delivered' }>
+  seen: Extract<VisibleFact, { kind: 'sent' | 'delivered' }>
   atMs: number
   doubtMs: number
 }

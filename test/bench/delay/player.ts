@@ -1,5 +1,5 @@
 import type { MissionTypes } from '#shared/sim/model/types.ts'
-import type { Seen } from '#shared/seat/visibility.ts'
+import type { VisibleFact } from '#shared/seat/visibility.ts'
 import type { Heard } from './bare-page.ts'
 
 /** Range of a student's think time before each click. */
@@ -37,10 +37,10 @@ export class Player {
       // minute.
       return isFirst && self.id === 'A' ? [this.#click({ kind: 'stand', durable: true })] : []
     }
-    return heard.type === 'step' ? heard.body.seen.flatMap(seen => this.#see(seen)) : []
+    return heard.type === 'step' ? heard.body.visibleFacts.flatMap(seen => this.#see(seen)) : []
   }
 
-  #see(seen: Seen): Click[] {
+  #see(seen: VisibleFact): Click[] {
     switch (seen.kind) {
       case 'timer':
         return seen.name === 'stand' ? [this.#click({ kind: 'stand', durable: true })] : []

@@ -1,6 +1,6 @@
 import { NODE_IDS } from '#shared/sim/model/types.ts'
 import type { Json, NodeId } from '#shared/sim/model/types.ts'
-import { unpackedAll } from '#shared/recording/compact-facts.ts'
+import { unpackFacts } from '#shared/recording/compact-facts.ts'
 import type { PackedFact } from '#shared/recording/compact-facts.ts'
 import type { InstructorCluster, InstructorCommand, ToClient } from '#shared/wire/messages.ts'
 import { openAt, until } from '../../server/harness/classroom.ts'
@@ -154,13 +154,13 @@ export class School {
       if (heard.type !== 'step') continue
       const node = nodes.get(page)
       if (node === undefined) throw new Error('a page was told of a step before it was told of its node')
-      for (const seen of heard.body.seen)
+      for (const seen of heard.body.visibleFacts)
         if (seen.kind === 'sent' || seen.kind === 'delivered')
           all.push({ page, pageEvents: { node, seen, atMs: frame.atMs, doubtMs: frame.doubtMs } })
     }
     for (const { page, pageEvents } of all)
       clusters[this.#students[page - 1]?.cluster ?? -1]?.pageEvents.push(pageEvents)
-    return clusters.map(one => ({ ...one, facts: unpackedAll(one.facts) }))
+    return clusters.map(one => ({ ...one, facts: unpackFacts(one.facts) }))
   }
 
   /** Returns all logged frames with their page numbers. */

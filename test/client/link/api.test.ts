@@ -16,7 +16,7 @@ import {
 } from '#client/link/storage/seats.ts'
 import { ensureBuilt } from '#server/tools/build.mjs'
 import { top } from '../../tools/top.ts'
-import { isCode } from '#shared/classroom/class-code.ts'
+import { isClassCode } from '#shared/classroom/class-code.ts'
 
 describe('class code in the URL', () => {
   const at = (search: string, hash = '', pathname = '/'): string => codeInAddress({ search, hash, pathname })
@@ -35,7 +35,7 @@ describe('class code in the URL', () => {
   })
 
   test('accepts only six characters from the unambiguous alphabet', () => {
-    expect(['ABC234', 'ABC23', 'ABC2345', 'ABC230', 'ABC23O', 'abc234'].map(isCode)).toEqual([
+    expect(['ABC234', 'ABC23', 'ABC2345', 'ABC230', 'ABC23O', 'abc234'].map(isClassCode)).toEqual([
       true,
       false,
       false,
@@ -126,7 +126,7 @@ describe('HTTP API', () => {
       Promise.resolve(typeof body === 'string' ? new Response(body, { status }) : Response.json(body, { status })),
     )
   }
-  const found = { code: 'ABC234', title: 'Day 1', here: 2, seats: 84, phase: 'lobby' }
+  const found = { code: 'ABC234', title: 'Day 1', connectedCount: 2, seats: 84, phase: 'lobby' }
 
   test('distinguishes a class, a missing class and an invalid response', async () => {
     answers(200, found)

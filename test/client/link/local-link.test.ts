@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import { localLink } from '#client/link/room/local-link.ts'
-import { settingsFor } from '#shared/recording/header.ts'
+import { createSettings } from '#shared/recording/header.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 
 test.each(LEVELS)('solo practice at %s sends metrics at the end, and earlier only at L3', async level => {
   const mission = scenarios['election']!
-  const settings = settingsFor(mission, 7, 3, 6_000_000, level, ['student', 'bot', 'bot'])
+  const settings = createSettings(mission, 7, 3, 6_000_000, level, ['student', 'bot', 'bot'])
   const updates: string[] = []
   const link = localLink(
     { mission, seed: 7, settings, steps: [], seat: 0, name: 'Ann', cluster: 'Practice' },

@@ -7,7 +7,7 @@ import { lobbyView } from '#client/link/room/lobby-view.ts'
 import { refusalOf } from '#client/link/room/refusals.ts'
 import { OPEN_REQUESTS_MAX, makeRequests } from '#client/link/room/requests.ts'
 import { Lobby } from '#shared/wire/lobby.ts'
-import { CLOSED, REFUSED } from '#shared/wire/messages.ts'
+import { CLOSE_CODES, JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import type { JoinOptions, ToServer } from '#shared/wire/messages.ts'
 
 describe('request queue', () => {
@@ -78,27 +78,30 @@ describe('request queue', () => {
 
 describe('join errors and close codes', () => {
   test.each([
-    [CLOSED.replaced, 'replaced'],
-    [CLOSED.removed, 'removed'],
-    [CLOSED.gaveWay, 'badToken'],
-    [CLOSED.ended, 'ended'],
-    [CLOSED.flood, 'flood'],
-    [REFUSED.replaced, 'replaced'],
-    [REFUSED.noClass, 'noClass'],
+    [CLOSE_CODES.replaced, 'replaced'],
+    [CLOSE_CODES.removed, 'removed'],
+    [CLOSE_CODES.gaveWay, 'badToken'],
+    [CLOSE_CODES.ended, 'ended'],
+    [CLOSE_CODES.flood, 'flood'],
+    [JOIN_ERROR_CODES.replaced, 'replaced'],
+    [JOIN_ERROR_CODES.noClass, 'noClass'],
     [522, 'noClass'],
-    [REFUSED.badToken, 'badToken'],
-    [REFUSED.full, 'full'],
-    [REFUSED.badSecret, 'badSecret'],
-    [REFUSED.malformed, 'malformed'],
+    [JOIN_ERROR_CODES.badToken, 'badToken'],
+    [JOIN_ERROR_CODES.full, 'full'],
+    [JOIN_ERROR_CODES.badSecret, 'badSecret'],
+    [JOIN_ERROR_CODES.malformed, 'malformed'],
   ])('%i is final: %s', (code, by) => {
     const refusal = refusalOf(code, 'A sentence of the server.')
     expect(refusal?.by).toBe(by)
     expect(refusal?.text).toMatch(/\.$/)
   })
 
-  test.each([null, 1001, 1006, 4010, 500, REFUSED.tooMany, REFUSED.unavailable, 524])('%s is retried', code => {
-    expect(refusalOf(code, '')).toBeNull()
-  })
+  test.each([null, 1001, 1006, 4010, 500, JOIN_ERROR_CODES.tooMany, JOIN_ERROR_CODES.unavailable, 524])(
+    '%s is retried',
+    code => {
+      expect(refusalOf(code, '')).toBeNull()
+    },
+  )
 })
 
 /** An in-memory room that records joins and messages, and lets the test emit events. */
@@ -170,13 +173,13 @@ describe('room connection', () => {
       role: 'student',
       name: 'Ann',
       token: 't1',
-      load: door.joins[0]?.role === 'student' ? door.joins[0].load : '',
-      returns: true,
+      pageLoadId: door.joins[0]?.role === 'student' ? door.joins[0].pageLoadId : '',
+      isReconnect: true,
     })
     expect(door.joins[0]).toEqual({
       role: 'student',
       name: 'Ann',
-      load: expect.stringMatching(/^[a-z0-9]+$/) as string,
+      pageLoadId: expect.stringMatching(/^[a-z0-9]+$/) as string,
     })
     door.events?.message('welcome', { token: 't1', student: 's', nextSeq: 1 })
     expect(door.of('act')).toEqual([
@@ -205,7 +208,7 @@ describe('room connection', () => {
 
   test('does not reconnect after another tab takes the seat', async () => {
     const link = await joined()
-    door.events?.closed(CLOSED.replaced, 'Opened elsewhere.')
+    door.events?.closed(CLOSE_CODES.replaced, 'Opened elsewhere.')
     await settle(60_000)
     expect([link.state.value, link.refusedBy.value, door.joins.length]).toEqual(['refused', 'replaced', 1])
     expect(await link.request('act', { action: { kind: 'stand' } })).toMatchObject({ ok: false })
@@ -240,7 +243,7 @@ describe('room connection', () => {
   })
 
   test('reports an unavailable server as busy, not as a network outage', async () => {
-    door.refusals.push(new DialError('', REFUSED.unavailable), new DialError('nobody', null))
+    door.refusals.push(new DialError('', JOIN_ERROR_CODES.unavailable), new DialError('nobody', null))
     const link = await joined()
     expect([link.state.value, link.busy.value]).toEqual(['lost', true])
     while (door.refusals.length > 0) await settle(50)

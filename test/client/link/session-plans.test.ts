@@ -9,16 +9,16 @@ import {
 } from '#client/link/storage/session-plans.ts'
 import { formatSessionError } from '#client/pages/host/session/plans/error-words.ts'
 import { SESSION_BYTES_MAX, STEPS_MAX } from '#shared/classroom/session/plan.ts'
-import { encodeSession, readSession } from '#shared/lesson/sessions/read-plan.ts'
-import { coursePlans, readyPlans } from '#shared/lesson/sessions/ready.ts'
+import { encodeSession, parseSession } from '#shared/lesson/sessions/read-plan.ts'
+import { coursePlans, presetPlans } from '#shared/lesson/sessions/ready.ts'
 
-const { lesson } = readyPlans
+const { lesson } = presetPlans
 const withStep = (step: object): string =>
   JSON.stringify({ ...lesson, steps: [lesson.steps[0], { ...lesson.steps[1], ...step }] })
 const wordy = { ...lesson.steps[0], say: 'ñ'.repeat(200), students: 'ñ'.repeat(200) }
 
 test('a plan round-trips through a file and a link', async () => {
-  for (const plan of [...Object.values(readyPlans), ...coursePlans, { ...lesson, title: 'Año “2”' }]) {
+  for (const plan of [...Object.values(presetPlans), ...coursePlans, { ...lesson, title: 'Año “2”' }]) {
     expect(await sessionInFile(new Blob([`\uFEFF${encodeSession(plan)}`]))).toEqual({ ok: true, plan })
     expect(await sessionInFragment((await sessionFragment(plan)) ?? '')).toEqual({ ok: true, plan })
   }
@@ -52,7 +52,7 @@ test.each([
   ],
   ['a book', ' '.repeat(100_000), 'too large'],
 ])('rejects %s with an explanation', (_what, text, expected) => {
-  const read = readSession(text)
+  const read = parseSession(text)
   expect(read.ok || formatSessionError(read.error)).toContain(expected)
 })
 

@@ -15,8 +15,8 @@ import { keysShown } from '#server/http/bearer-keys.ts'
 import { recordRound } from '#shared/recording/play-headless.ts'
 import { encodeRecording, RECORDING_CHARS_MAX } from '#shared/recording/format.ts'
 import { election } from '#shared/missions/election/index.ts'
-import type { AboutViewer } from '#shared/wire/about.ts'
-import { KEYS_SHOWN_MAX } from '#shared/wire/share.ts'
+import type { RecordingViewer } from '#shared/wire/about.ts'
+import { KEYS_PER_REQUEST_MAX } from '#shared/wire/share.ts'
 import { KEYS_HEADER } from '#shared/wire/headers.ts'
 
 const storage = new Map<string, string>()
@@ -74,12 +74,12 @@ describe('stored access keys', () => {
   })
 
   test("are limited to the server's maximum, and empty when storage is forbidden", () => {
-    for (let n = 0; n < KEYS_SHOWN_MAX * 2; n++)
+    for (let n = 0; n < KEYS_PER_REQUEST_MAX * 2; n++)
       saveSeat(
         `AB${String(n).padStart(2, '2').replaceAll(/[01]/g, 'X')}${'CDEFGHJK'[n % 8]}${'CDEFGHJK'[Math.floor(n / 8)]}`,
         { name: 'Ann', token: 'abcdef123456.token' },
       )
-    expect(keysShown(keysHeld())).toHaveLength(KEYS_SHOWN_MAX)
+    expect(keysShown(keysHeld())).toHaveLength(KEYS_PER_REQUEST_MAX)
     const no = (): never => {
       throw new Error('denied')
     }
@@ -290,7 +290,7 @@ describe('ShareSheet', () => {
     const { type, props } = node as { type: unknown; props: { children?: unknown } }
     return [...(typeof type === 'function' ? [type.name] : []), ...drawn(props.children)]
   }
-  const sheet = (viewer: AboutViewer | null, id: string | null = 'id'): string[] =>
+  const sheet = (viewer: RecordingViewer | null, id: string | null = 'id'): string[] =>
     drawn(
       ShareSheet({
         id,

@@ -11,7 +11,7 @@ import {
   reportOf,
 } from '#client/pages/preflight/findings.ts'
 import type { ClockSeen, JoinSeen, LineSeen, PictureSeen } from '#client/pages/preflight/findings.ts'
-import { numberOf, questionOf } from '#shared/wire/preflight.ts'
+import { decodeProbeNumber, encodeProbe } from '#shared/wire/preflight.ts'
 
 const line: LineSeen = { state: 'open', roundTripsMs: [12, 9, 40], waitsMs: 0, openMs: 45_000, cutAfterMs: null }
 const join: JoinSeen = { state: 'joined', why: '', lacks: [], keepsNothing: false }
@@ -79,7 +79,7 @@ describe('preflight findings', () => {
         opened.push(this)
       }
       send(question: Uint8Array<ArrayBuffer>): void {
-        sentProbes.push(numberOf(question.buffer))
+        sentProbes.push(decodeProbeNumber(question.buffer))
       }
       close(): void {}
     }
@@ -100,7 +100,7 @@ describe('preflight findings', () => {
       await vi.advanceTimersByTimeAsync(8_000)
       expect(sentProbes.length).toBe(10)
       expect(lineFinding(tried.seen(), 'h', true).says).toMatch(/nothing comes back/)
-      for (const n of [...sentProbes]) opened[0]?.onmessage?.({ data: questionOf(n).buffer })
+      for (const n of [...sentProbes]) opened[0]?.onmessage?.({ data: encodeProbe(n).buffer })
       await vi.advanceTimersByTimeAsync(1_000)
       expect(sentProbes.length).toBe(15)
       expect(lineFinding(tried.seen(), 'h', true).says).toMatch(/stood still for up to 8 s/)

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { describeMoment } from '#client/localized/reveal-words.ts'
 import { Keys } from '#client/pages/play/round/keys.tsx'
 import { Requests } from '#client/pages/play/round/requests.tsx'
-import { runThrough } from '#shared/recording/run-steps.ts'
+import { runToCompletion } from '#shared/recording/run-steps.ts'
 import { debriefSteps } from '#shared/reveal/reveal.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { sit } from '../../shared/reveal/students.ts'
@@ -32,6 +32,6 @@ test.each([
   const mission = scenarios['paxos']!
   const hasty = { ...mission, workload: { ...mission.workload, deadlineMs: 5_000 } }
   const { recording } = sit(hasty, { seed: 1, level, seats: [0], durationMs: 60_000 })
-  const left = runThrough(debriefSteps(hasty, recording, 0)).moments.find(({ kind }) => kind === 'left')
+  const left = runToCompletion(debriefSteps(hasty, recording, 0)).moments.find(({ kind }) => kind === 'left')
   expect(describeMoment(left!, hasty)[1]).toContain(expectedText)
 })

@@ -7,11 +7,26 @@ import { scenarios } from '#shared/missions/index.ts'
 import type { ProjectorCluster } from '#shared/wire/messages.ts'
 
 const place = { x: 300, y: 200, width: 600, height: 400 }
-const seats = [{ node: 'A', here: true, bot: false }]
-const scoreWith = (few: boolean, safety: number | null = 100) => ({ earned: 27, safety, inTime: 90, p99Ms: 2_500, few })
+const seats = [{ node: 'A', connected: true, bot: false }]
+const scoreWith = (few: boolean, safety: number | null = 100) => ({
+  earned: 27,
+  safety,
+  onTimePercent: 90,
+  p99Ms: 2_500,
+  hasFewSamples: few,
+})
 /** Renders a cluster's card after the round, as JSON. */
 const rendered = (its: Partial<ProjectorCluster>): string => {
-  const cluster = { name: 'Heron', seats, recording: null, play: null, score: null, metrics: null, broken: [], ...its }
+  const cluster = {
+    name: 'Heron',
+    seats,
+    recording: null,
+    play: null,
+    score: null,
+    metrics: null,
+    violations: [],
+    ...its,
+  }
   const given = { cluster, place, mission: undefined }
   return JSON.stringify([Island({ ...given, open: true, over: true }), Wrong(given)])
 }
@@ -37,7 +52,9 @@ test('shows the p99 with enough responses, and the slowest response otherwise', 
 })
 
 test('says that no client was answered when all requests timed out', () => {
-  expect(rendered({ play: { inTime: null, last: ['ran-out'] } })).toContain('No customer has been answered.')
+  expect(rendered({ play: { onTimePercent: null, recentOutcomes: ['ran-out'] } })).toContain(
+    'No customer has been answered.',
+  )
 })
 
 test('lists each violated invariant and missed objective before repeated violations', () => {
@@ -48,7 +65,7 @@ test('lists each violated invariant and missed objective before repeated violati
   })
   const rendered = wrongIn(
     {
-      broken: [broke('one-vote', 90), broke('one-vote', 80), broke('election-safety', 70)],
+      violations: [broke('one-vote', 90), broke('one-vote', 80), broke('election-safety', 70)],
       metrics: { leaderless: 85, 'split-votes': 9 },
     },
     scenarios['election']!,
@@ -58,7 +75,7 @@ test('lists each violated invariant and missed objective before repeated violati
 })
 
 test("opens the report at the student's own seat only for the own-seat link", () => {
-  const seats = ['A', 'B'].map(node => ({ seat: { node }, name: null, own: node === 'B' })) as unknown as NamedSeat[]
+  const seats = ['A', 'B'].map(node => ({ seat: { node }, name: null, isOwn: node === 'B' })) as unknown as NamedSeat[]
   expect(firstView('#own', seats)).toEqual({ node: 'B' })
   expect([firstView('', seats), firstView('#own', seats.slice(0, 1))]).toEqual(['cluster', 'cluster'])
 })

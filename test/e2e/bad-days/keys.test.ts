@@ -59,7 +59,11 @@ describe.skipIf(needs('chromium'))('seat tokens and instructor keys in URLs', ()
     } = await classOf(at.served.url, 0)
     const page = await at.visit(`/host#${code}.${secret}`)
     await waitForInstructorView(page)
-    for (const key of ['x'.repeat(secret.length), 'x'.repeat(999), (await instructor.first('hostWelcome')).links?.co]) {
+    for (const key of [
+      'x'.repeat(secret.length),
+      'x'.repeat(999),
+      (await instructor.first('hostWelcome')).links?.coInstructor,
+    ]) {
       await page.goto('about:blank')
       await page.goto(`${at.served.url}/host#${code}.${key}`)
       await waitForInstructorView(page)

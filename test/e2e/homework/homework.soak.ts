@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { codeOf } from '#shared/lesson/homework/code/solution.ts'
-import { sheetsAfter } from '#shared/lesson/sheets/ids.ts'
+import { encodeSolution } from '#shared/lesson/homework/code/solution.ts'
+import { sheetsForMission } from '#shared/lesson/sheets/ids.ts'
 import { needs } from '../../needs.ts'
 import { check, solve, taskOf } from '../../shared/lesson/homework/solved.ts'
 import { site } from '../browser.ts'
@@ -49,7 +49,7 @@ describe.skipIf(needs('chromium'))('homework', () => {
     const lecturer = await at.visit(tab)
     const { solution } = solve(task)
     const idle = solve(task, 'idle').solution
-    const codeAs = (name: string, tried = solution): string => codeOf(task, { ...tried, name, pass: null })
+    const codeAs = (name: string, tried = solution): string => encodeSolution(task, { ...tried, name, pass: null })
     const others = Array.from({ length: 37 }, (_, n) => codeAs(`Student ${n}`, idle))
     await paste(lecturer, [codeAs('Ana'), codeAs('Ben'), codeAs('Ana', idle), ...others].join('\n'))
     await lecturer.getByText('Put in: 39. Refused: 0. For you to decide: 1.', { exact: true }).waitFor()
@@ -68,7 +68,7 @@ describe.skipIf(needs('chromium'))('homework', () => {
 
   // `sharding` lazily loads a counterfactual for its debrief, and `latency-budget` is played at L3.
   test.each(['sharding', 'latency-budget'])('%s works offline, in Spanish and with its worksheets', async mission => {
-    const sheets = sheetsAfter(mission).slice(0, 3)
+    const sheets = sheetsForMission(mission).slice(0, 3)
     const { exercise, path } = await classWithHomework(at.served.url, {
       mission,
       sheets,

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { readSolution } from '#shared/lesson/homework/code/solution.ts'
+import { decodeSolution } from '#shared/lesson/homework/code/solution.ts'
 import { needs } from '../../needs.ts'
 import { taskOf } from '../../shared/lesson/homework/solved.ts'
 import { site } from '../browser.ts'
@@ -20,7 +20,7 @@ describe.skipIf(needs('chromium'))('homework', () => {
     await press(ana, 'Hand in')
     await ana.getByText('It is not handed in yet.').waitFor()
     const code = await ana.getByLabel('Your code').inputValue()
-    const read = readSolution(code, [taskOf('heartbeat', exercise)])
+    const read = decodeSolution(code, [taskOf('heartbeat', exercise)])
     expect(files).toEqual([])
     expect(read).toMatchObject({ solution: { name: 'Ana', moves: [{ action: { kind: 'suspect' } }] } })
 
@@ -28,7 +28,7 @@ describe.skipIf(needs('chromium'))('homework', () => {
     await lecturer.getByText('Put in: 1. Refused: 1.').waitFor()
     expect(await lecturer.locator('.homework-codes li p').allInnerTexts()).toEqual([
       expect.stringContaining('Refused. A letter of it was changed'),
-      expect.stringContaining(`earned ${read.ok && read.solution.claimed.earned}, 1 worksheet. Put in.`),
+      expect.stringContaining(`earned ${read.ok && read.solution.reported.earned}, 1 worksheet. Put in.`),
     ])
     await lecturer.locator('.homework-entry').click()
     await lecturer.getByRole('button', { name: 'Watch: Ana' }).waitFor()

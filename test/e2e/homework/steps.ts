@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core'
 import { CONFIRM_MS_MIN } from '#client/model/student/selection.ts'
-import type { Exercise, WantedExercise } from '#shared/classroom/exercises.ts'
+import type { Exercise, ExerciseSpec } from '#shared/classroom/exercises.ts'
 import { KEYS_HEADER } from '#shared/wire/headers.ts'
 import { exercisePath } from '#shared/wire/homework.ts'
 import { openAt } from '../../server/harness/classroom.ts'
@@ -14,7 +14,7 @@ export const press = (page: Page, name: string | RegExp): Promise<void> =>
  * Creates a class with a `heartbeat` exercise whose par is set. Returns the students' `path` and the instructor's `tab`
  * path.
  */
-export async function classWithHomework(url: string, differs: Partial<WantedExercise> = {}) {
+export async function classWithHomework(url: string, differs: Partial<ExerciseSpec> = {}) {
   const { code, secret } = await openAt(url, 'Distributed systems, day 1')
   const send = async (method: string, path: string, body: object): Promise<Exercise> => {
     const answer = await fetch(`${url}/api/classes/${code}/work/homework${path}`, {

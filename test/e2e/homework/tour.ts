@@ -1,4 +1,4 @@
-import { codeOf } from '#shared/lesson/homework/code/solution.ts'
+import { encodeSolution } from '#shared/lesson/homework/code/solution.ts'
 import { solve, taskOf } from '../../shared/lesson/homework/solved.ts'
 import type { Walk } from '../../shots/tour-class.ts'
 import { beginAndSuspect, classWithHomework, endAndWrite, paste, press, withTypo } from './steps.ts'
@@ -27,8 +27,9 @@ export async function homework({ url, look, visit }: Walk): Promise<void> {
   const lecturer = await visit(tab)
   const task = taskOf('heartbeat', exercise)
   const { solution } = solve(task)
-  const codeAs = (name: string, differs = {}): string => codeOf(task, { ...solution, name, pass: null, ...differs })
-  const boast = codeAs('Dan', { claimed: { ...solution.claimed, earned: 99 } })
+  const codeAs = (name: string, differs = {}): string =>
+    encodeSolution(task, { ...solution, name, pass: null, ...differs })
+  const boast = codeAs('Dan', { claimed: { ...solution.reported, earned: 99 } })
   await paste(lecturer, [codeAs('Ben'), codeAs('Cleo'), withTypo(codeAs('Eva')), boast, codeAs('Ana')].join('\n'))
   await lecturer.getByText('For you to decide: 1.').waitFor()
   await look('homework-codes', lecturer, true)

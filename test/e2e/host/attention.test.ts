@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
-import type { ChaosPlan } from '#shared/chaos/plan.ts'
+import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { needs } from '../../needs.ts'
 import { classOf, done, startRound } from '../../server/harness/classroom.ts'
 import { fortyAt } from '../../server/harness/forty.ts'
@@ -25,7 +25,7 @@ describe.skipIf(needs('chromium'))("the instructor view's attention bar", () => 
     const names = [...instructor.lobby.clusters].map(({ name }) => name)
     await expect.poll(() => line.textContent()).toContain(`${names[2]}: nobody leads`)
     await expect.poll(() => line.textContent()).toContain(`${names[5]}: 2 idle`)
-    const plan: ChaosPlan = {
+    const plan: FaultPlan = {
       format: PLAN_FORMAT,
       title: 'Cut the leader off',
       scenario: null,

@@ -5,7 +5,7 @@ import { PNG } from 'pngjs'
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
-import { readPlan } from '#shared/chaos/validate-plan.ts'
+import { parsePlan } from '#shared/chaos/validate-plan.ts'
 import { needs } from '../../needs.ts'
 import { joinAt } from '../../server/harness/classroom.ts'
 import { drawCut, laptop, low, site } from '../browser.ts'
@@ -183,7 +183,7 @@ describe.skipIf(needs('chromium'))('fault injection in the instructor view', () 
     expect(download.suggestedFilename()).toMatch(/^distributed-systems-round-1-heron\.plan\.json$/)
     const file = join(own.folder, download.suggestedFilename())
     await download.saveAs(file)
-    const read = readPlan(readFileSync(file, 'utf8'))
+    const read = parsePlan(readFileSync(file, 'utf8'))
     expect(read).toMatchObject({
       ok: true,
       plan: { scenario: 'election', steps: [{ type: 'crash', durationMs: 30_000 }] },

@@ -28,7 +28,7 @@ describe.skipIf(needs('chromium'))('grading a whole class', () => {
     await page.getByText('All marks are saved.').waitFor()
     console.log(`${STUDENTS} sheets were shown, marked and saved in ${Math.round(performance.now() - beganMs)} ms`)
     const { pieces } = await sure(fetchClassWork(instructor))
-    expect(students.map(({ id }) => pieces.find(({ student }) => student === id)?.mark?.level)).toEqual(
+    expect(students.map(({ id }) => pieces.find(({ student }) => student === id)?.grade?.level)).toEqual(
       students.map((_, n) => (n % 3 === 0 ? 'excellent' : 'minimum')),
     )
   })

@@ -14,7 +14,7 @@ describe('the grading page', () => {
     const handIn = (n: number, text: string) => sure(writers[n]!.handIn(aSheet(text)))
     const marks = async () => {
       const { pieces } = await sure(fetchClassWork(instructor))
-      return students.map(({ id }) => pieces.find(({ student }) => student === id)?.mark)
+      return students.map(({ id }) => pieces.find(({ student }) => student === id)?.grade)
     }
     await handIn(0, 'The first text')
     await handIn(1, 'The second text')

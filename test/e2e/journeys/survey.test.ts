@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { RIGHT_OPTIONS } from '#shared/lesson/survey/key.ts'
+import { CORRECT_OPTIONS } from '#shared/lesson/survey/key.ts'
 import { SURVEY_QUESTIONS } from '#shared/lesson/survey/questions.ts'
 import { surveyText } from '#shared/lesson/survey/words/en.ts'
 import { classOf, done } from '../../server/harness/classroom.ts'
@@ -12,7 +12,7 @@ describe('the survey before the course', () => {
     const { opened, instructor, students } = await classOf(at.served.url, 4)
     await done(instructor.command({ kind: 'survey', time: 'before', open: true }))
     for (const other of students) {
-      other.room.send('survey', { seq: 1, time: 'before', choices: RIGHT_OPTIONS })
+      other.room.send('survey', { seq: 1, time: 'before', choices: CORRECT_OPTIONS })
       await done(other.answer(1))
     }
     const page = await at.visit(`/play?code=${opened.code}#name=Ann`)
@@ -26,14 +26,14 @@ describe('the survey before the course', () => {
       }
       if (n === 5) await page.reload()
       await page.locator('h3:focus', { hasText: surveyText[id].question }).waitFor()
-      const key = page.getByRole('button', { name: surveyText[id].options[RIGHT_OPTIONS[n]!]! })
+      const key = page.getByRole('button', { name: surveyText[id].options[CORRECT_OPTIONS[n]!]! })
       await page.keyboard.press((await key.getAttribute('aria-keyshortcuts'))!)
       await page.getByText('your answer').waitFor()
       await page.keyboard.press('Enter')
     }
     await page.getByText('Your answers are counted.').waitFor()
     await done(instructor.command({ kind: 'survey', time: 'before', open: false }))
-    const sums = instructor.all('sittings').at(-1)?.before?.sums
-    expect(RIGHT_OPTIONS.map((right, n) => sums?.[n]?.[right])).toEqual(Array(8).fill(5))
+    const sums = instructor.all('sittings').at(-1)?.before?.counts
+    expect(CORRECT_OPTIONS.map((right, n) => sums?.[n]?.[right])).toEqual(Array(8).fill(5))
   })
 })

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { ClassWork, ReadPiece } from '#shared/wire/work.ts'
+import type { ClassWork, SubmittedPieceWithContent } from '#shared/wire/work.ts'
 import { httpRequest } from '../../server/harness/shared-class.ts'
 import { site } from '../browser.ts'
 import { cutClass, holdSeat } from '../lesson/cut-class.ts'
@@ -38,7 +38,7 @@ describe('a worksheet in a class', () => {
     const keys = [secret]
     const [piece] = (await httpRequest<ClassWork>(url, work, { keys })).body.pieces
     const path = `${work}/handed/sheet.partition-table.r1/${piece?.student}`
-    expect((await httpRequest<ReadPiece>(url, path, { keys })).body.content).toMatchObject({
+    expect((await httpRequest<SubmittedPieceWithContent>(url, path, { keys })).body.content).toMatchObject({
       from: { mission: 'quorum-store', node: 'A' },
       answers: { rows: [{ mark: 'safe', how: 'Reads ask 2 or 3.' }, {}, {}, { mark: 'repair', how: 'Finish it.' }] },
     })

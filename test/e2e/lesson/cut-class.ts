@@ -1,9 +1,9 @@
 import type { Page } from 'playwright-core'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
-import type { ChaosPlan } from '#shared/chaos/plan.ts'
+import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { done, factsOf, joinAt, openAt, startRound, until } from '../../server/harness/classroom.ts'
 
-const plan: ChaosPlan = {
+const plan: FaultPlan = {
   format: PLAN_FORMAT,
   title: 'An early cut',
   scenario: null,

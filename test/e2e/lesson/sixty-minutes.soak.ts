@@ -225,7 +225,7 @@ describe.skipIf(needs('chromium'))('the 60-minute lesson', () => {
     }
     const marked = async (): Promise<string[]> =>
       (await httpRequest<ClassWork>(url, `/api/classes/${code}/work`, { keys: [secret] })).body.pieces
-        .map(({ item, mark }) => `${item.name} ${mark?.level}`)
+        .map(({ item, grade: mark }) => `${item.name} ${mark?.level}`)
         .toSorted()
     await expect
       .poll(marked)

@@ -2,8 +2,8 @@ import type { Page } from 'playwright-core'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { SeatedRound } from '#shared/wire/rounds.ts'
-import { MARK_LEVELS } from '#shared/wire/work.ts'
-import type { ClassWork, Item } from '#shared/wire/work.ts'
+import { GRADE_LEVELS } from '#shared/wire/work.ts'
+import type { ClassWork, WorkItem } from '#shared/wire/work.ts'
 import { play } from '../../shared/analysis/decisions.ts'
 import { exercise, homework, piece, sheet } from '../../shared/lesson/term/small-term.ts'
 
@@ -27,7 +27,7 @@ export const MOODLE_LIST = [
   ...PEOPLE.map(({ first, last }, at) => `${first},${last},u${1_000 + at}@uni.example`),
 ].join('\n')
 
-const ITEMS: readonly Item[] = [
+const ITEMS: readonly WorkItem[] = [
   { ...sheet, name: 'detector', occasion: 'r1' },
   { ...sheet, name: 'partition-table', occasion: 'r3' },
   homework,
@@ -40,7 +40,7 @@ const work: ClassWork = {
   students,
   pieces: students.flatMap(({ id }, at) =>
     ITEMS.flatMap((item, n) =>
-      (at + n) % 9 === 0 ? [] : [piece(id, item, MARK_LEVELS[(at * 3 + n) % 5] ?? null, '', at === 3 ? 2_000 : 1)],
+      (at + n) % 9 === 0 ? [] : [piece(id, item, GRADE_LEVELS[(at * 3 + n) % 5] ?? null, '', at === 3 ? 2_000 : 1)],
     ),
   ),
 }

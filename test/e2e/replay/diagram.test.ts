@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
-import { clockText } from '#shared/i18n/format.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 import { chartOf, NO_FILTER } from '#client/model/diagram/chart.ts'
 import { matching, searchTexts } from '#client/model/diagram/search.ts'
 import { fitted, following, whole, within, zoomed } from '#client/model/diagram/view.ts'
@@ -11,13 +11,13 @@ import { recordRound } from '#shared/recording/play-headless.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import { runThrough } from '#shared/recording/run-steps.ts'
+import { runToCompletion } from '#shared/recording/run-steps.ts'
 import { needs } from '../../needs.ts'
 import { barriers } from '../../shots/axe.ts'
 import { misfits } from '../../shots/fits.ts'
 import { site } from '../browser.ts'
 
-const round = runThrough(
+const round = runToCompletion(
   roundSteps(
     replay(
       recordRound(scenarios['quorum-store']!, {
@@ -125,7 +125,7 @@ describe.skipIf(needs('chromium'))('the space-time diagram', () => {
       .toBe(chart.lines(view, { nodes: new Set(['A']), kinds: new Set(['query']) }, Infinity)?.length)
     await page.keyboard.press('/')
     await page.keyboard.type('customer 1 write')
-    const found = matching(runThrough(searchTexts(round.replayed.facts, round.mission)), 'customer 1 write')
+    const found = matching(runToCompletion(searchTexts(round.replayed.facts, round.mission)), 'customer 1 write')
     expect(found.length).toBeGreaterThan(2)
     await expect
       .poll(() => page.locator('.diagram-search output').getAttribute('data-matches'))
@@ -157,10 +157,10 @@ describe.skipIf(needs('chromium'))('the space-time diagram', () => {
     const seat = chart.nodes.indexOf(step.node!)
     await page.mouse.move(x(step.atMs), box.y + 62 + ((seat + 0.5) * (box.height - 92)) / chart.nodes.length)
     // Where several facts coincide, the tooltip shows the first.
-    await expect.poll(() => page.locator('.diagram-tip').innerText()).toContain(clockText(step.atMs))
+    await expect.poll(() => page.locator('.diagram-tip').innerText()).toContain(formatClock(step.atMs))
     await page.mouse.down()
     await page.mouse.up()
-    await expect.poll(() => page.locator('.scrub-clock time').innerText()).toBe(clockText(step.atMs))
+    await expect.poll(() => page.locator('.scrub-clock time').innerText()).toBe(formatClock(step.atMs))
     await page.mouse.move(x(step.atMs), box.y + box.height / 2)
     await page.mouse.wheel(0, -300)
     await expect
@@ -214,6 +214,6 @@ describe.skipIf(needs('chromium'))('the space-time diagram', () => {
     const count = new Set(lines.map(({ line }) => `${line.sent} ${line.again}`)).size
     await expect
       .poll(() => page.locator('.diagram > .sr-only').first().textContent())
-      .toContain(`${clockText(view.to)}. ${count} messages:`)
+      .toContain(`${formatClock(view.to)}. ${count} messages:`)
   })
 })

@@ -5,15 +5,15 @@ import { gzipSync } from 'node:zlib'
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { z } from 'zod'
-import { worstFirst } from '#shared/analysis/worst-first.ts'
+import { sortWorstFirst } from '#shared/analysis/worst-first.ts'
 import { formats } from '#shared/export/index.ts'
 import { recordRound } from '#shared/recording/play-headless.ts'
-import type { RoundPlan } from '#shared/recording/play-headless.ts'
+import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import { clockText } from '#shared/i18n/format.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 import { needs } from '../../needs.ts'
 import { barriers } from '../../shots/axe.ts'
 import { classOf, done, startRound, until } from '../../server/harness/classroom.ts'
@@ -39,7 +39,7 @@ const report = z.object({
 
 const { election } = scenarios
 if (election === undefined) throw new Error('the mission election is gone')
-const record = (plan: Partial<RoundPlan>): Recording =>
+const record = (plan: Partial<HeadlessOptions>): Recording =>
   recordRound(election, { seed: 7, nodes: 5, durationMs: 300_000, rules: 'eager', chaos: 'default', ...plan })
 
 /** One recording with a misconception, which has violations to inspect, and one with correct bots. */
@@ -102,7 +102,7 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
   })
 
   /** Returns the time of the first violation, formatted like the page's clock. */
-  const firstViolationTime = (): string => clockText(replay(eager).violations[0]?.atMs ?? -1)
+  const firstViolationTime = (): string => formatClock(replay(eager).violations[0]?.atMs ?? -1)
   const clock = (page: Page): Promise<string | null> => page.locator('.scrub-clock time').textContent()
   const digestOf = (page: Page): Promise<string | null> => page.locator('.replay-digest').getAttribute('data-digest')
   async function file(name: string, text: string): Promise<string> {
@@ -141,7 +141,7 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
     expect(cliReport.digestOk).toBe(true)
     await expect
       .poll(() => page.locator('.walk-list span').allTextContents())
-      .toEqual(worstFirst(cliReport.violations).map(violation => violation.sentence))
+      .toEqual(sortWorstFirst(cliReport.violations).map(violation => violation.sentence))
   })
 
   test("replays a live round with actions, a partition, a pause and a departure to the server's digest", async () => {
@@ -408,7 +408,7 @@ describe.skipIf(needs('chromium'))('the replay page', () => {
         { header: eager.header, mission: election, facts: played.facts, endMs: played.endMs, damage: null },
         { key: null },
       )
-      expect(await saved(name)).toEqual([file, written.ok ? [...written.parts].join('') : ''])
+      expect(await saved(name)).toEqual([file, written.ok ? [...written.chunks].join('') : ''])
     }
     // The mission's client requests are not operations on objects.
     await page.getByRole('button', { name: 'Elle', exact: true }).click()

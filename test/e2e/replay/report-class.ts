@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import type { AboutViewer, RecordingAbout } from '#shared/wire/about.ts'
+import type { RecordingViewer, RecordingInfo } from '#shared/wire/about.ts'
 import { play } from '../../shared/analysis/decisions.ts'
 
 /** Mock API data for one round with three clusters. In each, a student plays A and bots play the rest. */
@@ -41,7 +41,7 @@ export function classTexts(): { readonly [id: string]: string } {
 }
 
 /** Returns a recording's metadata for a viewer. A student sees their own name, at A. */
-function aboutOf(id: string, viewer: AboutViewer): RecordingAbout {
+function aboutOf(id: string, viewer: RecordingViewer): RecordingInfo {
   const name = viewer === 'anyone' ? null : (NAMES[id] ?? null)
   return {
     viewer,
@@ -49,7 +49,7 @@ function aboutOf(id: string, viewer: AboutViewer): RecordingAbout {
     seats: ['A', 'B', 'C', 'D', 'E'].map(node => ({
       node,
       name: node === 'A' ? name : null,
-      own: viewer === 'student' && node === 'A',
+      isOwn: viewer === 'student' && node === 'A',
     })),
   }
 }
@@ -58,7 +58,7 @@ function aboutOf(id: string, viewer: AboutViewer): RecordingAbout {
 export async function answerFor(
   page: Page,
   texts: { readonly [id: string]: string },
-  viewer: AboutViewer | null,
+  viewer: RecordingViewer | null,
 ): Promise<void> {
   await page.route('**/api/recordings/**', async route => {
     const [, id = '', what] =

@@ -2,13 +2,13 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
-import { readRecording, replay } from '#shared/recording/replay.ts'
-import { classOf } from '#shared/report/class.ts'
-import { reportOf } from '#shared/report/index.ts'
-import { valueText } from '#shared/report/lines.ts'
+import { parseRecording, replay } from '#shared/recording/replay.ts'
+import { aggregateMetrics } from '#shared/report/class.ts'
+import { buildReport } from '#shared/report/index.ts'
+import { formatMetricValue } from '#shared/report/lines.ts'
 import type { Report } from '#shared/report/report.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import type { AboutViewer } from '#shared/wire/about.ts'
+import type { RecordingViewer } from '#shared/wire/about.ts'
 import { readCsv } from '../../shared/export/csv-reader.ts'
 import { needs } from '../../needs.ts'
 import { barriers } from '../../shots/axe.ts'
@@ -19,9 +19,9 @@ import { firstOf } from '../../draws.ts'
 
 const texts = classTexts()
 function reportOn(id: string): Report {
-  const read = readRecording(texts[id] ?? '')
+  const read = parseRecording(texts[id] ?? '')
   if (!read.ok) throw new Error(read.error)
-  return reportOf(replay(read.recording), scenarios['election']!)
+  return buildReport(replay(read.recording), scenarios['election']!)
 }
 const heron = reportOn('heron')
 const ada = NAMES['heron'] ?? ''
@@ -29,7 +29,7 @@ const ada = NAMES['heron'] ?? ''
 describe.skipIf(needs('chromium'))('the report page', () => {
   const at = site('report')
   /** `reusedPage` already shows a report. Reusing it stops it from computing par in the background. */
-  async function opened(viewer: AboutViewer | null, recordings = texts, used?: Page): Promise<Page> {
+  async function opened(viewer: RecordingViewer | null, recordings = texts, used?: Page): Promise<Page> {
     const page = used ?? (await at.laptop())
     await answerFor(page, recordings, viewer)
     await page.goto(`${at.served.url}/report/heron`)
@@ -65,13 +65,13 @@ describe.skipIf(needs('chromium'))('the report page', () => {
     )
     await page.getByText(`Earned: ${right} customers served right, less 30 for each of ${wrong}`).waitFor()
     expect(await line('99 of 100 within')).toBe(
-      valueText({ value: heron.metrics.clients?.latencyMs['99'] ?? null, unit: 'ms' }),
+      formatMetricValue({ value: heron.metrics.clients?.latencyMs['99'] ?? null, unit: 'ms' }),
     )
     expect(await page.locator('.report-table tr', { hasText: 'Without a leader' }).innerText()).toContain('met')
     expect(await page.locator('.report-strip i').count()).toBe(heron.metrics.clients?.answered)
     expect(
       await page.getByRole('img', { name: 'How soon customers were answered.' }).getAttribute('aria-label'),
-    ).toContain(`p50: ${valueText({ value: heron.metrics.clients?.latencyMs['50'] ?? null, unit: 'ms' })}`)
+    ).toContain(`p50: ${formatMetricValue({ value: heron.metrics.clients?.latencyMs['50'] ?? null, unit: 'ms' })}`)
     const [violation] = heron.violations
     const link = page.getByRole('link', { name: `Watch it: ${violation?.invariant}` })
     expect(await page.locator('.breach p').innerText()).toBe(violation?.sentence)
@@ -83,9 +83,9 @@ describe.skipIf(needs('chromium'))('the report page', () => {
     expect(await page.evaluate(() => document.activeElement?.tagName)).toBe('MAIN')
     const quality = heron.seats[0]?.quality
     expect(await page.locator('.decisions > p').innerText()).toContain(
-      `${quality?.agreed} of your ${quality?.offered} decisions were good`,
+      `${quality?.soundCount} of your ${quality?.decisionCount} decisions were good`,
     )
-    expect(await page.locator('.decisions li').allInnerTexts()).toHaveLength(quality?.missed.length ?? -1)
+    expect(await page.locator('.decisions li').allInnerTexts()).toHaveLength(quality?.mistakes.length ?? -1)
     expect(await page.locator('.report-seat .breach').count()).toBe(1)
     expect(await barriers(page)).toEqual([])
     await page.getByRole('radio', { name: 'A', exact: true }).focus()
@@ -135,7 +135,7 @@ describe.skipIf(needs('chromium'))('the report page', () => {
 
   test('shows the whole class with combined percentiles, and names clusters that fail to load', async () => {
     const page = await opened('instructor')
-    const together = classOf(['heron', 'osprey', 'plover'].map(reportOn))
+    const together = aggregateMetrics(['heron', 'osprey', 'plover'].map(reportOn))
     await page.getByRole('radio', { name: 'The cluster' }).focus()
     await page.keyboard.press('ArrowRight')
     await expect
@@ -144,7 +144,7 @@ describe.skipIf(needs('chromium'))('the report page', () => {
     const cells = await page.locator('.report-class tfoot td').allInnerTexts()
     expect(cells.slice(1, 5)).toEqual(
       (['50', '95', '99', '99.9'] as const).map(percent =>
-        valueText({ value: together.clients?.latencyMs[percent] ?? null, unit: 'ms' }),
+        formatMetricValue({ value: together.clients?.latencyMs[percent] ?? null, unit: 'ms' }),
       ),
     )
     expect(await names(page)).toEqual(Object.values(NAMES))

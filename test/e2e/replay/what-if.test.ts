@@ -2,10 +2,10 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
-import { clockText } from '#shared/i18n/format.ts'
-import { NO_SHARES, counted, futuresOf } from '#shared/fork/futures.ts'
-import { originOf, recordingOf, runFork } from '#shared/fork/run.ts'
-import { Knowledge } from '#shared/analysis/causality/causal-past.ts'
+import { formatClock } from '#shared/i18n/format.ts'
+import { NO_FUTURES, countFuture, createFutureRunner } from '#shared/fork/futures.ts'
+import { forkOriginOf, forkToRecording, runFork } from '#shared/fork/run.ts'
+import { CausalHistory } from '#shared/analysis/causality/causal-past.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
@@ -256,9 +256,13 @@ describe.skipIf(needs('chromium'))('what-if and causal knowledge', () => {
     const near = await nowMs()
     const counts = new Set(
       [0, 30, 60, 99].map(more => {
-        const ready = futuresOf(originOf(election, played, near + more), { atMs: near + more, changes: [] })
+        const ready = createFutureRunner(forkOriginOf(election, played, near + more), {
+          atMs: near + more,
+          changes: [],
+        })
         return (
-          Array.from({ length: 100 }, (_, n) => ready(n + 1)).reduce(counted, NO_SHARES).byInvariant['one-vote'] ?? 0
+          Array.from({ length: 100 }, (_, n) => ready(n + 1)).reduce(countFuture, NO_FUTURES).byInvariant['one-vote'] ??
+          0
         )
       }),
     )
@@ -273,7 +277,7 @@ describe.skipIf(needs('chromium'))('what-if and causal knowledge', () => {
 
   test('shows when a node could first have known the current fact', async () => {
     const page = await opened()
-    const knowledge = new Knowledge(played.facts, played.recording.header.nodes)
+    const knowledge = new CausalHistory(played.facts, played.recording.header.nodes)
     const fact = played.facts[violation.because.at(-1)!]!
     await page.keyboard.press('b')
     await page
@@ -283,13 +287,13 @@ describe.skipIf(needs('chromium'))('what-if and causal knowledge', () => {
     for (const node of ['A', 'B', 'E']) {
       await page.getByRole('radio', { name: node, exact: true }).click()
       const says = page.getByRole('region', { name: `Could ${node} have known?` })
-      const first = knowledge.firstKnew(node, fact.n)
+      const first = knowledge.firstAwareAt(node, fact.n)
       const expected =
         node === fact.node
           ? `It happened at ${node} itself.`
           : first === null
             ? `${node} could never know`
-            : `Not yet. ${node} could first know at ${clockText(played.facts[first]!.atMs)}`
+            : `Not yet. ${node} could first know at ${formatClock(played.facts[first]!.atMs)}`
       await expect.poll(() => says.innerText()).toContain(expected)
       await expect.poll(() => page.locator('.diagram-lower').getAttribute('data-horizon')).toBe('5')
     }
@@ -298,17 +302,17 @@ describe.skipIf(needs('chromium'))('what-if and causal knowledge', () => {
   test('shows when a node could have known a whole witness, and lists and highlights the causal path', async () => {
     const page = await opened()
     const { facts } = played
-    const knowledge = new Knowledge(facts, played.recording.header.nodes)
+    const knowledge = new CausalHistory(facts, played.recording.header.nodes)
     await page.keyboard.press('b')
     for (const [seat, node] of ['A', 'B', 'C', 'D', 'E'].entries()) {
       await page.keyboard.press(String(seat + 1))
       const says = page.getByRole('region', { name: `Could ${node} have known?` })
-      const all = knowledge.firstKnewAll(node, violation.because)!
-      const way = knowledge.wayTo(node, all.last)!
+      const all = knowledge.firstAwareOfAll(node, violation.because)!
+      const way = knowledge.causalPathTo(node, all.lastLearned)!
       await expect
         .poll(() => says.locator('p').innerText())
         .toContain(
-          `every fact that shows it ${all.at <= violation.n ? 'from' : 'at'} ${clockText(facts[all.at]!.atMs)}`,
+          `every fact that shows it ${all.awareAt <= violation.n ? 'from' : 'at'} ${formatClock(facts[all.awareAt]!.atMs)}`,
         )
       // The list includes every message on the path.
       expect(await says.getByRole('listitem').count()).toBeGreaterThan(
@@ -342,7 +346,7 @@ describe.skipIf(needs('chromium'))('what-if and causal knowledge', () => {
     const first = played.facts[violation.because[0]!]!
     await page.keyboard.press('b')
     await page.getByRole('button', { name: 'Try this rule' }).click()
-    await expect.poll(() => page.locator('.scrub-clock time').innerText()).toBe(clockText(first.atMs - 1))
+    await expect.poll(() => page.locator('.scrub-clock time').innerText()).toBe(formatClock(first.atMs - 1))
     await expect.poll(() => chosen(page).locator('span').innerText()).toBe('All play by the rules')
     await expect
       .poll(() => page.locator('.what-if-grid').innerText(), { timeout: 60_000 })
@@ -350,11 +354,11 @@ describe.skipIf(needs('chromium'))('what-if and causal knowledge', () => {
   })
 
   test('replays a saved fork like any other recording', async () => {
-    const origin = originOf(election, played, 20_000)
-    const changes = [{ kind: 'play' as const, seat: 1, belief: 'double-voter' }]
+    const origin = forkOriginOf(election, played, 20_000)
+    const changes = [{ kind: 'play' as const, seat: 1, misconception: 'double-voter' }]
     const path = join(own.folder, 'fork.jsonl')
     const page = await own.visit('/replay')
-    const text = encodeRecording(recordingOf(origin, runFork(origin, { atMs: 20_000, changes })))
+    const text = encodeRecording(forkToRecording(origin, runFork(origin, { atMs: 20_000, changes })))
     writeFileSync(path, text)
     await page.locator('input[type="file"]').first().setInputFiles(path)
     await page.locator('.replay-digest').waitFor()

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import type { ClassSession } from '#server/class/class-session.ts'
 import { seatOf } from '#shared/classroom/seats.ts'
-import { REFUSED } from '#shared/wire/messages.ts'
+import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import { sessionOf, Visitor } from '../harness/session.ts'
 
 let session: ClassSession
@@ -20,13 +20,13 @@ afterEach(() => session.dispose())
 describe('a returning student whose seat assignment is pending', () => {
   test('is refused if removed from the roster in the meantime', async () => {
     const removed = instructor.command({ kind: 'remove', student: eve.id })
-    await expect(eve.comeBack()).rejects.toMatchObject({ code: REFUSED.badToken })
+    await expect(eve.comeBack()).rejects.toMatchObject({ code: JOIN_ERROR_CODES.badToken })
     expect([await removed, seatOf(session.record, eve.id), session.here.has(eve.id)]).toEqual([null, null, false])
   })
 
   test('is refused if the class closed in the meantime', async () => {
     const closed = instructor.command({ kind: 'close' })
-    await expect(eve.comeBack()).rejects.toMatchObject({ code: REFUSED.ended })
+    await expect(eve.comeBack()).rejects.toMatchObject({ code: JOIN_ERROR_CODES.ended })
     expect(await closed).toBeNull()
   })
 })

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { endOf, inputsOf } from '#shared/recording/format.ts'
-import { readRecording, replay } from '#shared/recording/replay.ts'
+import { recordingEndMs, inputsOf } from '#shared/recording/format.ts'
+import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { QUIET_MS } from '#shared/seat/bet.ts'
 import type { PlacedBet } from '#shared/sim/model/inputs.ts'
 import { classOf, done, serve, startRound, until } from '../harness/classroom.ts'
@@ -41,10 +41,10 @@ async function pausedRound() {
 async function recorded(instructor: TestPage) {
   await done(instructor.command({ kind: 'end' }))
   const { recordings } = await instructor.first('recordings')
-  const read = readRecording((await httpRequest(served.url, `/api/recordings/${recordings[0]!.id}`)).text)
+  const read = parseRecording((await httpRequest(served.url, `/api/recordings/${recordings[0]!.id}`)).text)
   if (!read.ok) throw new Error(read.error)
   expect(replay(read.recording, read.damage)).toMatchObject({ digestOk: true, closed: true, damage: null })
-  return { bets: inputsOf(read.recording).filter(input => input.kind === 'bet'), endMs: endOf(read.recording) }
+  return { bets: inputsOf(read.recording).filter(input => input.kind === 'bet'), endMs: recordingEndMs(read.recording) }
 }
 
 test('acknowledges a duplicate bet twice and records it once', async () => {

@@ -66,7 +66,7 @@ describe('several instructor pages', () => {
     const { opened, instructor } = await classOf(served.url, 1)
     const { links } = await instructor.first('hostWelcome')
     if (links === null) throw new Error('the host was told no keys')
-    const co = await joinAt(served.url, opened.code, { role: 'host', secret: links.co, device: 'co' })
+    const co = await joinAt(served.url, opened.code, { role: 'host', secret: links.coInstructor, device: 'co' })
     expect((await co.first('hostWelcome')).links).toBeNull()
     await startRound(co, 3)
     await done(co.command({ kind: 'end' }))
@@ -75,7 +75,7 @@ describe('several instructor pages', () => {
     await expect(joinAt(served.url, opened.code, { role: 'host', secret: links.projector })).rejects.toMatchObject({
       code: 403,
     })
-    expect(new Set([opened.secret, links.co, links.projector]).size).toBe(3)
+    expect(new Set([opened.secret, links.coInstructor, links.projector]).size).toBe(3)
     await done(instructor.command({ kind: 'close' }))
   })
 
@@ -100,8 +100,11 @@ describe('the projector view', () => {
     const { opened, instructor } = await classOf(served.url, 2)
     const key = (await instructor.first('hostWelcome')).links?.projector ?? ''
     const lobby = await fetchProjectorView(opened.code, key)
-    expect(lobby).toMatchObject({ status: 200, body: { phase: 'lobby', here: 2, live: false, question: null } })
-    expect(lobby.body.clusters[0]?.seats.map(({ here, bot }) => [here, bot])).toEqual([
+    expect(lobby).toMatchObject({
+      status: 200,
+      body: { phase: 'lobby', connectedCount: 2, live: false, question: null },
+    })
+    expect(lobby.body.clusters[0]?.seats.map(({ connected: here, bot }) => [here, bot])).toEqual([
       [true, false],
       [true, false],
       [false, true],
@@ -126,9 +129,9 @@ describe('the projector view', () => {
       60_000,
     )
     const live = await fetchProjectorView(opened.code, key)
-    expect(live.body.clusters[0]).toMatchObject({ score: null, broken: [] })
-    expect(live.body.clusters[0]?.play?.last.length).toBeGreaterThan(2)
-    expect(live.body.clusters[0]?.play?.last).not.toContain('wrong')
+    expect(live.body.clusters[0]).toMatchObject({ score: null, violations: [] })
+    expect(live.body.clusters[0]?.play?.recentOutcomes.length).toBeGreaterThan(2)
+    expect(live.body.clusters[0]?.play?.recentOutcomes).not.toContain('wrong')
     expect(live.text).not.toMatch(/Student|secret|token|seed/)
     await done(instructor.command({ kind: 'scores', live: true }))
     expect((await fetchProjectorView(opened.code, key)).body.clusters[0]?.score).toMatchObject({
@@ -145,7 +148,7 @@ describe('the projector view', () => {
     const { opened, instructor } = await classOf(served.url, 1)
     const { links } = await instructor.first('hostWelcome')
     expect((await fetchProjectorView(opened.code, opened.secret)).status).toBe(200)
-    expect((await fetchProjectorView(opened.code, links?.co ?? '')).status).toBe(200)
+    expect((await fetchProjectorView(opened.code, links?.coInstructor ?? '')).status).toBe(200)
     expect(await fetchProjectorView(opened.code, 'guess')).toMatchObject({
       status: 403,
       body: { error: expect.stringContaining('not the key') as string },

@@ -55,9 +55,9 @@ describe('idle students', () => {
     await done({ kind: 'stand-in', afterS: 0 })
     // The bots start an election and request Ann's vote.
     await until('somebody idle', () => idle().length > 0)
-    expect(idle()).toMatchObject([{ cluster: 0, seat: 0, forMs: 10_000 }])
+    expect(idle()).toMatchObject([{ cluster: 0, seat: 0, idleMs: 10_000 }])
     expect(session.round?.clusters[0]?.mission.rules).toHaveProperty(idle()[0]?.rule ?? '')
-    await until('twenty seconds', () => idle()[0]?.forMs === 20_000)
+    await until('twenty seconds', () => idle()[0]?.idleMs === 20_000)
     expect(players()).toBe('student bot bot bot bot')
     expect(await ann?.act({ kind: 'set-timeout', timeoutMs: 33_000 })).toBeNull()
     await pass(1)
@@ -84,8 +84,8 @@ describe('idle students', () => {
     await done({ kind: 'stand-in', afterS: 120 })
     const ranOut = (): number => session.round?.clusters[0]?.facts.filter(({ kind }) => kind === 'expired').length ?? 0
     await until('a customer who leaves', () => ranOut() > 0 && idle().length > 0)
-    const before = idle()[0]?.forMs ?? 0
-    await until('the next', () => (idle()[0]?.forMs ?? 0) > before)
+    const before = idle()[0]?.idleMs ?? 0
+    await until('the next', () => (idle()[0]?.idleMs ?? 0) > before)
     await ann?.act({ kind: 'set-timeout', timeoutMs: 33_000 })
     await pass(5)
     expect(idle()).toEqual([])
@@ -166,7 +166,7 @@ describe('idle students', () => {
     await until('three stand-ins', () => players() === 'bot bot bot bot bot')
     await pass(60)
     expect(facts().filter(({ kind }) => kind === 'replied').length).toBeGreaterThan(5)
-    expect(idle().map(({ isStoodIn }) => isStoodIn)).toEqual([true, true, true])
+    expect(idle().map(({ hasStandIn: isStoodIn }) => isStoodIn)).toEqual([true, true, true])
     for (const one of three) expect(await one.act(setTimeoutTo(33_000))).toBeNull()
     await pass(1)
     expect(players()).toBe('student student student bot bot')
@@ -215,7 +215,7 @@ describe('idle students', () => {
     expect(session.absent.size).toBe(0)
     await ann?.comeBack()
     await pass(2)
-    expect(idle()).toMatchObject([{ seat: 0, isStoodIn: true }])
+    expect(idle()).toMatchObject([{ seat: 0, hasStandIn: true }])
   })
 
   test("resets the seat's decision quality for a latecomer and notifies the instructor", async () => {

@@ -1,8 +1,8 @@
-import { readFacts } from '#shared/recording/cached-facts.ts'
-import { readRecording, replay } from '#shared/recording/replay.ts'
+import { parseCachedFacts } from '#shared/recording/cached-facts.ts'
+import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { decodeRecording } from '#shared/recording/format.ts'
-import { REFUSED } from '#shared/wire/messages.ts'
+import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import { classOf, done, joinAt, openAt, serve, startRound, until } from '../harness/classroom.ts'
 import type { Served, TestPage } from '../harness/classroom.ts'
 
@@ -29,7 +29,7 @@ describe('the class lifecycle', () => {
     const self = await ada.first('self')
     expect(self).toMatchObject({ round: 1, mission: 'election', level: 'L0', frozen: false, crashed: null })
     expect(await ada.act({ kind: 'stand' })).toEqual({ ok: true })
-    const step = await ada.first('step', one => one.seen.some(seen => seen.kind === 'acted'))
+    const step = await ada.first('step', one => one.visibleFacts.some(seen => seen.kind === 'acted'))
     expect(step.patch).toContainEqual({ op: 'replace', path: '/memory/role', value: 'candidate' })
     await until('the instructor sees it', () =>
       factsOf(instructor).some(fact => fact.kind === 'acted' && fact.rule === null),
@@ -51,9 +51,9 @@ describe('the class lifecycle', () => {
     expect(text).not.toContain('Student 1')
     // The facts are stored with the recording, so that another version can display the round.
     const storedFacts = await (await fetch(`${served.url}/api/recordings/${mine.recordings[0]!.id}/facts`)).text()
-    const readable = readRecording(text)
+    const readable = parseRecording(text)
     if (!readable.ok) throw new Error(readable.error)
-    const facts = readFacts(storedFacts, readable.recording.header)
+    const facts = parseCachedFacts(storedFacts, readable.recording.header)
     expect(facts).toEqual(replay(readable.recording).facts)
     expect((await fetch(`${served.url}/api/recordings/nobody/facts`)).status).toBe(404)
 
@@ -154,11 +154,11 @@ describe('the class lifecycle', () => {
         role: 'student',
         name: 'x',
         token,
-        load,
-        ...(returns === undefined ? {} : { returns }),
+        pageLoadId: load,
+        ...(returns === undefined ? {} : { isReconnect: returns }),
       })
     const used = await come('new1')
-    await expect(come('old1', true)).rejects.toMatchObject({ code: REFUSED.replaced })
+    await expect(come('old1', true)).rejects.toMatchObject({ code: JOIN_ERROR_CODES.replaced })
     expect(used.closed).toBeNull()
     // The same page load may replace its own half-open connection, and a deliberate join replaces any.
     const again = await come('new1', true)
@@ -256,9 +256,9 @@ describe('the class lifecycle', () => {
     expect(leaptMs).toBeGreaterThan(0)
     const countdown = await until(
       'a countdown told anew',
-      () => ada.all('crashed').at(-1)!.backInMs !== first.backInMs && ada.all('crashed').at(-1)!,
+      () => ada.all('crashed').at(-1)!.restartInMs !== first.restartInMs && ada.all('crashed').at(-1)!,
     )
-    expect(countdown.backInMs).toBeLessThan(first.backInMs!)
+    expect(countdown.restartInMs).toBeLessThan(first.restartInMs!)
     await done(instructor.command({ kind: 'end' }))
   })
 
@@ -298,7 +298,7 @@ describe('the class lifecycle', () => {
     await done(
       instructor.command({ kind: 'fault', cluster: 0, type: 'crash', params: { nodes: ['B'] }, durationMs: 4_000 }),
     )
-    const { backInMs } = await ben.first('crashed')
+    const { restartInMs: backInMs } = await ben.first('crashed')
     expect(backInMs).toBeGreaterThan(3_000)
     expect(backInMs).toBeLessThanOrEqual(4_000)
     expect(await ben.act({ kind: 'stand' })).toEqual({
@@ -310,8 +310,8 @@ describe('the class lifecycle', () => {
     await done(instructor.command({ kind: 'speed', speed: 4 }))
     await until('the restart', () => ben.all('self').length > snapshots)
     expect(ben.all('self').at(-1)).toMatchObject({ crashed: null, self: { inbox: [], memory: { role: 'follower' } } })
-    const woken = await ada.first('step', one => one.seen.some(seen => seen.kind === 'resumed'))
-    expect(woken.seen.map(seen => seen.kind)).toContain('acted')
+    const woken = await ada.first('step', one => one.visibleFacts.some(seen => seen.kind === 'resumed'))
+    expect(woken.visibleFacts.map(seen => seen.kind)).toContain('acted')
     expect(ada.all('frozen').map(one => one.frozen)).toEqual([true, false])
     await done(instructor.command({ kind: 'end' }))
   })

@@ -5,7 +5,7 @@ import { NO_PLAN } from '#server/round/cluster/cluster-plans.ts'
 import { writeLobby } from '#server/class/lobby.ts'
 import { ClassLog } from '#server/round/class-log.ts'
 import { Round } from '#server/round/round.ts'
-import { headerOf, settingsFor } from '#shared/recording/header.ts'
+import { createHeader, createSettings } from '#shared/recording/header.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { newClass } from '#shared/classroom/class-record.ts'
 import { Lobby } from '#shared/wire/lobby.ts'
@@ -48,9 +48,9 @@ async function roundOf(
     body: {},
   })
   const mission = scenarios['election']!
-  const settings = settingsFor(mission, 1, 3, 60_000, 'L2', [playedBy, playedBy, playedBy])
+  const settings = createSettings(mission, 1, 3, 60_000, 'L2', [playedBy, playedBy, playedBy])
   const beganMs = performance.now()
-  return new Round([{ header: headerOf(mission, 1, settings, 'Heron', 1), entries: [] }], 1, NO_PLAN, {
+  return new Round([{ header: createHeader(mission, 1, settings, 'Heron', 1), entries: [] }], 1, NO_PLAN, {
     log: new ClassLog(store, 'K7QX2M', ownerEpoch, { failed() {}, recovered() {}, lost() {} }),
     now: () => performance.now() - beganMs,
     pageAt: () => null,

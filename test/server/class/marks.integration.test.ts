@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { inputsOf } from '#shared/recording/format.ts'
-import { readRecording, replay } from '#shared/recording/replay.ts'
-import { MARKS_MAX } from '#shared/wire/messages.ts'
+import { parseRecording, replay } from '#shared/recording/replay.ts'
+import { BOOKMARKS_MAX } from '#shared/wire/messages.ts'
 import { classOf, done, joinAt, serve, startRound, until } from '../harness/classroom.ts'
 import type { Served } from '../harness/classroom.ts'
 import { httpRequest } from '../harness/shared-class.ts'
@@ -32,12 +32,12 @@ test('records a bookmark in every cluster without changing the digest, and sends
   const both = await instructor.first('marks', ({ cluster, marks }) => cluster === 1 && marks.length === 2)
   // A page that joins later receives all bookmarks in its snapshot.
   const second = await joinAt(served.url, opened.code, { role: 'host', secret: opened.secret, device: 'tablet' })
-  expect((await second.first('cockpit')).clusters[1]?.marks).toEqual(both.marks)
+  expect((await second.first('cockpit')).clusters[1]?.bookmarks).toEqual(both.marks)
   expect(students.flatMap(page => page.all('marks'))).toEqual([])
   await done(instructor.command({ kind: 'end' }))
   const { recordings } = await instructor.first('recordings')
   for (const { id, cluster } of recordings) {
-    const read = readRecording((await httpRequest(served.url, `/api/recordings/${id}`)).text)
+    const read = parseRecording((await httpRequest(served.url, `/api/recordings/${id}`)).text)
     if (!read.ok) throw new Error(read.error)
     const marks = inputsOf(read.recording).flatMap(input => (input.kind === 'bookmark' ? [input] : []))
     expect(marks.map(({ atMs }) => atMs)).toEqual(
@@ -52,7 +52,7 @@ test('refuses bookmarks beyond the limit', async () => {
   const { instructor } = await classOf(served.url, 0)
   await startRound(instructor, 3)
   await done(instructor.command({ kind: 'pause' }))
-  for (let n = 0; n < MARKS_MAX; n++) {
+  for (let n = 0; n < BOOKMARKS_MAX; n++) {
     await done(instructor.command({ kind: 'bookmark' }))
     // Stay within the message rate limit.
     await new Promise(wake => {
@@ -61,6 +61,6 @@ test('refuses bookmarks beyond the limit', async () => {
   }
   expect(await instructor.command({ kind: 'bookmark' })).toEqual({
     ok: false,
-    reason: `At most ${MARKS_MAX} moments of a round are marked.`,
+    reason: `At most ${BOOKMARKS_MAX} moments of a round are marked.`,
   })
 })

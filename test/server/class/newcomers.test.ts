@@ -139,7 +139,7 @@ describe('a class with a full roster', () => {
     await join('Late', SCHOOL)
     leave('Name 5')
     const { id } = session.record.students[3]!
-    expect(session.newcomers.countAlike(id)).toEqual({ student: id, names: 6, here: 5 })
+    expect(session.newcomers.countAlike(id)).toEqual({ student: id, names: 6, connectedCount: 5 })
     expect(await remove(session, { author: 'host', seq: 1 }, id, true)).toBeNull()
     expect(names()).toEqual(['Name 0', 'Name 1', 'Name 2', 'Late'])
     expect(await remove(session, { author: 'host', seq: 2 }, 'nobody', true)).toBe('That student is not in this class.')

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { Cluster } from '#server/round/cluster/cluster.ts'
 import type { OwnPlan } from '#server/round/cluster/cluster-plans.ts'
 import { ownPlanOf } from '#server/class/commands/plan-commands.ts'
-import { headerOf, settingsFor } from '#shared/recording/header.ts'
+import { createHeader, createSettings } from '#shared/recording/header.ts'
 import type { Entry } from '#shared/recording/format.ts'
 import { missionSteps } from '#shared/chaos/mission-plan.ts'
 import { scenarios } from '#shared/missions/index.ts'
@@ -19,10 +19,10 @@ import type { MissionStep, PlanStep } from '#shared/sim/model/plan.ts'
 
 const mission = scenarios['election'] as Mission
 const header = (seed: number, durationMs: number) =>
-  headerOf(
+  createHeader(
     mission,
     seed,
-    settingsFor(mission, seed, 5, durationMs, 'L2', ['bot', 'bot', 'bot', 'bot', 'bot']),
+    createSettings(mission, seed, 5, durationMs, 'L2', ['bot', 'bot', 'bot', 'bot', 'bot']),
     'Heron',
     1,
   )

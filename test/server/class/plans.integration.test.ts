@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import type { ChaosPlan } from '#shared/chaos/plan.ts'
-import { readRecording, replay } from '#shared/recording/replay.ts'
+import type { FaultPlan } from '#shared/chaos/plan.ts'
+import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
@@ -39,7 +39,7 @@ describe('the custom plan for the next rounds', () => {
       [plan(Array.from({ length: 41 }, (_, n) => cut(n))), /at most 40 steps/],
     ]
     for (const [value, reason] of wrong)
-      expect(await instructor.command({ kind: 'plan', plan: value as ChaosPlan })).toEqual(refused(reason))
+      expect(await instructor.command({ kind: 'plan', plan: value as FaultPlan })).toEqual(refused(reason))
     expect(await students[0]!.command({ kind: 'plan', plan: plan([]) })).toEqual({
       ok: false,
       reason: 'Only the instructor can do this.',
@@ -117,7 +117,7 @@ describe('a plan started during a round', () => {
       [null, plan([cut(0, { id: 'x.y' })]), /"command\.plan" cannot be read: steps\[0\]\.id must be/],
       [null, null, /The plan must be an object, not null/],
     ] as const)
-      expect(await instructor.command({ kind: 'run-plan', cluster: targetCluster, plan: value as ChaosPlan })).toEqual(
+      expect(await instructor.command({ kind: 'run-plan', cluster: targetCluster, plan: value as FaultPlan })).toEqual(
         refused(reason),
       )
     expect(await students[0]!.command({ kind: 'run-plan', cluster: null, plan: plan([cut(0)]) })).toEqual({
@@ -127,7 +127,7 @@ describe('a plan started during a round', () => {
     await done(instructor.command({ kind: 'end' }))
     const { recordings } = await instructor.first('recordings')
     for (const { id, cluster } of recordings) {
-      const read = readRecording(await (await fetch(`${served.url}/api/recordings/${id}`)).text())
+      const read = parseRecording(await (await fetch(`${served.url}/api/recordings/${id}`)).text())
       if (!read.ok) throw new Error(read.error)
       expect(read.recording.entries.filter(entry => entry.t === 'input' && entry.input.kind === 'plan')).toHaveLength(
         2 - cluster,
@@ -159,7 +159,7 @@ describe('a replacing plan', () => {
     expect(await instructor.command({ kind: 'run-plan', cluster: 0, plan: plan([]), instead: false } as never)).toEqual(
       refused(/cannot be read/),
     )
-    expect(await students[0]!.command({ kind: 'run-plan', cluster: 0, plan: plan([]), instead: true })).toEqual({
+    expect(await students[0]!.command({ kind: 'run-plan', cluster: 0, plan: plan([]), replace: true })).toEqual({
       ok: false,
       reason: 'Only the instructor can do this.',
     })
@@ -168,12 +168,12 @@ describe('a replacing plan', () => {
         kind: 'run-plan',
         cluster: 0,
         plan: plan([cut(0, { params: { side: ['G'] } })]),
-        instead: true,
+        replace: true,
       }),
     ).toEqual(refused(/^The plan does not fit this round/))
     await done(
       instructor.command(
-        { kind: 'run-plan', cluster: 0, plan: plan([cut(9_000, { id: 'other' })]), instead: true },
+        { kind: 'run-plan', cluster: 0, plan: plan([cut(9_000, { id: 'other' })]), replace: true },
         212,
       ),
     )
@@ -192,9 +192,9 @@ describe('a replacing plan', () => {
     expect(begunIn(instructor, 0).map(({ fault }) => fault)).toEqual(['p201.now', 'p212.other'])
     // Seventeen concurrent plans would exceed the limit, but each of these replaces the previous one.
     for (let n = 0; n < 17; n++)
-      await done(instructor.command({ kind: 'run-plan', cluster: 0, plan: plan([cut(400_000)]), instead: true }))
+      await done(instructor.command({ kind: 'run-plan', cluster: 0, plan: plan([cut(400_000)]), replace: true }))
     // An empty plan cancels all others and heals nothing.
-    await done(instructor.command({ kind: 'run-plan', cluster: 0, plan: plan([]), instead: true }))
+    await done(instructor.command({ kind: 'run-plan', cluster: 0, plan: plan([]), replace: true }))
     await until(
       'nothing to be planned',
       () =>
@@ -208,7 +208,7 @@ describe('a replacing plan', () => {
     expect(endedIn(instructor, 0)).not.toContain('p201.now')
     await done(instructor.command({ kind: 'end' }))
     for (const { id } of (await instructor.first('recordings')).recordings) {
-      const read = readRecording(await (await fetch(`${served.url}/api/recordings/${id}`)).text())
+      const read = parseRecording(await (await fetch(`${served.url}/api/recordings/${id}`)).text())
       if (!read.ok) throw new Error(read.error)
       expect(replay(read.recording, read.damage)).toMatchObject({ damage: null, digestOk: true, closed: true })
     }
@@ -313,7 +313,7 @@ describe('clocks', () => {
       ['A', -5_000],
     ])
     // The round is paused, so the two steps differ only by the clock jumps.
-    expect(ada!.all('step').map(step => [step.clockMs - ahead, step.seen])).toEqual([
+    expect(ada!.all('step').map(step => [step.clockMs - ahead, step.visibleFacts])).toEqual([
       [0, []],
       [-5_000, []],
     ])

@@ -5,7 +5,7 @@ import type { Mission } from '#shared/sim/model/scenario.ts'
 import { classOf, done, factsOf, joinAt, openAt, serve, startRound, until } from '../harness/classroom.ts'
 import type { Served } from '../harness/classroom.ts'
 import { dropFrames, framesOf, startRecordingFrames, textOf } from '../harness/frames.ts'
-import { startOf } from '#shared/recording/play-headless.ts'
+import { roundStartOf } from '#shared/recording/play-headless.ts'
 
 beforeAll(startRecordingFrames)
 afterAll(dropFrames)
@@ -69,7 +69,7 @@ describe('help level L3', () => {
     expect(new Set(lastValues.map(one => JSON.stringify(one))).size).toBe(2)
     for (const [index, values] of lastValues.entries()) {
       const cluster = seatOf(`Student ${index + 1}`)
-      const folds = createMetricFolds(mission, startOf({ seed: 1, nodes: 3, level: 'L3' }))
+      const folds = createMetricFolds(mission, roundStartOf({ seed: 1, nodes: 3, level: 'L3' }))
       for (const fact of factsOf(instructor, cluster)) for (const { metric, state } of folds) metric.fold(state, fact)
       // Skip `recovery`, whose value depends on the current time.
       const known = folds

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
-import { readRecording, replay } from '#shared/recording/replay.ts'
+import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { begunIn, endedIn, passed, refused } from '../harness/chaos.ts'
 import { classOf, done, joinAt, until } from '../harness/classroom.ts'
 import { Programs } from '../harness/program.ts'
@@ -51,7 +51,7 @@ test('starts a round from a start position with students in its key seats, and r
   await until('the network to heal at its milestone', () => endedIn(again).includes('a-is-gone'))
   await done(again.command({ kind: 'end' }))
   const { position, recordings } = await again.first('recordings')
-  const read = readRecording(await (await fetch(`${second.url}/api/recordings/${recordings[0]?.id}`)).text())
+  const read = parseRecording(await (await fetch(`${second.url}/api/recordings/${recordings[0]?.id}`)).text())
   expect(position).toBe('figure-8')
   if (!read.ok) throw new Error('the recording cannot be read')
   expect(read.recording.header.settings.position).toBe('figure-8')

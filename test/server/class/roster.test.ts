@@ -37,8 +37,8 @@ describe('roster commands', () => {
           page.all('step').length === 0,
       ).toBe(true)
     await done(ann.act({ kind: 'set-timeout', timeoutMs: 33_000 }))
-    const step = await ann.first('step', ({ seen }) => seen.some(one => one.kind === 'acted'))
-    expect(step.seen.some(one => one.kind === 'acted')).toBe(true)
+    const step = await ann.first('step', ({ visibleFacts: seen }) => seen.some(one => one.kind === 'acted'))
+    expect(step.visibleFacts.some(one => one.kind === 'acted')).toBe(true)
     expect(seatsOf(instructor)).toEqual(['Student 2:student', 'Student 1:student', ':bot'])
   })
 
@@ -125,17 +125,17 @@ describe('roster commands', () => {
       () =>
         ann
           .all('step')
-          .flatMap(({ seen }) => seen)
+          .flatMap(({ visibleFacts: seen }) => seen)
           .filter(({ kind }) => kind === 'acted').length >= 2,
     )
     expect([ann.all('quality'), bob.all('quality')]).toEqual([[], []])
     await done(instructor.command({ kind: 'end' }))
     expect(await ann.first('quality')).toMatchObject({
-      offered: 2,
-      agreed: 1,
-      missed: [{ choice: 'lead', agreed: false }],
+      decisionCount: 2,
+      soundCount: 1,
+      mistakes: [{ choice: 'lead', isSound: false }],
     })
-    expect(await bob.first('quality')).toMatchObject({ offered: 0, agreed: 0, missed: [] })
+    expect(await bob.first('quality')).toMatchObject({ decisionCount: 0, soundCount: 0, mistakes: [] })
     const { token } = await ann.first('welcome')
     const again = await joinAt(served.url, code, { role: 'student', name: 'Ann', token })
     expect(await again.first('quality')).toEqual(await ann.first('quality'))

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Page } from '#server/round/page.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
-import type { ChaosPlan } from '#shared/chaos/plan.ts'
+import type { FaultPlan } from '#shared/chaos/plan.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import { sessionOf } from '../harness/session.ts'
 
@@ -37,7 +37,7 @@ test('fault commands do not update the lobby, which would reveal them to student
     return changes - before
   }
   try {
-    const plan: ChaosPlan = {
+    const plan: FaultPlan = {
       format: PLAN_FORMAT,
       title: 'Cut',
       scenario: null,

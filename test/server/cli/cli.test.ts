@@ -7,7 +7,7 @@ import { gzipSync } from 'node:zlib'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { z } from 'zod'
 import { encodeRecording, RECORDING_CHARS_MAX } from '#shared/recording/format.ts'
-import { readRecording } from '#shared/recording/replay.ts'
+import { parseRecording } from '#shared/recording/replay.ts'
 import { netsplit, program } from './run.ts'
 
 const witness = z.array(z.object({ fact: z.number(), atMs: z.number(), description: z.string() })).min(1)
@@ -221,7 +221,7 @@ describe('netsplit replay', () => {
   })
 
   test("sanitises control characters in a recording's cluster name", async () => {
-    const read = readRecording(readFileSync(file, 'utf8'))
+    const read = parseRecording(readFileSync(file, 'utf8'))
     if (!read.ok) throw new Error(read.error)
     const strange = join(folder, 'strange.jsonl')
     writeFileSync(
@@ -232,7 +232,7 @@ describe('netsplit replay', () => {
   })
 
   test('names both versions for a recording of another version, and warns if it has no digests', async () => {
-    const read = readRecording(readFileSync(file, 'utf8'))
+    const read = parseRecording(readFileSync(file, 'utf8'))
     if (!read.ok) throw new Error(read.error)
     const { header, entries } = read.recording
     const older = { ...header, simVersion: 2 }
@@ -294,7 +294,7 @@ describe('netsplit replay', () => {
   test('exits 1 and reports where the replay diverges if the digests do not match', async () => {
     const good = readFileSync(file, 'utf8')
     const forged = join(folder, 'forged.jsonl')
-    const read = readRecording(good)
+    const read = parseRecording(good)
     if (!read.ok) throw new Error(read.error)
     writeFileSync(
       forged,

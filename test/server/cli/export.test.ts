@@ -7,7 +7,7 @@ import { grouped } from '#server/cli/print.ts'
 import { formats } from '#shared/export/index.ts'
 import { encodeLine } from '#shared/recording/format.ts'
 import type { Entry } from '#shared/recording/format.ts'
-import { readRecording, replay } from '#shared/recording/replay.ts'
+import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { historyComplaints } from '../../shared/export/accepts.ts'
 import { logComplaints, readLog } from '../../shared/export/shiviz-reader.ts'
 import { netsplit, program } from './run.ts'
@@ -34,7 +34,7 @@ function changed(text: string, ...args: string[]): ReturnType<typeof netsplit> {
 }
 const factsIn = (text: string): unknown[] => (JSON.parse(text) as { facts: unknown[] }).facts
 const factsOf = (text: string): unknown[] => {
-  const read = readRecording(text)
+  const read = parseRecording(text)
   if (!read.ok) throw new Error(read.error)
   return JSON.parse(JSON.stringify(replay(read.recording).facts)) as unknown[]
 }

@@ -2,12 +2,12 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { readPlan } from '#shared/chaos/validate-plan.ts'
+import { parsePlan } from '#shared/chaos/validate-plan.ts'
 import { encodePlan, PLAN_FORMAT } from '#shared/chaos/plan.ts'
-import type { ChaosPlan } from '#shared/chaos/plan.ts'
+import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { netsplit } from './run.ts'
 import { catalogueLines } from '#server/cli/catalogue.ts'
-import { registry } from '#shared/faults/index.ts'
+import { faultRegistry } from '#shared/faults/index.ts'
 
 let folder = ''
 beforeAll(() => {
@@ -17,7 +17,7 @@ afterAll(() => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-const plan: ChaosPlan = {
+const plan: FaultPlan = {
   format: PLAN_FORMAT,
   title: 'Whoever leads',
   scenario: 'election',
@@ -106,7 +106,7 @@ describe('netsplit plan', () => {
   test("writes a seed's random plan, which gives the same run as random faults with that seed", async () => {
     const written = await netsplit(['plan', '--monkey', '7'])
     expect(written.status).toBe(0)
-    expect(readPlan(written.out)).toMatchObject({
+    expect(parsePlan(written.out)).toMatchObject({
       ok: true,
       plan: { title: 'Monkey 7', scenario: 'election', seed: 7 },
     })
@@ -173,8 +173,8 @@ describe('netsplit plan', () => {
 
 test('--faults lists every fault with its parameters, and all node selectors', async () => {
   const { status, out } = await netsplit(['plan', '--faults'])
-  expect([status, out]).toEqual([0, `${catalogueLines(registry).join('\n')}\n`])
-  for (const [type, { fields, title }] of Object.entries(registry)) {
+  expect([status, out]).toEqual([0, `${catalogueLines(faultRegistry).join('\n')}\n`])
+  for (const [type, { fields, title }] of Object.entries(faultRegistry)) {
     const [, part = ''] = out.split(`\n${type}: ${title}. `)
     for (const name of Object.keys(fields)) expect(part.split('\n\n')[0]).toMatch(new RegExp(`^ {2}${name} `, 'm'))
   }

@@ -2,8 +2,8 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { readRecording, replay } from '#shared/recording/replay.ts'
-import { reportOf } from '#shared/report/index.ts'
+import { parseRecording, replay } from '#shared/recording/replay.ts'
+import { buildReport } from '#shared/report/index.ts'
 import type { Report } from '#shared/report/report.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { readCsv } from '../../shared/export/csv-reader.ts'
@@ -25,9 +25,9 @@ afterAll(() => {
 
 const reported = (...args: string[]): ReturnType<typeof netsplit> => netsplit(['report', ...args], folder)
 function own(): Report {
-  const read = readRecording(text)
+  const read = parseRecording(text)
   if (!read.ok) throw new Error(read.error)
-  return reportOf(replay(read.recording), scenarios['election']!)
+  return buildReport(replay(read.recording), scenarios['election']!)
 }
 
 describe('netsplit report', () => {

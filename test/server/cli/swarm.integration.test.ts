@@ -11,7 +11,7 @@ import { requestOf } from '#server/cli/sim-request.ts'
 import { swarmJson, swarmLines } from '#server/cli/swarm/swarm-report.ts'
 import { tallyOf, Totals } from '#server/cli/swarm/tally.ts'
 import { UsageError } from '#server/cli/usage.ts'
-import type { RoundPlan } from '#shared/recording/play-headless.ts'
+import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { going, netsplit } from './run.ts'
@@ -110,7 +110,7 @@ describe('multi-seed results', () => {
   })
 })
 
-const planOf = (rules: string, seed: number): RoundPlan => ({
+const planOf = (rules: string, seed: number): HeadlessOptions => ({
   seed,
   rules,
   nodes: election.nodes.defaultCount,

@@ -1,6 +1,6 @@
 import { expect } from 'vitest'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
-import type { ChaosPlan } from '#shared/chaos/plan.ts'
+import type { FaultPlan } from '#shared/chaos/plan.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
 import type { PlannedFault, PlanStep } from '#shared/sim/model/plan.ts'
 import { factsOf, until } from './classroom.ts'
@@ -8,7 +8,7 @@ import type { Answer, TestPage } from './classroom.ts'
 
 /** Fault plans for room tests, and queries of the fault facts that the instructor's page has received. */
 
-export const plan = (steps: readonly PlanStep[], more: Partial<ChaosPlan> = {}): ChaosPlan => ({
+export const plan = (steps: readonly PlanStep[], more: Partial<FaultPlan> = {}): FaultPlan => ({
   format: PLAN_FORMAT,
   title: 'A plan',
   scenario: null,

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { formatPlanError } from '#shared/describe/plan-errors.ts'
 import { describeFaultRefusal } from '#shared/describe/refusals.ts'
 import { faults } from '#shared/faults/index.ts'
-import type { Refused } from '#shared/wire/refused.ts'
+import type { Rejection } from '#shared/wire/refused.ts'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import './frames.ts'
@@ -10,11 +10,11 @@ import { Client } from '@colyseus/sdk'
 import type { Room } from '@colyseus/sdk'
 import { startServer } from '#server/start.ts'
 import type { Running, StartOptions } from '#server/start.ts'
-import { unpackedAll } from '#shared/recording/compact-facts.ts'
+import { unpackFacts } from '#shared/recording/compact-facts.ts'
 import type { Lobby } from '#shared/wire/lobby.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Level } from '#shared/sim/model/types.ts'
-import type { InstructorCommand, JoinOptions, OpenedClass, ToClient } from '#shared/wire/messages.ts'
+import type { InstructorCommand, JoinOptions, CreatedClass, ToClient } from '#shared/wire/messages.ts'
 
 /** A server and pages for room tests, with real sockets on a free loopback port and a temporary data directory. */
 
@@ -131,18 +131,18 @@ export async function joinAt(url: string, code: string, options: JoinOptions): P
   return page
 }
 
-export async function openAt(url: string, title = 'Distributed systems'): Promise<OpenedClass> {
+export async function openAt(url: string, title = 'Distributed systems'): Promise<CreatedClass> {
   const answer = await fetch(`${url}/api/classes`, {
     method: 'POST',
     headers: { 'content-type': 'application/json' },
     body: JSON.stringify({ title }),
   })
-  return (await answer.json()) as OpenedClass
+  return (await answer.json()) as CreatedClass
 }
 
 /** Returns all facts of one cluster that the instructor's page has received. */
 export const factsOf = (instructor: TestPage, cluster: number): Fact[] =>
-  unpackedAll([
+  unpackFacts([
     ...(instructor
       .all('cockpit')
       .at(-1)
@@ -154,7 +154,7 @@ export const factsOf = (instructor: TestPage, cluster: number): Fact[] =>
   ])
 
 /** Formats a refusal as a page would display it. */
-function formatRefusal(refused: string | Refused): string {
+function formatRefusal(refused: string | Rejection): string {
   if (typeof refused === 'string') return refused
   return refused.code === 'unfit-plan'
     ? `The plan does not fit this round: ${formatPlanError(refused.error)}`
@@ -194,7 +194,7 @@ export async function serve(options: Partial<StartOptions> = {}): Promise<Served
 export async function classOf(
   url: string,
   students: number,
-): Promise<{ opened: OpenedClass; instructor: TestPage; students: TestPage[] }> {
+): Promise<{ opened: CreatedClass; instructor: TestPage; students: TestPage[] }> {
   const opened = await openAt(url)
   const instructor = await joinAt(url, opened.code, { role: 'host', secret: opened.secret })
   const pages: TestPage[] = []

@@ -7,7 +7,7 @@ import type { InstructorCommand } from '#shared/wire/messages.ts'
 export const LONG_PLAN: InstructorCommand = {
   kind: 'run-plan',
   cluster: null,
-  instead: true,
+  replace: true,
   plan: {
     format: PLAN_FORMAT,
     title: 'Long',

@@ -1,5 +1,5 @@
-import type { RecordingAbout } from '#shared/wire/about.ts'
-import type { OpenedClass } from '#shared/wire/messages.ts'
+import type { RecordingInfo } from '#shared/wire/about.ts'
+import type { CreatedClass } from '#shared/wire/messages.ts'
 import type { RecordingShare } from '#shared/wire/share.ts'
 import { classOf, done, startRound, until } from './classroom.ts'
 import type { TestPage } from './classroom.ts'
@@ -8,7 +8,7 @@ import type { TestPage } from './classroom.ts'
 
 export interface Played {
   url: string
-  opened: OpenedClass
+  opened: CreatedClass
   instructor: TestPage
   students: TestPage[]
   /** The recording id of each cluster. */
@@ -39,7 +39,7 @@ export async function playedClass(
     students,
     recordings: recordings.map(({ id }) => id),
     tokens,
-    co: links?.co ?? '',
+    co: links?.coInstructor ?? '',
     projector: links?.projector ?? '',
   }
 }
@@ -74,11 +74,11 @@ export async function httpRequest<T>(
   return { status: answer.status, text, body: parsed as T & { error?: string } }
 }
 
-export const about = (url: string, id: string, ...keys: string[]): Promise<Answered<RecordingAbout>> =>
+export const about = (url: string, id: string, ...keys: string[]): Promise<Answered<RecordingInfo>> =>
   httpRequest(url, `/api/recordings/${id}/about`, { keys })
 
 /** Returns the student names in a response, in seat order. */
-export const namesIn = ({ body }: Answered<RecordingAbout>): (string | null)[] => body.seats.map(({ name }) => name)
+export const namesIn = ({ body }: Answered<RecordingInfo>): (string | null)[] => body.seats.map(({ name }) => name)
 
 export async function share(
   url: string,

@@ -1,6 +1,6 @@
-import { beginWork } from '#shared/lesson/sheets/sheet-work.ts'
+import { createSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 
 /** Returns a submission of the worksheet `explain` with the given text. */
 export const aSheet = (text: string): Json =>
-  ({ ...beginWork('explain'), answers: { product: 'A photo service', text } }) as Json
+  ({ ...createSheetWork('explain'), answers: { product: 'A photo service', text } }) as Json

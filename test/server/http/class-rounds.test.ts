@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { hashOf, idOf } from '#server/infra/secrets.ts'
-import { REFUSED } from '#shared/wire/messages.ts'
+import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import type { PlayedRounds, SeatedRounds } from '#shared/wire/rounds.ts'
 import { done, joinAt, serve, until } from '../harness/classroom.ts'
 import type { Served, TestPage } from '../harness/classroom.ts'
@@ -82,7 +82,7 @@ describe('the rounds of a class', () => {
     expect(all[1]?.clusters[0]?.seats).toContain(idOf(late))
     for (const keys of [[], [one.tokens[0]!], [other.opened.secret]]) {
       const { status, text } = await seatings(...keys)
-      expect([status, text.includes(one.recordings[0]!)]).toEqual([REFUSED.badSecret, false])
+      expect([status, text.includes(one.recordings[0]!)]).toEqual([JOIN_ERROR_CODES.badSecret, false])
     }
   })
 

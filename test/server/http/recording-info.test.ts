@@ -3,7 +3,7 @@ import { aboutFor } from '#server/http/recording-info.ts'
 import { hashOf } from '#server/infra/secrets.ts'
 import type { Header } from '#shared/recording/format.ts'
 import { newClass } from '#shared/classroom/class-record.ts'
-import { KEYS_SHOWN_MAX } from '#shared/wire/share.ts'
+import { KEYS_PER_REQUEST_MAX } from '#shared/wire/share.ts'
 import { classOf, done, factsOf, joinAt, serve, startRound, until } from '../harness/classroom.ts'
 import type { Served } from '../harness/classroom.ts'
 import { about, allAnswers, httpRequest, namesIn, playedClass } from '../harness/shared-class.ts'
@@ -39,7 +39,7 @@ test('flags clusters with the same seed, and gives no name to a seat that is not
     { id: 'same', name: 'same', sameSeed: true },
     { id: 'other', name: 'other', sameSeed: false },
   ])
-  expect(info.seats).toEqual(['A', 'B', 'C'].map(node => ({ node, name: null, own: false })))
+  expect(info.seats).toEqual(['A', 'B', 'C'].map(node => ({ node, name: null, isOwn: false })))
 })
 
 describe('recording metadata', () => {
@@ -53,7 +53,7 @@ describe('recording metadata', () => {
         expect(info.body).toEqual({
           viewer: 'instructor',
           classCode: one.opened.code,
-          seats: names.map((name, seat) => ({ node: 'ABC'[seat], name, own: false })),
+          seats: names.map((name, seat) => ({ node: 'ABC'[seat], name, isOwn: false })),
           clusters: one.recordings.map((id, index) => ({
             id,
             name: ['Heron', 'Plover'][index],
@@ -70,14 +70,14 @@ describe('recording metadata', () => {
       viewer: 'student',
       clusters: [{ id: one.recordings[0], name: 'Heron', sameSeed: true }],
       seats: [
-        { node: 'A', name: null, own: false },
-        { node: 'B', name: 'Student 3', own: true },
-        { node: 'C', name: null, own: false },
+        { node: 'A', name: null, isOwn: false },
+        { node: 'B', name: 'Student 3', isOwn: true },
+        { node: 'C', name: null, isOwn: false },
       ],
     })
     // For another cluster's recording, the student is recognised but sees no names.
     const elsewhere = await about(served.url, one.recordings[1]!, one.tokens[2]!)
-    expect([elsewhere.body.viewer, ...elsewhere.body.seats.map(({ name, own }) => name ?? own)]).toEqual([
+    expect([elsewhere.body.viewer, ...elsewhere.body.seats.map(({ name, isOwn: own }) => name ?? own)]).toEqual([
       'student',
       false,
       false,
@@ -125,11 +125,11 @@ describe('recording metadata', () => {
     const refused = await about(
       served.url,
       one.recordings[0]!,
-      ...Array.from({ length: KEYS_SHOWN_MAX + 1 }, () => foreign),
+      ...Array.from({ length: KEYS_PER_REQUEST_MAX + 1 }, () => foreign),
     )
     expect([refused.status, refused.body.error]).toEqual([
       400,
-      `Show at most ${KEYS_SHOWN_MAX} keys, with commas between them.`,
+      `Show at most ${KEYS_PER_REQUEST_MAX} keys, with commas between them.`,
     ])
     for (const bad of [['a', '', 'b'], ['x'.repeat(201)]])
       expect((await about(served.url, one.recordings[0]!, ...bad)).status).toBe(400)
@@ -201,7 +201,7 @@ describe('recording metadata', () => {
     })
     const [id] = played.recordings
     expect(namesIn(await about(served.url, id!, played.opened.secret))).toEqual(['Student 1', null, 'Late Lia'])
-    expect((await about(served.url, id!, late)).body.seats[2]).toEqual({ node: 'C', name: 'Late Lia', own: true })
+    expect((await about(served.url, id!, late)).body.seats[2]).toEqual({ node: 'C', name: 'Late Lia', isOwn: true })
     for (const gone of [1, 2]) expect((await about(served.url, id!, played.tokens[gone]!)).body.viewer).toBe('anyone')
   })
 
@@ -229,7 +229,7 @@ describe('recording metadata', () => {
     expect((await about(served.url, played.recordings[0]!, played.tokens[0]!)).body.seats[0]).toEqual({
       node: 'A',
       name: 'Student 1',
-      own: true,
+      isOwn: true,
     })
     // Once personal data is erased, there are no names and a student's token is no longer valid.
     const { ownerEpoch } = await store.claim(played.opened.code)

@@ -4,7 +4,7 @@ import { DatabaseSync } from 'node:sqlite'
 import { gunzipSync } from 'node:zlib'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { hashOf } from '#server/infra/secrets.ts'
-import { readRecording, replay } from '#shared/recording/replay.ts'
+import { parseRecording, replay } from '#shared/recording/replay.ts'
 import type { ClassRetention, RetentionOption } from '#shared/wire/keeping.ts'
 import type { PlayedRounds } from '#shared/wire/rounds.ts'
 import { classOf, done, openAt, serve, startRound, until } from '../harness/classroom.ts'
@@ -52,9 +52,9 @@ describe('class retention', () => {
         retentionDays: 12,
         retention: 'usual',
         deletedAtMs: expect.any(Number),
-        backUntilMs: null,
-        doubt: null,
-        named: true,
+        restorableUntilMs: null,
+        clockAnomaly: null,
+        hasRecord: true,
         open: true,
       },
       12,
@@ -162,7 +162,7 @@ test('concurrent requests to restore a class all succeed', async () => {
   const back = (): Promise<Answered<ClassRetention>> =>
     httpRequest(served.url, '/api/classes/AGED22/back', { keys: [secret], method: 'POST' })
   const answers = await Promise.all([back(), back(), back()])
-  expect(answers.map(({ status, body }) => [status, body.backUntilMs])).toEqual(Array(3).fill([200, null]))
+  expect(answers.map(({ status, body }) => [status, body.restorableUntilMs])).toEqual(Array(3).fill([200, null]))
   await served.stop()
 })
 
@@ -242,7 +242,7 @@ describe('deleting a class', () => {
     ]).toEqual([403, 404, 404])
     expect((await getRetention(served.url, code, secret)).body).toMatchObject({
       retention: 'usual',
-      named: true,
+      hasRecord: true,
       open: true,
     })
     expect(namesIn(await about(served.url, one.recordings[0]!, secret))).toEqual(['Student 1', 'Student 2', null])
@@ -355,7 +355,7 @@ describe('erasing the names of a class', () => {
       (await httpRequest(served.url, `/api/classes/${opened.code}/recordings`, { keys: [first!.token] })).status,
     ).toBe(403)
     expect((await getRetention(served.url, opened.code, opened.secret)).body).toMatchObject({
-      named: false,
+      hasRecord: false,
       open: false,
     })
     // Erasing again changes nothing.
@@ -375,7 +375,7 @@ describe('erasing the names of a class', () => {
 
 /** Replays a recording's text, checks its digests and returns its facts. */
 function replayed(text: string): unknown {
-  const read = readRecording(text)
+  const read = parseRecording(text)
   if (!read.ok) throw new Error(read.error)
   const { facts, digestOk } = replay(read.recording, read.damage)
   expect([read.damage, digestOk]).toEqual([null, true])

@@ -50,7 +50,7 @@ describe('share links after SIGKILL', () => {
     expect((await about(second.url, id, `${opened.code}.${tokens[1]!}`)).body.seats[1]).toEqual({
       node: 'B',
       name: 'Student 2',
-      own: true,
+      isOwn: true,
     })
     expect((await about(second.url, revoked.id)).status).toBe(404)
     expect((await about(second.url, 'just-now')).status).toBe(410)

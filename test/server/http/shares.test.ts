@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { hashOf } from '#server/infra/secrets.ts'
-import { readRecording, replay } from '#shared/recording/replay.ts'
+import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { SHARE_DAYS_MAX, SHARES_MAX } from '#shared/wire/share.ts'
 import type { RecordingShare } from '#shared/wire/share.ts'
 import { classOf, done, serve, startRound } from '../harness/classroom.ts'
@@ -41,7 +41,7 @@ describe('a share link', () => {
     ])
     const text = await httpRequest(served.url, `/api/recordings/${made.body.id}`)
     expect(text.text).toBe((await httpRequest(served.url, `/api/recordings/${id}`)).text)
-    const read = readRecording(text.text)
+    const read = parseRecording(text.text)
     expect(read.ok && replay(read.recording, read.damage).digestOk).toBe(true)
     expect((await httpRequest(served.url, `/api/recordings/${made.body.id}/facts`)).text).toBe(
       (await httpRequest(served.url, `/api/recordings/${id}/facts`)).text,
@@ -67,7 +67,7 @@ describe('a share link', () => {
         [bare, without],
       ] as const) {
         expect(info.body.clusters).toEqual([{ id: own, name: 'Heron', sameSeed: true }])
-        expect(info.body.seats.some(seat => seat.own)).toBe(false)
+        expect(info.body.seats.some(seat => seat.isOwn)).toBe(false)
       }
     }
   })

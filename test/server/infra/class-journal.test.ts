@@ -51,7 +51,7 @@ test("logs a class's events with seats, but no key, token, recording id or name"
   )
   for (const hidden of [
     secret,
-    links?.co ?? '?',
+    links?.coInstructor ?? '?',
     links?.projector ?? '?',
     token,
     token.split('.')[1] ?? '?',

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { readyPlans } from '#shared/lesson/sessions/ready.ts'
+import { presetPlans } from '#shared/lesson/sessions/ready.ts'
 import type { ProjectorView } from '#shared/wire/messages.ts'
 import { classOf, done, joinAt, serve, until } from '../harness/classroom.ts'
 import { httpRequest } from '../harness/shared-class.ts'
@@ -10,8 +10,8 @@ test('the current slide and session progress survive a restart, and students nev
   const first = await serve({ store: { ...store, close: () => Promise.resolve() } })
   const { opened, instructor, students } = await classOf(first.url, 1)
   const { code, secret } = opened
-  const co = (await instructor.first('hostWelcome')).links?.co ?? ''
-  await done(instructor.command({ kind: 'session', plan: readyPlans.lesson }))
+  const co = (await instructor.first('hostWelcome')).links?.coInstructor ?? ''
+  await done(instructor.command({ kind: 'session', plan: presetPlans.lesson }))
   await done(instructor.command({ kind: 'session-go', step: 2, cue: 0 }))
   await instructor.first('plan', ({ plan }) => plan?.steps.length === 1)
   await done(instructor.command({ kind: 'start', chaos: true }))
@@ -27,10 +27,10 @@ test('the current slide and session progress survive a restart, and students nev
   const helper = await joinAt(second.url, code, { role: 'host', secret: co })
   expect((await helper.first('session')).running).toEqual(running)
   expect(
-    (await httpRequest<ProjectorView>(second.url, `/api/wall/${code}`, { keys: [secret] })).body.shown,
+    (await httpRequest<ProjectorView>(second.url, `/api/wall/${code}`, { keys: [secret] })).body.activeSlide,
   ).toMatchObject({
     slide: { kind: 'sheet', sheet: 'partition-table', minutes: 5 },
-    handedIn: 0,
+    submissionCount: 0,
   })
   expect(await helper.command({ kind: 'show', slide: { kind: 'card', card: 'raft' } })).toEqual({
     ok: false,

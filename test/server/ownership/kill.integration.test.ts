@@ -7,7 +7,7 @@ import { DatabaseSync } from 'node:sqlite'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import type { Entry } from '#shared/recording/format.ts'
 import { SIM_VERSION } from '#shared/sim/simulation.ts'
-import { readRecording, replay } from '#shared/recording/replay.ts'
+import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { done, factsOf, joinAt, openAt, startRound, until } from '../harness/classroom.ts'
 import type { TestPage } from '../harness/classroom.ts'
 import { Programs } from '../harness/program.ts'
@@ -63,7 +63,7 @@ describe('a server killed in the middle of a round', () => {
     clicking = false
     await Promise.all(clickers)
     const shown = [factsOf(instructor, 0), factsOf(instructor, 1)]
-    const shownToStudents = students.map(one => one.all('step').flatMap(step => step.seen))
+    const shownToStudents = students.map(one => one.all('step').flatMap(step => step.visibleFacts))
     expect([...acknowledged.values()].reduce((a, b) => a + b)).toBeGreaterThan(20)
 
     const second = await programs.serve()
@@ -117,7 +117,7 @@ describe('a server killed in the middle of a round', () => {
     await done(host2.command({ kind: 'end' }))
     // The log written by both processes is one recording, and replays to the facts that were displayed.
     for (const { id, cluster } of (await host2.first('recordings')).recordings) {
-      const read = readRecording(await (await fetch(`${second.url}/api/recordings/${id}`)).text())
+      const read = parseRecording(await (await fetch(`${second.url}/api/recordings/${id}`)).text())
       if (!read.ok) throw new Error(read.error)
       const { damage, digestOk, closed, facts } = replay(read.recording, read.damage)
       expect({ damage, digestOk, closed }).toEqual({ damage: null, digestOk: true, closed: true })

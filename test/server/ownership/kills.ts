@@ -1,7 +1,7 @@
 import { performance } from 'node:perf_hooks'
-import { readRecording, replay } from '#shared/recording/replay.ts'
+import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { inputsOf } from '#shared/recording/format.ts'
-import type { InstructorCommand, OpenedClass } from '#shared/wire/messages.ts'
+import type { InstructorCommand, CreatedClass } from '#shared/wire/messages.ts'
 import { done, joinAt, openAt, until } from '../harness/classroom.ts'
 import type { TestPage } from '../harness/classroom.ts'
 import type { Programs } from '../harness/program.ts'
@@ -109,7 +109,7 @@ export class Clicker {
 /** Kills the server `kills` times. `draw(n)` must return a seeded random integer in [0, n). */
 export async function survive(programs: Programs, kills: number, draw: (max: number) => number): Promise<Survived> {
   let value = FIRST_VALUE
-  let opened: OpenedClass | null = null
+  let opened: CreatedClass | null = null
   let rounds = 0
   const students = Array.from({ length: STUDENTS }, (_, n) => new Clicker(`Student ${n + 1}`, () => ++value))
   const result: Survived = {
@@ -236,7 +236,7 @@ export async function survive(programs: Programs, kills: number, draw: (max: num
   note(instructor)
   const found = new Map<number, number>()
   for (const id of recordings) {
-    const read = readRecording(await (await fetch(`${last.url}/api/recordings/${id}`)).text())
+    const read = parseRecording(await (await fetch(`${last.url}/api/recordings/${id}`)).text())
     if (!read.ok) {
       result.broken.push(`${id}: ${read.error}`)
       continue

@@ -1,5 +1,5 @@
 import { oneHolder } from '#shared/invariants/index.ts'
-import type { Holding } from '#shared/invariants/locks/mutual-exclusion.ts'
+import type { LockEvent } from '#shared/invariants/locks/mutual-exclusion.ts'
 import type { Invariant } from '#shared/sim/model/claim.ts'
 import { noted, script } from '../../shared/invariants/stage.ts'
 import type { Step } from '../../shared/invariants/stage.ts'
@@ -36,12 +36,12 @@ export function judgeOwnership(journals: readonly string[]): Ownership {
     .toSorted((a, b) => (a.time < b.time ? -1 : a.time > b.time ? 1 : 0))
   const held = new Map<string, { server: string; epoch: number }>()
   const firstMs = Date.parse(lines[0]?.time ?? '')
-  const events: { atMs: number; holding: Holding }[] = []
+  const events: { atMs: number; holding: LockEvent }[] = []
   const broken: string[] = []
   let moves = 0
   for (const { time, server = '', class: lock, epoch = 0, untilMs = 0 } of lines) {
     const atMs = Date.parse(time) - firstMs
-    const note = (holding: Holding): void => {
+    const note = (holding: LockEvent): void => {
       events.push({ atMs, holding })
     }
     if (lock === undefined) {
@@ -58,7 +58,7 @@ export function judgeOwnership(journals: readonly string[]): Ownership {
     note({ change: 'taken', lock, holder: server, untilMs: untilMs - firstMs })
   }
   const steps = events.map(({ atMs, holding }): Step => ({ atMs, at: 'A', note: { shows: 'lock', ...holding } }))
-  const invariant = oneHolder(noted<Holding>('lock'))
+  const invariant = oneHolder(noted<LockEvent>('lock'))
   const { violations: allViolations } = script({ 'one-holder': invariant as unknown as Invariant }, steps, { nodes: 1 })
   return { moves, broken: [...broken, ...allViolations.map(({ values }) => invariant.sentence(values))] }
 }

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { keysOf } from '#server/infra/secrets.ts'
 import { KEYS_HEADER } from '#shared/wire/headers.ts'
-import { REFUSED } from '#shared/wire/messages.ts'
+import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import { needs } from '../../needs.ts'
 import { DatabaseServer } from '../store/database.ts'
 import { judgeOwnership } from './one-holder.ts'
@@ -53,7 +53,7 @@ describe.skipIf(needs('postgres'))('two servers on one database', () => {
     expect(await statusOf(`classes/${code}`)).toBe(200)
     for (const header of ['authorization', KEYS_HEADER])
       expect(await statusOf(`wall/${code}`, { [header]: `Bearer ${keysOf(secret).projector}` })).toBe(200)
-    expect(await statusOf(`wall/${code}`)).toBe(REFUSED.badSecret)
+    expect(await statusOf(`wall/${code}`)).toBe(JOIN_ERROR_CODES.badSecret)
     const student = await joinAt(other.url, code, { role: 'student', name: 'Ana' })
     expect(student.all('welcome')).toHaveLength(1)
     await student.leave()

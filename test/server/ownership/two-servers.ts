@@ -1,7 +1,7 @@
 import { performance } from 'node:perf_hooks'
 import { inputsOf } from '#shared/recording/format.ts'
-import { readRecording, replay } from '#shared/recording/replay.ts'
-import type { OpenedClass } from '#shared/wire/messages.ts'
+import { parseRecording, replay } from '#shared/recording/replay.ts'
+import type { CreatedClass } from '#shared/wire/messages.ts'
 import { Address } from '../harness/address.ts'
 import { done, insist, joinAt, openAt } from '../harness/classroom.ts'
 import type { TestPage } from '../harness/classroom.ts'
@@ -37,7 +37,7 @@ export interface SurvivedTwo extends Ownership {
 }
 
 interface Room {
-  opened: OpenedClass
+  opened: CreatedClass
   students: Clicker[]
   instructor: TestPage | null
   recordings: Set<string>
@@ -135,7 +135,7 @@ export async function surviveTwo(
     if (instructor === null) continue
     await done(instructor.command({ kind: 'end' }))
     for (const { id } of (await instructor.first('recordings')).recordings) {
-      const read = readRecording(await (await fetch(`${address.url}/api/recordings/${id}`)).text())
+      const read = parseRecording(await (await fetch(`${address.url}/api/recordings/${id}`)).text())
       if (!read.ok) {
         damaged.push(`${id}: ${read.error}`)
         continue

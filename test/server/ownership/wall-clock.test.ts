@@ -86,12 +86,12 @@ test('a backward jump is distrusted at once, and timestamps stay at the last run
   await clock.look()
   expect([clock.doubt, clock.nowMs()]).toEqual([null, ranMs])
   nowMs = ranMs - 400 * DAY_MS
-  expect([clock.doubt, clock.nowMs()]).toEqual([{ saysMs: nowMs, ranMs }, ranMs])
+  expect([clock.doubt, clock.nowMs()]).toEqual([{ clockMs: nowMs, lastRunMs: ranMs }, ranMs])
   expect(sentenceOf(clock.doubt!)).toContain('says 2025-09-03, but Netsplit last ran on 2026-10-08')
   // A server that is started by the same clock knows it too.
   const other = new WallClock(store, () => nowMs)
   await other.look()
-  expect(other.doubt).toEqual({ saysMs: nowMs, ranMs })
+  expect(other.doubt).toEqual({ clockMs: nowMs, lastRunMs: ranMs })
   nowMs = ranMs + DAY_MS
   expect([other.doubt, other.nowMs()]).toEqual([null, nowMs])
 })

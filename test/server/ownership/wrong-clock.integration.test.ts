@@ -6,7 +6,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { deleteNow, forgetOldClasses } from '#server/ownership/retention.ts'
 import { DAY_MS, WallClock } from '#server/ownership/wall-clock.ts'
 import type { Store } from '#server/store/types.ts'
-import type { ClassGlance, OpenedClass } from '#shared/wire/messages.ts'
+import type { ClassSummary, CreatedClass } from '#shared/wire/messages.ts'
 import type { ClassRetention } from '#shared/wire/keeping.ts'
 import { done, joinAt, openAt, serve, until } from '../harness/classroom.ts'
 import type { Served } from '../harness/classroom.ts'
@@ -47,21 +47,21 @@ describe('a server that starts with a wrong date', () => {
     `The clock of this machine says ${dayOf(days)}, but Netsplit last ran on ${dayOf(0)}`
 
   /** Creates one open and one closed class. */
-  async function twoClasses(url: string): Promise<OpenedClass[]> {
+  async function twoClasses(url: string): Promise<CreatedClass[]> {
     const opened = [await openAt(url), await openAt(url)] as const
     const instructor = await joinAt(url, opened[1].code, { role: 'host', secret: opened[1].secret })
     await done(instructor.command({ kind: 'close' }))
     return [...opened]
   }
   /** Returns each class's phase, whether it has its names, and whether a distrusted clock is reported. */
-  const found = (url: string, opened: readonly OpenedClass[]): Promise<unknown[][]> =>
+  const found = (url: string, opened: readonly CreatedClass[]): Promise<unknown[][]> =>
     Promise.all(
       opened.map(async ({ code, secret }) => {
-        const { phase } = (await httpRequest<ClassGlance>(url, `/api/classes/${code}`)).body
-        const { named, doubt } = (
+        const { phase } = (await httpRequest<ClassSummary>(url, `/api/classes/${code}`)).body
+        const { hasRecord: named, clockAnomaly: doubt } = (
           await httpRequest<ClassRetention>(url, `/api/classes/${code}/keeping`, { keys: [secret] })
         ).body
-        return [phase, named, typeof doubt?.saysMs]
+        return [phase, named, typeof doubt?.clockMs]
       }),
     )
   const allFound = (doubt: 'number' | 'undefined'): unknown[][] => [
@@ -317,11 +317,11 @@ test('only the primary instructor can restore an expired class, with its names a
       403, 403,
     ])
   const retentionInfo = (await httpRequest<ClassRetention>(served.url, retention, { keys: [opened.secret] })).body
-  expect(Math.round(((retentionInfo.backUntilMs ?? 0) - Date.now()) / DAY_MS)).toBe(42)
+  expect(Math.round(((retentionInfo.restorableUntilMs ?? 0) - Date.now()) / DAY_MS)).toBe(42)
 
-  expect((await back(opened.secret)).body).toMatchObject({ backUntilMs: null, named: true, open: false })
+  expect((await back(opened.secret)).body).toMatchObject({ restorableUntilMs: null, hasRecord: true, open: false })
   expect((await back(opened.secret)).status).toBe(200)
-  expect((await httpRequest<ClassGlance>(served.url, `/api/classes/${opened.code}`)).body.phase).toBe('closed')
+  expect((await httpRequest<ClassSummary>(served.url, `/api/classes/${opened.code}`)).body.phase).toBe('closed')
   expect((await about(served.url, id, opened.secret)).text).toContain('Student 1')
   // The 30 days of retention start again.
   expect(

@@ -39,7 +39,7 @@ test("restores a debrief's results after a restart, even if the next mission is 
   )
   const answer = await fetch(`${served.url}/api/wall/${code}`, { headers: { authorization: `Bearer ${secret}` } })
   const projector = (await answer.json()) as ProjectorView
-  expect(projector.clusters[0]?.broken.map(({ claim: invariant }) => invariant)).toContain('quorum-to-lead')
+  expect(projector.clusters[0]?.violations.map(({ claim: invariant }) => invariant)).toContain('quorum-to-lead')
   expect([projector.mission, (await instructorView.first('cockpit')).mission]).toEqual(['election', 'election'])
   expect(factsOf(instructorView, 0)).toEqual(factsOf(instructor, 0))
   expect(await back.first('score')).toEqual(score)

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest'
-import { playableIn, replay } from '#shared/recording/replay.ts'
+import { parseReplayable, replay } from '#shared/recording/replay.ts'
 import type { PlayedRounds } from '#shared/wire/rounds.ts'
 import { classOf, done, serve, startRound } from '../harness/classroom.ts'
 import { httpRequest } from '../harness/shared-class.ts'
@@ -22,7 +22,7 @@ test('an unfinished round can be replayed once its class is closed for its age',
     .body
   expect(rounds).toHaveLength(1)
   const { text } = await httpRequest(served.url, `/api/recordings/${rounds[0]?.clusters[0]?.id}`, { keys })
-  const replayed = replay(playableIn(text)!)
+  const replayed = replay(parseReplayable(text)!)
   expect(replayed).toMatchObject({ digestOk: true, damage: null })
   expect(replayed.facts.map(({ kind }) => kind)).toContain('sent')
 })

@@ -121,7 +121,7 @@ test.each(['waits', 'is ended'])(
     session.residency.evict()
     memory.add(other)
     pass(1)
-    expect(buildProjectorView(session)).toMatchObject({ readback: 'no-room', paused: true })
+    expect(buildProjectorView(session)).toMatchObject({ loadState: 'no-room', paused: true })
     expect(await instructor.command({ kind: 'resume' })).toMatch(/no memory/)
     if (how === 'is ended') await instructor.command({ kind: 'end' })
     memory.delete(other)
@@ -140,12 +140,12 @@ test('reads no log at startup, loads a round in batches and retries after a stor
   const again = await restart()
   expect(read).not.toHaveBeenCalled()
   read.mockRejectedValueOnce(refusals.overloaded())
-  expect(buildProjectorView(again).readback).toBe('reading')
+  expect(buildProjectorView(again).loadState).toBe('reading')
   await again.residency.reading
-  expect(buildProjectorView(again).readback).toBe('reading')
+  expect(buildProjectorView(again).loadState).toBe('reading')
   pass(1_000)
   await again.residency.reading
-  expect([buildProjectorView(again).readback, factsIn(again), again.log.lastSeq]).toEqual([
+  expect([buildProjectorView(again).loadState, factsIn(again), again.log.lastSeq]).toEqual([
     '',
     facts,
     session.log.lastSeq,
@@ -161,7 +161,7 @@ test('reports a debrief of another version as unreadable', async () => {
   const again = await restart()
   buildProjectorView(again)
   await again.residency.reading
-  expect(buildProjectorView(again).readback).toBe('unreadable')
+  expect(buildProjectorView(again).loadState).toBe('unreadable')
 })
 
 test('warns near the disk quota, then ends the round and refuses new ones, even after a restart', async () => {

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { ArrivalDelays } from '#server/round/cluster/arrival-delay.ts'
-import { Pace } from '#shared/classroom/sim-clock.ts'
+import { SimClock } from '#shared/classroom/sim-clock.ts'
 
 /** Returns a clock that runs at `speed` and was at simulated time 0 at wall time 1,000. */
-function paceAt(speed: number): Pace {
-  const pace = new Pace(0, speed)
+function paceAt(speed: number): SimClock {
+  const pace = new SimClock(0, speed)
   pace.run(1_000)
   return pace
 }

@@ -5,7 +5,7 @@ import { ClassLog } from '#server/round/class-log.ts'
 import type { Page } from '#server/round/page.ts'
 import { Round } from '#server/round/round.ts'
 import { SeatView } from '#shared/seat/seat-view.ts'
-import { headerOf, settingsFor } from '#shared/recording/header.ts'
+import { createHeader, createSettings } from '#shared/recording/header.ts'
 import { election } from '#shared/missions/election/index.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Entry } from '#shared/recording/format.ts'
@@ -25,12 +25,12 @@ function still(): { put(input: Input): SentMessage[]; sent: SentMessage[]; clust
   const bendable = { ...election, id: 'bendable', bentClocks: true } as unknown as Mission
   registry['bendable'] = bendable
   const settings = {
-    ...settingsFor(bendable, 3, 3, 300_000, 'L0', ['student', 'student', 'student']),
+    ...createSettings(bendable, 3, 3, 300_000, 'L0', ['student', 'student', 'student']),
     customers: false,
   }
   const views: SeatView[] = []
-  const cluster = new Cluster(0, headerOf(bendable, 3, settings, 'Heron', 1), [], 1, NO_PLAN, {
-    fact: fact => views.forEach(view => view.take(fact)),
+  const cluster = new Cluster(0, createHeader(bendable, 3, settings, 'Heron', 1), [], 1, NO_PLAN, {
+    fact: fact => views.forEach(view => view.observe(fact)),
     entry() {},
     due() {},
   })
@@ -73,7 +73,11 @@ test('sends a running node its new clock immediately after a jump, and nothing e
   expect(put(bump(1_000, 7_000))).toEqual([
     {
       type: 'step',
-      body: { patch: [{ op: 'replace', path: '/clockMs', value: before + 8_000 }], seen: [], clockMs: before + 8_000 },
+      body: {
+        patch: [{ op: 'replace', path: '/clockMs', value: before + 8_000 }],
+        visibleFacts: [],
+        clockMs: before + 8_000,
+      },
     },
   ])
   // Healing moves the clock back. Another node's clock fault and a network fault send nothing.
@@ -89,7 +93,7 @@ test('sends a running node its new clock immediately after a jump, and nothing e
   expect(put({ kind: 'bookmark', atMs: 5_000, text: '' })).toEqual([])
   expect(put({ kind: 'halt', atMs: 5_500 })).toEqual([])
   expect(put({ kind: 'set-clocks', atMs: 6_000 })).toMatchObject([
-    { type: 'step', body: { clockMs: before + 6_000, seen: [] } },
+    { type: 'step', body: { clockMs: before + 6_000, visibleFacts: [] } },
   ])
   expect(put({ kind: 'set-clocks', atMs: 6_500 })).toEqual([])
 })
@@ -144,14 +148,20 @@ test('timestamps past facts with the clock at that time when a round is restored
   const bendable = { ...election, id: 'bendable', bentClocks: true } as unknown as Mission
   registry['bendable'] = bendable
   try {
-    const header = headerOf(bendable, 3, settingsFor(bendable, 3, 3, 300_000, 'L2', ['bot', 'bot', 'bot']), 'Heron', 1)
+    const header = createHeader(
+      bendable,
+      3,
+      createSettings(bendable, 3, 3, 300_000, 'L2', ['bot', 'bot', 'bot']),
+      'Heron',
+      1,
+    )
     const entries: Entry[] = [
       { t: 'input', input: bump(40_000, 25_000) },
       { t: 'watermark', toMs: 50_000 },
     ]
     const live: SeatView[] = []
     const cluster = new Cluster(0, header, [], 1, NO_PLAN, {
-      fact: fact => live.forEach(view => view.take(fact)),
+      fact: fact => live.forEach(view => view.observe(fact)),
       entry() {},
       due() {},
     })
@@ -179,7 +189,7 @@ test('timestamps past facts with the clock at that time when a round is restored
       },
     }
     round.seatPages.show(0, 0, page)
-    expect(live[0]?.snapshot().seen.length).toBeGreaterThan(5)
+    expect(live[0]?.snapshot().visibleFacts.length).toBeGreaterThan(5)
     expect(sent).toEqual([live[0]?.snapshot()])
     round.dispose()
   } finally {

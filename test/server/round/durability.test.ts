@@ -4,7 +4,7 @@ import { Round } from '#server/round/round.ts'
 import { StoreError } from '#server/store/types.ts'
 import type { NewRecord, Store, StoredRecord } from '#server/store/types.ts'
 import { entriesOf } from '#server/class/resources/stored-round.ts'
-import { headerOf, settingsFor } from '#shared/recording/header.ts'
+import { createHeader, createSettings } from '#shared/recording/header.ts'
 import { missionSteps } from '#shared/chaos/mission-plan.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { FactPacker } from '#shared/recording/compact-facts.ts'
@@ -100,10 +100,10 @@ interface Played {
 
 /** Rounds with even seeds are short enough to end. The others are long enough to reach the mission's fault plan. */
 const header = (seed: number) =>
-  headerOf(
+  createHeader(
     scenarios['election']!,
     seed,
-    settingsFor(scenarios['election']!, seed, 5, seed % 2 === 0 ? 40_000 : 300_000, 'L1', [
+    createSettings(scenarios['election']!, seed, 5, seed % 2 === 0 ? 40_000 : 300_000, 'L1', [
       'student',
       'student',
       'bot',

@@ -6,12 +6,12 @@ import { entriesOf } from '#server/class/resources/stored-round.ts'
 import { Cluster } from '#server/round/cluster/cluster.ts'
 import { NO_PLAN } from '#server/round/cluster/cluster-plans.ts'
 import type { Round } from '#server/round/round.ts'
-import { originOf, runFork } from '#shared/fork/run.ts'
-import { encodeRecording, inputsOf, lengthOf } from '#shared/recording/format.ts'
+import { forkOriginOf, runFork } from '#shared/fork/run.ts'
+import { encodeRecording, inputsOf, plannedDurationMs } from '#shared/recording/format.ts'
 import type { Entry, Recording } from '#shared/recording/format.ts'
-import { headerOf, settingsFor } from '#shared/recording/header.ts'
+import { createHeader, createSettings } from '#shared/recording/header.ts'
 import { recordInputs } from '#shared/recording/play-headless.ts'
-import { readRecording, replay, REPLAY_FACTS_MAX } from '#shared/recording/replay.ts'
+import { parseRecording, replay, REPLAY_FACTS_MAX } from '#shared/recording/replay.ts'
 import { parRounds } from '#shared/report/par.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
@@ -20,7 +20,7 @@ import { until } from '../harness/classroom.ts'
 import { sessionOf, Visitor } from '../harness/session.ts'
 
 const mission = scenarios['quorum-store'] as Mission
-const settings = settingsFor(mission, 1, 3, 60_000, 'L2', ['bot', 'bot', 'bot'])
+const settings = createSettings(mission, 1, 3, 60_000, 'L2', ['bot', 'bot', 'bot'])
 const EXTENDED: Input = { kind: 'extend', atMs: 50_000, toMs: 120_000 }
 
 /** Creates a round of two clusters, paused at its start. */
@@ -42,7 +42,7 @@ async function stepTo(instructor: Visitor, round: Round, atMs: number): Promise<
 function restored(...entries: Entry[]): { cluster: Cluster; due: Input[] } {
   const due: Input[] = []
   const events = { fact() {}, entry() {}, due: (input: Input) => void due.push(input) }
-  const cluster = new Cluster(0, headerOf(mission, 1, settings, 'Heron', 1), entries, 1, NO_PLAN, events)
+  const cluster = new Cluster(0, createHeader(mission, 1, settings, 'Heron', 1), entries, 1, NO_PLAN, events)
   cluster.advance(0)
   return { cluster, due }
 }
@@ -57,10 +57,10 @@ test('extends every cluster by a minute, records that, and replays to the same d
   const stored = await session.store.read(session.id, { round: 1 })
   expect(round.clusters).toHaveLength(2)
   for (const { header, index, sim } of round.clusters) {
-    const read = readRecording(encodeRecording({ header, entries: entriesOf(stored, 1, index) }))
+    const read = parseRecording(encodeRecording({ header, entries: entriesOf(stored, 1, index) }))
     if (!read.ok) throw new Error(read.error)
     expect(inputsOf(read.recording).at(-1)).toEqual({ kind: 'end', atMs: 120_000 })
-    expect(lengthOf(read.recording)).toBe(120_000)
+    expect(plannedDurationMs(read.recording)).toBe(120_000)
     expect(replay(read.recording, read.damage)).toMatchObject({ digestOk: true, damage: null, digest: sim.digest() })
   }
   expect(await instructor.command({ kind: 'extend' })).toBe('No round is being played.')
@@ -95,8 +95,8 @@ test('gives the same facts, forks and par as a round that had that length from t
     const played = replay(recording)
     return {
       digest: played.digest,
-      forkEndMs: runFork(originOf(mission, played, 10_000), { atMs: 10_000, changes: [] }).inputs.at(-1)?.atMs,
-      par: parRounds(originOf(mission, played, 0))(1),
+      forkEndMs: runFork(forkOriginOf(mission, played, 10_000), { atMs: 10_000, changes: [] }).inputs.at(-1)?.atMs,
+      par: parRounds(forkOriginOf(mission, played, 0))(1),
     }
   }
   const extended = outcome(recordInputs(mission, 1, settings, [EXTENDED, end]))
@@ -105,7 +105,7 @@ test('gives the same facts, forks and par as a round that had that length from t
 })
 
 test('reports a recording as damaged if an extension does not lengthen the round', () => {
-  const read = readRecording(encodeRecording(recordInputs(mission, 1, settings, [{ ...EXTENDED, toMs: 1_000 }])))
+  const read = parseRecording(encodeRecording(recordInputs(mission, 1, settings, [{ ...EXTENDED, toMs: 1_000 }])))
   expect(read.ok && read.damage).toContain('it must extend the round beyond 60000 ms')
 })
 

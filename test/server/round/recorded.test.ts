@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { unpackedAll } from '#shared/recording/compact-facts.ts'
-import { readRecording, replay } from '#shared/recording/replay.ts'
+import { unpackFacts } from '#shared/recording/compact-facts.ts'
+import { parseRecording, replay } from '#shared/recording/replay.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { classOf, done, joinAt, serve, startRound, until } from '../harness/classroom.ts'
 import type { Served, TestPage } from '../harness/classroom.ts'
@@ -14,7 +14,7 @@ afterAll(async () => {
 })
 
 const factsOf = (instructor: TestPage, cluster: number): Fact[] =>
-  unpackedAll(
+  unpackFacts(
     instructor
       .all('facts')
       .filter(one => one.cluster === cluster)
@@ -70,7 +70,7 @@ test('recordings replay to the displayed facts after any mix of instructor comma
   const { recordings } = await instructor.first('recordings')
   expect(recordings).toHaveLength(2)
   for (const { id, cluster } of recordings) {
-    const read = readRecording(await (await fetch(`${served.url}/api/recordings/${id}`)).text())
+    const read = parseRecording(await (await fetch(`${served.url}/api/recordings/${id}`)).text())
     if (!read.ok) throw new Error(read.error)
     const { damage, digestOk, closed, facts } = replay(read.recording, read.damage)
     expect({ damage, digestOk, closed }).toEqual({ damage: null, digestOk: true, closed: true })

@@ -5,7 +5,7 @@ import { ClassLog } from '#server/round/class-log.ts'
 import { Round } from '#server/round/round.ts'
 import { StoreError } from '#server/store/types.ts'
 import type { Store } from '#server/store/types.ts'
-import { headerOf, settingsFor } from '#shared/recording/header.ts'
+import { createHeader, createSettings } from '#shared/recording/header.ts'
 import type { Entry } from '#shared/recording/format.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
@@ -50,8 +50,8 @@ async function played(isFull: () => boolean): Promise<{ log: ClassLog; round: Ro
   }
   const { ownerEpoch } = await store.createClass({ classId: ID, createdAtMs: 1, instructorSecretHash: '', body: {} })
   const log = new ClassLog(store, ID, ownerEpoch, { failed() {}, recovered() {}, lost() {} })
-  const settings = settingsFor(mission, 1, 3, 60_000, 'L2', ['bot', 'bot', 'bot'])
-  const made = new Round([{ header: headerOf(mission, 1, settings, 'Heron', 1), entries: [] }], 1, own, {
+  const settings = createSettings(mission, 1, 3, 60_000, 'L2', ['bot', 'bot', 'bot'])
+  const made = new Round([{ header: createHeader(mission, 1, settings, 'Heron', 1), entries: [] }], 1, own, {
     log,
     now: () => performance.now(),
     pageAt: () => null,

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { Cluster } from '#server/round/cluster/cluster.ts'
 import { NO_PLAN } from '#server/round/cluster/cluster-plans.ts'
 import type { Entry } from '#shared/recording/format.ts'
-import { headerOf, settingsFor } from '#shared/recording/header.ts'
+import { createHeader, createSettings } from '#shared/recording/header.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { PlannedFault } from '#shared/sim/model/plan.ts'
@@ -13,7 +13,7 @@ const WATERMARK: Entry = { t: 'watermark', toMs: 10_000 }
 const BEGUN_MS = 500
 
 const mission = scenarios['election'] as Mission
-const settings = settingsFor(mission, 1, 3, 60_000, 'L0', ['student', 'student', 'student'])
+const settings = createSettings(mission, 1, 3, 60_000, 'L0', ['student', 'student', 'student'])
 const cut = (step: Partial<PlannedFault>): PlannedFault => ({
   do: 'fault',
   id: 'cut',
@@ -31,7 +31,7 @@ const begun = (...steps: PlannedFault[]): Entry => ({
 /** Restores a paused cluster from these entries, and collects the planned inputs that are due. */
 function owedBy(...entries: Entry[]): { cluster: Cluster; due: Input[] } {
   const due: Input[] = []
-  const cluster = new Cluster(0, headerOf(mission, 1, settings, 'Heron', 1), entries, 1, NO_PLAN, {
+  const cluster = new Cluster(0, createHeader(mission, 1, settings, 'Heron', 1), entries, 1, NO_PLAN, {
     fact() {},
     entry() {},
     due: input => due.push(input),

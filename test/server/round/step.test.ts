@@ -5,7 +5,7 @@ import { Cluster } from '#server/round/cluster/cluster.ts'
 import { ClassLog } from '#server/round/class-log.ts'
 import type { Page } from '#server/round/page.ts'
 import { Round } from '#server/round/round.ts'
-import { headerOf, settingsFor } from '#shared/recording/header.ts'
+import { createHeader, createSettings } from '#shared/recording/header.ts'
 import type { Entry } from '#shared/recording/format.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -36,7 +36,10 @@ test("a step reaches its target and updates the student's clock even if a plan's
   const store = memoryStore()
   const { ownerEpoch } = await store.createClass({ classId: ID, createdAtMs: 1, instructorSecretHash: '', body: {} })
   const log = new ClassLog(store, ID, ownerEpoch, { failed() {}, recovered() {}, lost() {} })
-  const settings = { ...settingsFor(mission, 1, 3, 60_000, 'L0', ['student', 'student', 'student']), customers: false }
+  const settings = {
+    ...createSettings(mission, 1, 3, 60_000, 'L0', ['student', 'student', 'student']),
+    customers: false,
+  }
   const clocks: number[] = []
   const page: Page = {
     close() {},
@@ -44,7 +47,7 @@ test("a step reaches its target and updates the student's clock even if a plan's
       if (type === 'step') clocks.push((body as ToClient['step']).clockMs)
     },
   }
-  const round = new Round([{ header: headerOf(mission, 1, settings, 'Heron', 1), entries: [] }], 1, own, {
+  const round = new Round([{ header: createHeader(mission, 1, settings, 'Heron', 1), entries: [] }], 1, own, {
     log,
     now: () => performance.now(),
     pageAt: (_cluster, seat) => (seat === 0 ? page : null),
@@ -71,7 +74,7 @@ test("a step reaches its target and updates the student's clock even if a plan's
 test('healing a hold while paused delivers its messages at once, and the next step advances', () => {
   const facts: Fact[] = []
   const settings = {
-    ...settingsFor(mission, 1, 3, 60_000, 'L0', ['student', 'student', 'student']),
+    ...createSettings(mission, 1, 3, 60_000, 'L0', ['student', 'student', 'student']),
     customers: false,
     latency: { shape: 'constant', ms: 40 },
   } as const
@@ -90,7 +93,7 @@ test('healing a hold while paused delivers its messages at once, and the next st
     { t: 'input', input: { kind: 'act', atMs: 1_000, seat: 0, action: { kind: 'stand' } } },
     { t: 'watermark', toMs: 3_000 },
   ]
-  const header = headerOf(mission, 1, settings, 'Heron', 1)
+  const header = createHeader(mission, 1, settings, 'Heron', 1)
   const take = {
     fact: (fact: Fact) => {
       facts.push(fact)

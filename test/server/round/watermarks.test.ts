@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { Cluster } from '#server/round/cluster/cluster.ts'
 import { NO_PLAN } from '#server/round/cluster/cluster-plans.ts'
-import { headerOf, settingsFor } from '#shared/recording/header.ts'
+import { createHeader, createSettings } from '#shared/recording/header.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -21,12 +21,12 @@ interface Shown {
  * is called.
  */
 function played(seed: number, speed: number, tells: boolean, stallMsMax = 60): Shown[] {
-  const settings = settingsFor(mission, seed, 5, SECONDS * 1_000, 'L2', ['bot', 'bot', 'bot', 'bot', 'bot'])
+  const settings = createSettings(mission, seed, 5, SECONDS * 1_000, 'L2', ['bot', 'bot', 'bot', 'bot', 'bot'])
   const shown: Shown[] = []
   const fresh: Fact[] = []
   let wallMs = 0
   let stalls = 0
-  const cluster = new Cluster(0, headerOf(mission, seed, settings, 'Heron', 1), [], speed, NO_PLAN, {
+  const cluster = new Cluster(0, createHeader(mission, seed, settings, 'Heron', 1), [], speed, NO_PLAN, {
     fact: fact => {
       fresh.push(fact)
     },
@@ -92,12 +92,12 @@ test('arrivals appear early if markDisplayed is never called', () => {
  */
 function quiet(latencyMs: number): { cluster: Cluster; timesOf(kind: Fact['kind']): number[] } {
   const settings = {
-    ...settingsFor(mission, 1, 3, 60_000, 'L0', ['student', 'student', 'student']),
+    ...createSettings(mission, 1, 3, 60_000, 'L0', ['student', 'student', 'student']),
     customers: false,
     latency: { shape: 'constant', ms: latencyMs },
   } as const
   const facts: Fact[] = []
-  const cluster = new Cluster(0, headerOf(mission, 1, settings, 'Heron', 1), [], 1, NO_PLAN, {
+  const cluster = new Cluster(0, createHeader(mission, 1, settings, 'Heron', 1), [], 1, NO_PLAN, {
     fact: fact => {
       facts.push(fact)
     },

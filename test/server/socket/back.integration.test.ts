@@ -5,7 +5,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } fr
 import { connect } from '#client/link/room/connection.ts'
 import type { Link } from '#client/link/room/connection.ts'
 import { dialAt } from '#client/link/room/join-room.ts'
-import { readRecording, replay } from '#shared/recording/replay.ts'
+import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { done, joinAt, openAt, serve, startRound, until } from '../harness/classroom.ts'
 import type { Served, TestPage } from '../harness/classroom.ts'
 import { Laptops } from '../harness/laptops.ts'
@@ -45,7 +45,7 @@ async function handsIn(url: string, instructor: TestPage): Promise<string[]> {
   await done(instructor.command({ kind: 'end' }))
   const hands: string[] = []
   for (const { id, name } of (await instructor.first('recordings')).recordings) {
-    const read = readRecording(await (await fetch(`${url}/api/recordings/${id}`)).text())
+    const read = parseRecording(await (await fetch(`${url}/api/recordings/${id}`)).text())
     if (!read.ok) throw new Error(read.error)
     const { facts, digestOk } = replay(read.recording, read.damage)
     expect(digestOk).toBe(true)

@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import { inputsOf } from '#shared/recording/format.ts'
-import { readRecording, replay } from '#shared/recording/replay.ts'
+import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { done, joinAt, openAt } from '../harness/classroom.ts'
 import { Laptops, LEAVINGS } from '../harness/laptops.ts'
 import type { StudentReport } from '../harness/laptops.ts'
@@ -124,7 +124,7 @@ export async function churn(
     await done(instructor.command({ kind: 'end' }))
     const found = new Map<number, number>()
     for (const { id } of (await instructor.first('recordings')).recordings) {
-      const read = readRecording(await (await fetch(`${url}/api/recordings/${id}`)).text())
+      const read = parseRecording(await (await fetch(`${url}/api/recordings/${id}`)).text())
       if (!read.ok) {
         result.broken.push(`${id}: ${read.error}`)
         continue

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { unpackedAll } from '#shared/recording/compact-facts.ts'
+import { unpackFacts } from '#shared/recording/compact-facts.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { ActionSpec, Effects, Mission } from '#shared/sim/model/scenario.ts'
@@ -119,7 +119,7 @@ function leaksIn(frames: readonly Uint8Array[], node: string, lost: ReadonlySet<
   return [...new Set(leaks)]
 }
 
-const factsOf = (instructor: TestPage): Fact[] => unpackedAll(instructor.all('facts').flatMap(one => one.facts))
+const factsOf = (instructor: TestPage): Fact[] => unpackFacts(instructor.all('facts').flatMap(one => one.facts))
 const wordOf = (fact: Fact): string =>
   'body' in fact && 'word' in fact.body && typeof fact.body.word === 'string' ? fact.body.word : ''
 
@@ -181,7 +181,7 @@ describe('what a student receives over the wire', () => {
       const planted = Buffer.from([0xce, 0x00, 0x01, 0x04, 0x35])
       expect(frames.some(frame => Buffer.from(frame).includes(planted))).toBe(node === 'A')
       // Every update is caused by a fact of the student's own node.
-      expect(page.all('step').every(step => step.seen.length > 0)).toBe(true)
+      expect(page.all('step').every(step => step.visibleFacts.length > 0)).toBe(true)
       const own = facts.filter(fact => fact.node === node).length
       expect(page.all('step').length).toBeLessThanOrEqual(own)
       expect(
@@ -266,9 +266,9 @@ describe('what a student receives over the wire', () => {
       expect(textOf(frames)).not.toMatch(/zq-(plan|step)/)
       // An update without facts is sent at most once per change of the node's clock.
       const bends = facts.filter(fact => fact.kind === 'clock-bent' && fact.node === node).length
-      expect(page.all('step').filter(step => step.seen.length === 0).length).toBeLessThanOrEqual(bends)
+      expect(page.all('step').filter(step => step.visibleFacts.length === 0).length).toBeLessThanOrEqual(bends)
     }
-    expect(students[0]!.all('step').some(step => step.seen.length === 0)).toBe(true)
+    expect(students[0]!.all('step').some(step => step.visibleFacts.length === 0)).toBe(true)
     // A paused node's page receives nothing until the node resumes, and then a single update.
     const types = students[2]!.heard.filter(({ type }) => type !== 'ack').map(({ type }) => type)
     const from = types.indexOf('frozen')

@@ -9,15 +9,15 @@ import { networkOf } from '#server/infra/networks.ts'
 import { TokenBucket, WindowCounter } from '#server/infra/rate-limits.ts'
 import { isPageFrame } from '#server/socket/upgrade-guard.ts'
 import { ClassLog, NotStored } from '#server/round/class-log.ts'
-import { Pace } from '#shared/classroom/sim-clock.ts'
+import { SimClock } from '#shared/classroom/sim-clock.ts'
 import { quietLogger } from '#server/socket/library-log.ts'
-import { patchOf as patchTo } from '#shared/seat/seat-view.ts'
+import { diffSelf as patchTo } from '#shared/seat/seat-view.ts'
 import { snapshotDisk } from '#shared/sim/engine/disk.ts'
 import type { Disk } from '#shared/sim/engine/disk.ts'
 import { StoreError } from '#server/store/types.ts'
 import type { NewRecord, Store } from '#server/store/types.ts'
 import type { Self } from '#shared/sim/model/types.ts'
-import { readCode } from '#shared/classroom/class-code.ts'
+import { parseClassCode } from '#shared/classroom/class-code.ts'
 import { memoryStore } from '../store/memory.ts'
 
 describe('the simulation clock', () => {
@@ -32,21 +32,21 @@ describe('the simulation clock', () => {
           { maxLength: 30 },
         ),
         steps => {
-          const pace = new Pace(0, 1)
+          const pace = new SimClock(0, 1)
           let wallMs = 1_000
-          let before = pace.at(wallMs)
+          let before = pace.simTimeAt(wallMs)
           for (const [ms, what] of steps) {
             const speed = pace.running ? pace.speed : 0
             wallMs += ms
-            expect(pace.at(wallMs)).toBeCloseTo(before + ms * speed, 6)
+            expect(pace.simTimeAt(wallMs)).toBeCloseTo(before + ms * speed, 6)
             if (what === 'run') pace.run(wallMs)
-            else if (typeof what === 'number') pace.change(what, wallMs)
+            else if (typeof what === 'number') pace.setSpeed(what, wallMs)
             else pace.pause(wallMs)
-            expect(pace.at(wallMs)).toBeCloseTo(before + ms * speed, 6)
-            before = pace.at(wallMs)
+            expect(pace.simTimeAt(wallMs)).toBeCloseTo(before + ms * speed, 6)
+            before = pace.simTimeAt(wallMs)
             const due = pace.wallTimeAt(before + 100)
             expect(due === Infinity).toBe(!pace.running)
-            expect(pace.at(Math.min(due, wallMs + 1e6))).toBeCloseTo(pace.running ? before + 100 : before, 6)
+            expect(pace.simTimeAt(Math.min(due, wallMs + 1e6))).toBeCloseTo(pace.running ? before + 100 : before, 6)
           }
         },
       ),
@@ -94,10 +94,10 @@ describe("the JSON patch of a node's state", () => {
 
 describe('codes and tokens', () => {
   test('accepts a code in any case and with separators, and rejects anything else', () => {
-    for (let n = 0; n < 200; n++) expect(readCode(newCode())).not.toBeNull()
-    expect(readCode(' k7q-x2m ')).toBe('K7QX2M')
+    for (let n = 0; n < 200; n++) expect(parseClassCode(newCode())).not.toBeNull()
+    expect(parseClassCode(' k7q-x2m ')).toBe('K7QX2M')
     for (const bad of ['', 'K7QX2', 'K7QX2MM', 'K7QX20', 'K7QX2I', '../../', 'K7QX2\u0000', 'x'.repeat(10_000)])
-      expect(readCode(bad)).toBeNull()
+      expect(parseClassCode(bad)).toBeNull()
   })
 
   test("a token contains its student's id and matches only its own hash", () => {

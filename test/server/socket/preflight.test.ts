@@ -1,6 +1,12 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { WebSocket } from 'ws'
-import { ANSWER_BYTES, CLOSED_BUSY, numberOf, PREFLIGHT_PATH, questionOf } from '#shared/wire/preflight.ts'
+import {
+  PROBE_REPLY_BYTES,
+  CLOSE_CODE_BUSY,
+  decodeProbeNumber,
+  PREFLIGHT_PATH,
+  encodeProbe,
+} from '#shared/wire/preflight.ts'
 import { serve, until } from '../harness/classroom.ts'
 import type { Served } from '../harness/classroom.ts'
 import { memoryStore } from '../store/memory.ts'
@@ -37,10 +43,10 @@ describe('a preflight connection', () => {
   test("echoes each probe's number in a reply larger than one packet", async () => {
     const tried = open()
     await until('the line', () => tried.opened)
-    for (const n of [1, 2, 70_000]) tried.line.send(questionOf(n))
+    for (const n of [1, 2, 70_000]) tried.line.send(encodeProbe(n))
     await until('the answers', () => tried.answers.length === 3)
-    expect(tried.answers.map(numberOf)).toEqual([1, 2, 70_000])
-    expect(tried.answers[0]?.byteLength).toBe(ANSWER_BYTES)
+    expect(tried.answers.map(decodeProbeNumber)).toEqual([1, 2, 70_000])
+    expect(tried.answers[0]?.byteLength).toBe(PROBE_REPLY_BYTES)
     tried.line.close()
   })
 
@@ -51,7 +57,7 @@ describe('a preflight connection', () => {
     [
       'a hundred at once',
       line => {
-        for (let n = 0; n < 100; n++) line.send(questionOf(n))
+        for (let n = 0; n < 100; n++) line.send(encodeProbe(n))
       },
     ],
     ['a sign of life that nobody asked for', line => line.ping()],
@@ -73,12 +79,12 @@ describe('a preflight connection', () => {
     const all = Array.from({ length: 200 }, () => open())
     await until('all lines', () => all.every(({ opened }) => opened))
     const late = open()
-    expect(await until('the end', () => late.ended)).toBe(CLOSED_BUSY)
+    expect(await until('the end', () => late.ended)).toBe(CLOSE_CODE_BUSY)
     all[0]?.line.close()
     await until('one to go', () => all[0]?.ended)
     const next = open()
     await until('the line', () => next.opened)
-    next.line.send(questionOf(7))
+    next.line.send(encodeProbe(7))
     await until('its answer', () => next.answers.length === 1)
     for (const { line } of [...all, next]) line.terminate()
   })

@@ -2,12 +2,12 @@ import { vi } from 'vitest'
 import type { ApiResult } from '#client/link/api/http.ts'
 import { enrol } from '#client/link/api/work.ts'
 import type { Access } from '#client/link/api/access.ts'
-import type { Item } from '#shared/wire/work.ts'
+import type { WorkItem } from '#shared/wire/work.ts'
 import { openAt } from '../harness/classroom.ts'
 
 /** Helpers for testing work submission through the browser's own API functions. */
 
-export const ITEM: Item = { kind: 'sheet', name: 'explain', occasion: 'r0' }
+export const ITEM: WorkItem = { kind: 'sheet', name: 'explain', occasion: 'r0' }
 
 const realFetch = fetch
 

@@ -3,10 +3,10 @@ import * as api from '#client/link/api/homework.ts'
 import { fetchOwnWork } from '#client/link/api/own-work.ts'
 import { fetchClassWork, enrol, pieceWriter, putIn } from '#client/link/api/work.ts'
 import type { Access } from '#client/link/api/access.ts'
-import type { WantedExercise } from '#shared/classroom/exercises.ts'
-import { roundCodeOf } from '#shared/lesson/homework/code/solution.ts'
-import { ownerOf } from '#shared/lesson/homework/owner.ts'
-import { resultOf } from '#shared/lesson/homework/result.ts'
+import type { ExerciseSpec } from '#shared/classroom/exercises.ts'
+import { encodeAttempt } from '#shared/lesson/homework/code/solution.ts'
+import { findCodeOwner } from '#shared/lesson/homework/owner.ts'
+import { homeworkResultOf } from '#shared/lesson/homework/result.ts'
 import { roundItemOf } from '#shared/wire/homework.ts'
 import { solve, taskOf } from '../../shared/lesson/homework/solved.ts'
 import { done, joinAt, serve } from '../harness/classroom.ts'
@@ -21,7 +21,7 @@ beforeAll(async () => {
 afterAll(() => served.stop())
 beforeEach(() => routeFetchTo(() => served.url))
 
-const wanted: WantedExercise = {
+const wanted: ExerciseSpec = {
   mission: 'election',
   level: 'L2',
   nodes: 5,
@@ -42,20 +42,20 @@ async function withHomework() {
 test('replays a submission, refusing a forged result or an easier seed, and timestamps it itself', async () => {
   const { instructor, ada, exercise, task, handIn } = await withHomework()
   const { solution } = solve(task)
-  const { claimed } = solution
+  const { reported: claimed } = solution
   const easier = taskOf('election', { ...exercise, seed: 8 })
   for (const [content, why] of [
-    [roundCodeOf(task, { ...solution, claimed: { ...claimed, earned: 999 } }), 'does-not-follow'],
-    [roundCodeOf(easier, solve(easier).solution), 'other-exercise'],
+    [encodeAttempt(task, { ...solution, reported: { ...claimed, earned: 999 } }), 'does-not-follow'],
+    [encodeAttempt(easier, solve(easier).solution), 'other-exercise'],
     ['{"earned":999}', 'cut-off'],
   ] as const) {
     const refused = { ok: false, reason: expect.stringContaining(why) }
     expect(await handIn(ada, content)).toMatchObject(refused)
     expect(await putIn(instructor, roundItemOf(exercise), { who: { name: 'Eve' }, content })).toMatchObject(refused)
   }
-  await sure(handIn(ada, roundCodeOf(task, solution)))
+  await sure(handIn(ada, encodeAttempt(task, solution)))
   const { pieces } = await sure(fetchClassWork(instructor))
-  expect(pieces.map(({ handed }) => resultOf(exercise, handed))).toMatchObject([
+  expect(pieces.map(({ submission: handed }) => homeworkResultOf(exercise, handed))).toMatchObject([
     { earned: claimed.earned, lateness: { is: 'late' } },
   ])
 })
@@ -76,7 +76,7 @@ test('only an instructor creates, changes or withdraws homework, and only with v
   expect((await Promise.all(refused)).filter(({ ok }) => ok)).toEqual([])
   await sure(api.withdrawExercise(instructor, (await sure(api.setExercise(instructor, wanted))).id))
   await sure(api.changeExercise(instructor, id, { dueAtMs: 2 }))
-  await sure(handIn(ada, roundCodeOf(task, solve(task).solution)))
+  await sure(handIn(ada, encodeAttempt(task, solve(task).solution)))
   expect(await api.withdrawExercise(instructor, id)).toMatchObject({
     ok: false,
     reason: expect.stringContaining('it stays'),
@@ -92,11 +92,11 @@ test("a typed name gives no access to another student's work, even after the cla
   const { students } = await sure(fetchClassWork(instructor))
   const passes = await sure(api.fetchPasses(instructor, exercise.id))
   const passOf = async (who: Access, id = exercise.id) => (await sure(api.fetchOwnPass(who, id))).pass
-  const ownerAs = (name: string, pass: number | null) => ownerOf({ name, pass }, students, passes)
+  const ownerAs = (name: string, pass: number | null) => findCodeOwner({ name, pass }, students, passes)
   expect(ownerAs('Student 1', await passOf(ada))).toMatchObject({ is: 'seat', student: { id: ada.id } })
   expect(ownerAs('Student 1', await passOf(ben))).toMatchObject({ is: 'seat', student: { id: ben.id } })
   expect(ownerAs('Student 1', await passOf(ada, other.id)).is).toBe('namesake')
   expect(ownerAs('student 1', null).is).toBe('namesake')
-  expect(ownerAs('Cleo', null)).toEqual({ is: 'new', free: 'Cleo' })
+  expect(ownerAs('Cleo', null)).toEqual({ is: 'new', freeName: 'Cleo' })
   expect((await sure(enrol(instructor.code, 'Student 1'))).student.id).not.toBe(ada.id)
 })

@@ -9,7 +9,7 @@ import { fetchClassRetention, setClassRetention, eraseClass, eraseNames } from '
 import * as api from '#client/link/api/work.ts'
 import { fetchOwnWork } from '#client/link/api/own-work.ts'
 import { Replays } from '#server/work/replays.ts'
-import type { WantedExercise } from '#shared/classroom/exercises.ts'
+import type { ExerciseSpec } from '#shared/classroom/exercises.ts'
 import { sheetItemOf } from '#shared/wire/homework.ts'
 import { itemKey } from '#shared/wire/work.ts'
 import { done, joinAt, serve } from '../harness/classroom.ts'
@@ -25,7 +25,7 @@ beforeAll(async () => {
 afterAll(() => served.stop())
 beforeEach(() => routeFetchTo(() => served.url))
 
-const wanted: WantedExercise = {
+const wanted: ExerciseSpec = {
   mission: 'heartbeat',
   level: 'L0',
   nodes: 3,

@@ -52,7 +52,7 @@ async function handInAll(url: () => string, die: (acknowledged: string[]) => Pro
   for (const [n, { id }] of students.entries())
     expect(await sure(fetchSubmission(instructor, { student: id, item: ITEM }))).toMatchObject({
       content: aSheet(`Sheet ${n}`),
-      handed: { n: 1 },
+      submission: { n: 1 },
     })
   console.log(`all ${STUDENTS} were in after ${Math.round(allMs)} ms; the longest wait: ${Math.round(longestMs)} ms`)
 }

@@ -6,8 +6,8 @@ import { refusals } from '#server/store/refusals.ts'
 import type { Store } from '#server/store/types.ts'
 import { WorkQuota } from '#server/work/quota.ts'
 import { STUDENTS_MAX } from '#shared/classroom/limits.ts'
-import { CLOSED } from '#shared/wire/messages.ts'
-import { PIECES_MAX, standingOf } from '#shared/wire/work.ts'
+import { CLOSE_CODES } from '#shared/wire/messages.ts'
+import { PIECES_MAX, gradingStatusOf } from '#shared/wire/work.ts'
 import { done, joinAt, serve, until } from '../harness/classroom.ts'
 import type { Served } from '../harness/classroom.ts'
 import { aSheet } from '../harness/sheet.ts'
@@ -56,7 +56,10 @@ test('a draft is private, and the instructor sees only the submitted content', a
   expect([await pieces(), (await api.fetchSubmission(instructor, hers)).ok]).toEqual([[], false])
   await sure(page.handIn(aSheet('done')))
   await sure(page.save(aSheet('second thoughts')))
-  expect(await sure(api.fetchSubmission(instructor, hers))).toMatchObject({ content: aSheet('done'), handed: { n: 1 } })
+  expect(await sure(api.fetchSubmission(instructor, hers))).toMatchObject({
+    content: aSheet('done'),
+    submission: { n: 1 },
+  })
   expect(await sure(api.fetchOwnPiece(ada, ITEM))).toMatchObject({ content: aSheet('second thoughts'), hasDraft: true })
 })
 
@@ -86,7 +89,7 @@ test('a write whose reply is lost is applied once and causes no conflict', async
 
 test('a grade refers to the submission that was graded', async () => {
   const { instructor, ada, page, hers, pieces } = await withAda()
-  const standing = async () => (await pieces()).map(standingOf)
+  const standing = async () => (await pieces()).map(gradingStatusOf)
   const mark = { of: 1, level: 'target', line: 'Name the cost.' } as const
   await sure(page.handIn(aSheet('first')))
   await sure(api.markPiece(instructor, hers, mark))
@@ -123,7 +126,7 @@ test('a closed class accepts work and grades, and new names only from its instru
   expect(await api.enrol(instructor.code, 'Eve')).toMatchObject({ ok: false, reason: 'This class has ended.' })
   const byMail = () => sure(api.putIn(instructor, ITEM, { who: { name: ' Zoe ' }, content: aSheet('by mail') }))
   const first = await byMail()
-  expect([await byMail(), first.handed.by, (await pieces()).length]).toEqual([first, 'instructor', 2])
+  expect([await byMail(), first.submission.by, (await pieces()).length]).toEqual([first, 'instructor', 2])
   const { token } = await sure(api.renewSeat(instructor, first.student))
   expect((await sure(fetchOwnWork({ ...instructor, key: token }))).student.name).toBe('Zoe')
 })
@@ -135,7 +138,7 @@ test("a renewed token gives access to the student's work, and invalidates the ol
   const { token } = await sure(api.renewSeat(instructor, ada.id))
   expect((await sure(api.fetchOwnPiece({ ...ada, key: token }, ITEM))).content).toEqual(aSheet('mine'))
   expect((await api.fetchOwnPiece(ada, ITEM)).ok).toBe(false)
-  expect((await until('the old page to be closed', () => old.closed)).code).toBe(CLOSED.removed)
+  expect((await until('the old page to be closed', () => old.closed)).code).toBe(CLOSE_CODES.removed)
 })
 
 test('a full roster evicts a student without work', async () => {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { playRound } from '#shared/recording/play-headless.ts'
-import { Knowledge } from '#shared/analysis/causality/causal-past.ts'
+import { CausalHistory } from '#shared/analysis/causality/causal-past.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { nodeIds } from '#shared/sim/create.ts'
@@ -41,7 +41,7 @@ const knownTo = (facts: readonly Fact[], node: NodeId, untilMs: number): Set<Fac
 
 describe.each(Object.keys(engineMissions))('CausalHistory in a round of %s', id => {
   const facts = factsOf(id, 11)
-  const knowledge = new Knowledge(facts, ids)
+  const knowledge = new CausalHistory(facts, ids)
   const draw = (what: string, n: number, max: number): number => drawBetween(11, what, n, 0, 0, max)
   const untilOf = (ms: number): FactNo => facts.findLastIndex(fact => fact.atMs <= ms)
 
@@ -82,10 +82,10 @@ describe.each(Object.keys(engineMissions))('CausalHistory in a round of %s', id 
         n === 0
           ? facts.findLastIndex(fact => fact.node !== null && fact.node !== node)
           : draw('news', n, facts.length - 1)
-      const way = knowledge.wayTo(node, event)
+      const way = knowledge.causalPathTo(node, event)
       const future = futureOf(facts, event)
       const first = facts.find(fact => fact.node === node && future.has(fact.n))?.n ?? null
-      expect(knowledge.firstKnew(node, event)).toBe(first)
+      expect(knowledge.firstAwareAt(node, event)).toBe(first)
       expect(way === null).toBe(first === null)
       if (way === null) none++
       else ways++
@@ -105,15 +105,15 @@ describe.each(Object.keys(engineMissions))('CausalHistory in a round of %s', id 
       const some = Array.from({ length: 1 + draw('some', n, 3) }, (_, at) => draw('one', n * 10 + at, facts.length - 1))
       const futures = some.map(one => futureOf(facts, one))
       const first = facts.find(fact => fact.node === node && futures.every(future => future.has(fact.n)))?.n ?? null
-      const found = knowledge.firstKnewAll(node, some)
-      expect(found?.at ?? null).toBe(first)
+      const found = knowledge.firstAwareOfAll(node, some)
+      expect(found?.awareAt ?? null).toBe(first)
       if (found === null) {
         never++
         continue
       }
       all++
-      expect(some).toContain(found.last)
-      expect(knowledge.firstKnew(node, found.last)).toBe(first)
+      expect(some).toContain(found.lastLearned)
+      expect(knowledge.firstAwareAt(node, found.lastLearned)).toBe(first)
     }
     expect(all).toBeGreaterThan(KNOWERS / 6)
     expect(never).toBeGreaterThan(0)
@@ -123,7 +123,7 @@ describe.each(Object.keys(engineMissions))('CausalHistory in a round of %s', id 
     for (let n = 0; n < 40; n++) {
       const node = ids[n % NODES]!
       const until = draw('until', n, facts.length - 1)
-      const last = knowledge.lastOf(node, until)
+      const last = knowledge.lastFactOf(node, until)
       const past = last === null ? new Set<FactNo>() : pastOf(facts, last)
       for (const one of knowledge.horizon(node, until)) {
         const own = facts.filter(fact => fact.node === one.node && past.has(fact.n)).at(-1) ?? null
@@ -135,8 +135,8 @@ describe.each(Object.keys(engineMissions))('CausalHistory in a round of %s', id 
 
 test('no node can know of a fault, a lost message or a held message', () => {
   const facts = factsOf('election', 3)
-  const knowledge = new Knowledge(facts, ids)
+  const knowledge = new CausalHistory(facts, ids)
   const unknowable = facts.filter(({ kind }) => kind === 'lost' || kind === 'fault-started' || kind === 'held')
   expect(unknowable.length).toBeGreaterThan(10)
-  for (const { n } of unknowable) for (const node of ids) expect(knowledge.firstKnew(node, n)).toBeNull()
+  for (const { n } of unknowable) for (const node of ids) expect(knowledge.firstAwareAt(node, n)).toBeNull()
 })

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { qualityOf, qualityShare, qualitySummaryAt } from '#shared/analysis/decisions/decision-quality.ts'
+import { computeQuality, qualityPercent, qualitySummaryAt } from '#shared/analysis/decisions/decision-quality.ts'
 import type { SeatQuality } from '#shared/analysis/decisions/decision-quality.ts'
 import type { Decision } from '#shared/analysis/decisions/judge-decision.ts'
 import { DECIDE_MS } from '#shared/analysis/decisions/offers.ts'
@@ -32,7 +32,7 @@ const heartbeat = scenarios['heartbeat'] as Mission
 describe.each(missions)('decision quality in %s', (_id, mission) => {
   test.each(levels)('a student who follows the rules at %s makes no unsound action', level => {
     const { decisions, offered, agreed } = over(mission, { level, who: 'good' })
-    expect(decisions.filter(one => !one.agreed && one.choice !== 'nothing').map(formatDecision)).toEqual([])
+    expect(decisions.filter(one => !one.isSound && one.choice !== 'nothing').map(formatDecision)).toEqual([])
     expect(offered).toBeGreaterThan(0)
     expect(agreed / offered).toBeGreaterThan(0.98)
   })
@@ -60,9 +60,9 @@ test.each<[string, string, Level, string]>([
   ['quorum-store', 'no-write-back', 'L2', 'reply-value'],
 ])('%s: misconception %s at %s makes only its %s decisions unsound', (id, who, level, choice) => {
   const { decisions } = over(scenarios[id] as Mission, { level, who })
-  const wrong = decisions.filter(({ agreed }) => !agreed)
+  const wrong = decisions.filter(({ isSound: agreed }) => !agreed)
   expect([...new Set(wrong.map(one => one.choice))]).toEqual([choice])
-  expect(wrong.filter(({ choice: one, would }) => one === 'nothing' && would.length === 0)).toEqual([])
+  expect(wrong.filter(({ choice: one, applicableRules: would }) => one === 'nothing' && would.length === 0)).toEqual([])
 })
 
 describe('decision quality edge cases', () => {
@@ -72,8 +72,8 @@ describe('decision quality edge cases', () => {
   test('gives the same result live and from the recording, without changing any fact', () => {
     for (const [, mission] of missions) {
       const { recording, watched, digest } = play(mission, { seed: 9, level: 'L1', who: 'good' })
-      expect(qualityOf(recording, mission)).toEqual([watched])
-      expect(qualityOf(recording, mission)).toEqual(qualityOf(recording, mission))
+      expect(computeQuality(recording, mission)).toEqual([watched])
+      expect(computeQuality(recording, mission)).toEqual(computeQuality(recording, mission))
       expect([replay(recording).digest, replay(recording).digestOk]).toEqual([digest, true])
     }
   })
@@ -101,8 +101,8 @@ describe('decision quality edge cases', () => {
       who: 'idle',
       more: [{ kind: 'seat', atMs: 1, seat: 0, playedBy: 'bot' }],
     })
-    expect([watched?.offered ?? 0, qualityOf(recording, election).filter(({ seat }) => seat > 0)]).toEqual([0, []])
-    expect(qualityShare({ offered: 0, agreed: 0 })).toBeNull()
+    expect([watched?.offered ?? 0, computeQuality(recording, election).filter(({ seat }) => seat > 0)]).toEqual([0, []])
+    expect(qualityPercent({ offered: 0, agreed: 0 })).toBeNull()
   })
 
   test('evaluates an unprompted action by what the node knew', () => {
@@ -111,7 +111,7 @@ describe('decision quality edge cases', () => {
         { more: [{ kind: 'act', atMs, seat: 0, action: { kind: 'suspect', peer: 'B' } }] },
         heartbeat,
       ).decisions.find(({ choice }) => choice === 'suspect')
-    expect(suspect(8_000)).toMatchObject({ agreed: false, about: 'alarm doubt-B' })
+    expect(suspect(8_000)).toMatchObject({ isSound: false, about: 'alarm doubt-B' })
     const silent = first(
       {
         more: [
@@ -121,7 +121,7 @@ describe('decision quality edge cases', () => {
       },
       heartbeat,
     )
-    expect(silent.decisions.find(({ choice }) => choice === 'suspect')).toMatchObject({ agreed: true })
+    expect(silent.decisions.find(({ choice }) => choice === 'suspect')).toMatchObject({ isSound: true })
   })
 
   test('does not blame an action taken while the node was paused or slow', () => {
@@ -134,7 +134,7 @@ describe('decision quality edge cases', () => {
           ],
         },
         heartbeat,
-      ).decisions.filter(({ choice, agreed }) => choice === 'suspect' && !agreed).length
+      ).decisions.filter(({ choice, isSound: agreed }) => choice === 'suspect' && !agreed).length
     expect([wrong('A', 'pause'), wrong('A', 'slow-node', { workMs: 4_000 })]).toEqual([0, 0])
     expect([wrong('C', 'pause'), wrong('C', 'slow-node', { workMs: 4_000 })]).toEqual([1, 1])
   })
@@ -150,7 +150,7 @@ describe('decision quality edge cases', () => {
       first(
         { more: times.map(([atMs, write]) => set(atMs, write)), level: 'L3' },
         scenarios['quorum-store'],
-      ).decisions.map(({ choice, agreed }) => `${choice} ${agreed}`)
+      ).decisions.map(({ choice, isSound: agreed }) => `${choice} ${agreed}`)
     expect(numbers([1_000, 1], [2_000, 2], [3_000, 3])).toEqual(['set-quorum true'])
     expect(numbers([1_000, 3], [12_000, 1])).toEqual(['set-quorum true', 'set-quorum false'])
   })
@@ -161,9 +161,9 @@ describe('decision quality edge cases', () => {
     expect(all.offered - all.agreed).toBeGreaterThan(12)
     expect(qualitySummaryAt({ onFact: () => undefined, result: () => [all] }, all.seat + 1)).toBeNull()
     expect(summary).toEqual({
-      offered: all.offered,
-      agreed: all.agreed,
-      missed: all.decisions.filter(({ agreed }) => !agreed).slice(0, 12),
+      decisionCount: all.offered,
+      soundCount: all.agreed,
+      mistakes: all.decisions.filter(({ isSound: agreed }) => !agreed).slice(0, 12),
     })
   })
 })

@@ -1,13 +1,13 @@
 import { faults } from '#shared/faults/index.ts'
 import { RunningPlan } from '#shared/chaos/plan-runner.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
-import { sceneOf } from '#shared/chaos/run-plan.ts'
-import { settingsFor } from '#shared/recording/header.ts'
+import { planContextOf } from '#shared/chaos/run-plan.ts'
+import { createSettings } from '#shared/recording/header.ts'
 import { recordInputs } from '#shared/recording/play-headless.ts'
 import { watchQuality } from '#shared/analysis/decisions/decision-quality.ts'
 import type { SeatQuality } from '#shared/analysis/decisions/decision-quality.ts'
 import type { Recording } from '#shared/recording/format.ts'
-import { actionOf } from '#shared/seat/action.ts'
+import { parseAction } from '#shared/seat/action.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Rng, Rule, Mission } from '#shared/sim/model/scenario.ts'
@@ -57,7 +57,7 @@ export function play(
   const changes = changesOf(mission, who, role)
   const belief = mission.misconceptions[who]
   const durationMs = minutes * MINUTE_MS
-  const settings = settingsFor(
+  const settings = createSettings(
     mission,
     seed,
     NODES,
@@ -112,7 +112,7 @@ export function play(
   const put = (input: Input): void => {
     inputs.push(input)
     sim.submit(input)
-    running.took(input)
+    running.markApplied(input)
   }
   const decide = (): void => {
     for (const { seat, event } of events.splice(0)) {
@@ -128,7 +128,7 @@ export function play(
         const self = { ...node.self, clockMs: sim.self(seat).clockMs }
         if (!rule.when(self, event)) continue
         for (const action of rule.act(self, event, rng)) {
-          const read = actionOf({ mission, sim }, seat, action as never)
+          const read = parseAction({ mission, sim }, seat, action as never)
           if (read.ok) put({ kind: 'act', atMs: sim.world.nowMs, seat, action: read.action })
         }
       }
@@ -142,7 +142,8 @@ export function play(
     if (nextMs >= durationMs) break
     sim.runUntil(nextMs)
     while (rest[0] !== undefined && rest[0].atMs <= nextMs) put(rest.shift()!)
-    if ((running.nextAtMs() ?? Infinity) <= nextMs) for (const input of running.look(sceneOf(sim, leaders))) put(input)
+    if ((running.nextAtMs() ?? Infinity) <= nextMs)
+      for (const input of running.poll(planContextOf(sim, leaders))) put(input)
   }
   put({ kind: 'end', atMs: durationMs })
   return {

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { watchEarned } from '#shared/analysis/earned.ts'
 import { parOf, parOfText, parRounds, PAR_ROUNDS } from '#shared/report/par.ts'
-import { originOf } from '#shared/fork/run.ts'
+import { forkOriginOf } from '#shared/fork/run.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
-import { recordInputs, recordRound, startOf } from '#shared/recording/play-headless.ts'
+import { recordInputs, recordRound, roundStartOf } from '#shared/recording/play-headless.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -11,7 +11,7 @@ import type { Mission } from '#shared/sim/model/scenario.ts'
 import { draws, seedsTo } from '../../draws.ts'
 import { meanOf } from './nights.ts'
 import { play } from './decisions.ts'
-import { settingsFor } from '#shared/recording/header.ts'
+import { createSettings } from '#shared/recording/header.ts'
 import { engineMissions } from '../../missions.ts'
 
 const missions = Object.values(engineMissions) as Mission[]
@@ -66,7 +66,7 @@ test('the reference score is a deterministic median close to what bots scored', 
   const election = scenarios['election'] as Mission
   const recording = recordRound(election, { seed: 3, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'default' })
   const replayed = replay(recording)
-  const round = parRounds(originOf(election, replayed, 0))
+  const round = parRounds(forkOriginOf(election, replayed, 0))
   const rounds = Array.from({ length: 15 }, (_, n) => round(n + 1))
   const par = parOf(rounds)!
   const watch = watchEarned(election, recording.header)
@@ -103,7 +103,7 @@ test('computes the reference score from text, but not for a damaged or foreign r
 })
 
 test('penalises a stale read once even if it violates two invariants', () => {
-  const watch = watchEarned(scenarios['quorum-store'] as Mission, startOf({ seed: 1, nodes: 3 }))
+  const watch = watchEarned(scenarios['quorum-store'] as Mission, roundStartOf({ seed: 1, nodes: 3 }))
   const facts = [
     { kind: 'replied', node: 'A', reply: { kind: 'stored' } },
     { kind: 'replied', node: 'B', reply: { kind: 'value' } },
@@ -116,7 +116,7 @@ test('penalises a stale read once even if it violates two invariants', () => {
 })
 
 test('without clients, scores a seat by its share of correct beliefs minus its violations', () => {
-  const watch = watchEarned(scenarios['heartbeat'] as Mission, startOf({ seed: 1, nodes: 3 }))
+  const watch = watchEarned(scenarios['heartbeat'] as Mission, roundStartOf({ seed: 1, nodes: 3 }))
   // C is down for the second half of the round. A suspects it at once, and B never does.
   const facts = [
     { kind: 'crashed', node: 'C' },
@@ -136,7 +136,9 @@ test('correct bots match the reference score when faults target the leader', () 
     )
     const watch = watchEarned(election, replayed.recording.header)
     for (const fact of replayed.facts) watch.onFact(fact)
-    return watch.result(replayed.endMs).total - parOf(seedsTo(7).map(parRounds(originOf(election, replayed, 0))))!.total
+    return (
+      watch.result(replayed.endMs).total - parOf(seedsTo(7).map(parRounds(forkOriginOf(election, replayed, 0))))!.total
+    )
   })
   // If faults hit the same node ids instead, the bots would score six points less.
   expect(Math.abs(overPar.reduce((sum, one) => sum + one, 0) / overPar.length)).toBeLessThan(2.5)
@@ -168,10 +170,10 @@ test('reference bots fix non-overlapping quorums, so doing nothing cannot beat t
   const store = scenarios['quorum-store'] as Mission
   const replayed = seedsTo(12)
     .map(seed => {
-      const settings = settingsFor(store, seed, 3, 300_000, 'L2', ['bot', 'bot', 'bot'], {}, { read: 1, write: 1 })
+      const settings = createSettings(store, seed, 3, 300_000, 'L2', ['bot', 'bot', 'bot'], {}, { read: 1, write: 1 })
       return replay(recordInputs(store, seed, settings, [{ kind: 'end', atMs: 300_000 }]))
     })
     .find(({ violations }) => violations.length > 0)
   if (replayed === undefined) throw new Error('R 1 and W 1 broke nothing')
-  expect(parOf(seedsTo(5).map(parRounds(originOf(store, replayed, 0))))?.low).toBeGreaterThan(10)
+  expect(parOf(seedsTo(5).map(parRounds(forkOriginOf(store, replayed, 0))))?.low).toBeGreaterThan(10)
 })

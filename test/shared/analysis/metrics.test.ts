@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
-import { settingsFor } from '#shared/recording/header.ts'
+import { createSettings } from '#shared/recording/header.ts'
 import { recordRound } from '#shared/recording/play-headless.ts'
 import { ERROR_CAUSES, PERCENTILES } from '#shared/analysis/load.ts'
 import { BUCKET_MS, BUCKETS_MAX, foldMetrics, metricsOf, newMetrics, WINDOW_BUCKETS } from '#shared/analysis/metrics.ts'
 import type { MetricsState } from '#shared/analysis/metrics.ts'
 import { replay } from '#shared/recording/replay.ts'
-import { cursorOf } from '#shared/recording/cursor.ts'
+import { createCursor } from '#shared/recording/cursor.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
@@ -75,7 +75,7 @@ describe('time series metrics', () => {
             ? ['lost']
             : [],
       )
-      expect(metrics.missed?.[node]).toBe(beats.length - 1 - beats.lastIndexOf('came'))
+      expect(metrics.missedHeartbeats?.[node]).toBe(beats.length - 1 - beats.lastIndexOf('came'))
     }
     const terms = nodes.map(node =>
       Number(
@@ -86,14 +86,16 @@ describe('time series metrics', () => {
         )?.term ?? 0,
       ),
     )
-    expect(nodes.map(node => metrics.behind?.by[node])).toEqual(terms.map(term => Math.max(...terms) - term))
+    expect(nodes.map(node => metrics.replicationLag?.byNode[node])).toEqual(
+      terms.map(term => Math.max(...terms) - term),
+    )
   })
 
   test.each([1, 2, 4, 5])('report the queue depth that each node actually has, seed %i', seed => {
     const replayed = replay(
       recordRound(mission, { seed, nodes: 5, durationMs: 300_000, rules: 'good', chaos: 'monkey' }),
     )
-    const cursor = cursorOf(replayed)
+    const cursor = createCursor(replayed)
     const { nodes } = replayed.recording.header
     let max = 0
     for (let atMs = 10_000; atMs < 300_000; atMs += 10_000) {
@@ -120,7 +122,7 @@ describe('time series metrics', () => {
     'in %s, show a partitioned node lagging and catching up, and no missed heartbeats',
     id => {
       const mission = scenarios[id] as Mission
-      const settings = settingsFor(mission, 2, 5, 600_000, 'L2', ['bot', 'bot', 'bot', 'bot', 'bot'])
+      const settings = createSettings(mission, 2, 5, 600_000, 'L2', ['bot', 'bot', 'bot', 'bot', 'bot'])
       const state = newMetrics(nodeIds(5))
       const sim = startSimulation({ mission, faults, sink: fact => foldMetrics(state, fact, mission) }, 2, settings)
       sim.submit({
@@ -134,14 +136,14 @@ describe('time series metrics', () => {
       const lagsFrom = (fromMs: number): number[] =>
         Array.from({ length: 120 }, (_, second) => {
           sim.runUntil(fromMs + second * 1_000)
-          return metricsOf(state, mission).behind?.by['E'] ?? NaN
+          return metricsOf(state, mission).replicationLag?.byNode['E'] ?? NaN
         })
       const cut = lagsFrom(61_000)
       const after = lagsFrom(300_000)
       expect(cut.at(-1)).toBeGreaterThan(2)
       expect(after).toContain(0)
       expect(Math.max(...after)).toBeLessThan(cut.at(-1) ?? 0)
-      expect(metricsOf(state, mission).missed).toBeNull()
+      expect(metricsOf(state, mission).missedHeartbeats).toBeNull()
     },
   )
 

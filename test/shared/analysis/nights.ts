@@ -1,6 +1,6 @@
 import { watchEarned } from '#shared/analysis/earned.ts'
 import type { Earned } from '#shared/analysis/earned.ts'
-import { playRound, startOf } from '#shared/recording/play-headless.ts'
+import { playRound, roundStartOf } from '#shared/recording/play-headless.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { proposing } from '#shared/missions/paxos/rules.ts'
 import type { Rule, Mission } from '#shared/sim/model/scenario.ts'
@@ -197,7 +197,7 @@ function earnedBy(
   { role, chaos = seed % 2 === 0 ? 'default' : 'monkey' }: Nights,
 ): Earned {
   const variant = playedBy(mission, way, 'L2', role)
-  const earned = watchEarned(variant, startOf({ seed, nodes: NODES }))
+  const earned = watchEarned(variant, roundStartOf({ seed, nodes: NODES }))
   playRound(
     variant,
     {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { RECENT_MS, watchMetrics } from '#shared/analysis/recent-figures.ts'
 import { faults } from '#shared/faults/index.ts'
-import { settingsFor } from '#shared/recording/header.ts'
+import { createSettings } from '#shared/recording/header.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 
@@ -10,12 +10,12 @@ const LATE_MS = 20 * 60_000
 /** Starts a fault-free round with three students at L3. `after` advances to a time after the warm-up. */
 function lateIn(id: string) {
   const mission = scenarios[id]!
-  const settings = settingsFor(mission, 7, 3, 2 * LATE_MS, 'L3', ['student', 'student', 'student'])
+  const settings = createSettings(mission, 7, 3, 2 * LATE_MS, 'L3', ['student', 'student', 'student'])
   const watch = watchMetrics(mission, { seed: 7, settings })
-  const sim = startSimulation({ mission, faults, sink: fact => watch.take(fact) }, 7, settings)
+  const sim = startSimulation({ mission, faults, sink: fact => watch.onFact(fact) }, 7, settings)
   const after = (ms: number) => {
     sim.runUntil(LATE_MS + ms)
-    return watch.at(LATE_MS + ms)
+    return watch.valuesAt(LATE_MS + ms)
   }
   return { sim, after }
 }

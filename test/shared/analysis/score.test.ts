@@ -83,16 +83,16 @@ describe('safety', () => {
 describe('availability', () => {
   const wait = requested(1_000, 'A')
   const gone = expired(21_000)
-  test('is null until a request has finished', () => expect(score(wait).inTime).toBeNull())
+  test('is null until a request has finished', () => expect(score(wait).onTimePercent).toBeNull())
   test('counts a reply before the deadline', () =>
-    expect(score(wait, replied(3_000, 2_000))).toMatchObject({ inTime: 100, served: 1 }))
+    expect(score(wait, replied(3_000, 2_000))).toMatchObject({ onTimePercent: 100, served: 1 }))
   test('never rounds up to 100%', () => {
     const servedReplies = Array.from({ length: 300 }, (_, n) => replied(n, 1, `c0/${n + 2}`))
-    expect(score(...servedReplies, wait, gone)).toMatchObject({ inTime: 99, served: 300, missed: 1 })
+    expect(score(...servedReplies, wait, gone)).toMatchObject({ onTimePercent: 99, served: 300, missed: 1 })
   })
   test.each(['sorry', 'perhaps'])('does not count the error reply "%s" as served', kind => {
     const errorReply = (atMs: number): Fact => ({ ...replied(atMs, atMs - 1_000), reply: { kind } }) as Fact
-    expect(score(wait, errorReply(1_400))).toMatchObject({ inTime: 0, served: 0, missed: 1, p99Ms: null })
+    expect(score(wait, errorReply(1_400))).toMatchObject({ onTimePercent: 0, served: 0, missed: 1, p99Ms: null })
     // An immediate refusal.
     expect(score(wait, errorReply(1_000))).toMatchObject({ missed: 1, excused: 0 })
     // A partitioned node could not have done better.
@@ -100,9 +100,9 @@ describe('availability', () => {
     expect(score(cut(500, ['A']), wait, errorReply(1_000))).toMatchObject({ missed: 0, excused: 1 })
   })
   test('counts a timeout in a healthy cluster as missed', () =>
-    expect(score(wait, gone)).toMatchObject({ inTime: 0, missed: 1 }))
+    expect(score(wait, gone)).toMatchObject({ onTimePercent: 0, missed: 1 }))
   test('excuses a timeout on the minority side of a partition', () =>
-    expect(score(cut(500, ['A', 'B']), wait, gone)).toMatchObject({ inTime: null, excused: 1 }))
+    expect(score(cut(500, ['A', 'B']), wait, gone)).toMatchObject({ onTimePercent: null, excused: 1 }))
   test('counts a timeout on the majority side of a partition as missed', () =>
     expect(score(cut(500, ['D', 'E']), wait, gone)).toMatchObject({ missed: 1 }))
   test('excuses a request only if it was servable for less than half of its time', () => {
@@ -190,7 +190,7 @@ describe('latency', () => {
     const fewOf = (answers: number): boolean => {
       const state = newScore(ids)
       for (let n = 0; n < answers; n++) foldScore(state, replied(n, n + 1, `c0/${n}`), mission)
-      return publicScoreOf(state, { total: 0, right: 0, wrong: 0, wrongCosts: 0, forfeited: 0 }, true).few
+      return publicScoreOf(state, { total: 0, right: 0, wrong: 0, wrongCosts: 0, forfeited: 0 }, true).hasFewSamples
     }
     expect([fewOf(10), fewOf(99), fewOf(100)]).toEqual([true, true, false])
   })
@@ -239,6 +239,6 @@ test('a cluster that fails every request serves nobody', () => {
   playRound(refusers, { seed: 1, nodes: 5, durationMs: 120_000, rules: 'good', chaos: 'none' }, fact =>
     foldScore(state, fact, store),
   )
-  expect(scoreOf(state, true)).toMatchObject({ served: 0, inTime: 0, excused: 0, p99Ms: null })
+  expect(scoreOf(state, true)).toMatchObject({ served: 0, onTimePercent: 0, excused: 0, p99Ms: null })
   expect(scoreOf(state, true).missed).toBeGreaterThan(5)
 })

@@ -2,12 +2,12 @@ import { describe, expect, test } from 'vitest'
 import { watchLeaderless } from '#shared/chaos/leaderless.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
-import { worthShowing } from '#shared/analysis/worst-first.ts'
-import type { Played } from '#shared/analysis/worst-first.ts'
+import { pickReplay } from '#shared/analysis/worst-first.ts'
+import type { ClusterOutcome } from '#shared/analysis/worst-first.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 
-const calm = (cluster: number, rest: Partial<Played> = {}): Played => ({
+const calm = (cluster: number, rest: Partial<ClusterOutcome> = {}): ClusterOutcome => ({
   cluster,
   violations: [],
   leaderless: null,
@@ -19,7 +19,7 @@ describe('pickReplay', () => {
   test('prefers the most severe violation to newer or more numerous ones', () => {
     const minor = { n: 9, atMs: 200_000, severity: 'minor' } as const
     expect(
-      worthShowing([
+      pickReplay([
         calm(0, { violations: [minor, minor, minor], overPar: -90 }),
         calm(1, { violations: [{ n: 412, atMs: 151_000, severity: 'severe' }] }),
         calm(2, { leaderless: { fromMs: 0, toMs: 290_000 } }),
@@ -29,7 +29,7 @@ describe('pickReplay', () => {
 
   test('otherwise picks the start of the longest leaderless period', () => {
     expect(
-      worthShowing([
+      pickReplay([
         calm(0, { leaderless: { fromMs: 0, toMs: 30_000 }, overPar: -90 }),
         calm(3, { leaderless: { fromMs: 70_000, toMs: 134_000 } }),
       ]),
@@ -37,13 +37,13 @@ describe('pickReplay', () => {
   })
 
   test('otherwise picks the cluster furthest from the reference score, or null', () => {
-    expect(worthShowing([calm(0, { overPar: 4 }), calm(1, { overPar: -9 }), calm(2)])).toEqual({
+    expect(pickReplay([calm(0, { overPar: 4 }), calm(1, { overPar: -9 }), calm(2)])).toEqual({
       cluster: 1,
       atMs: 0,
       why: 'par',
       overPar: -9,
     })
-    expect(worthShowing([calm(0), calm(1)])).toBeNull()
+    expect(pickReplay([calm(0), calm(1)])).toBeNull()
   })
 })
 
@@ -57,13 +57,13 @@ test('the longest leaderless period matches sampling every 100 ms', () => {
     )
     const watch = watchLeaderless(election)
     const leaders = watchLeaders(election)
-    for (const fact of facts) watch.take(fact)
+    for (const fact of facts) watch.observe(fact)
     let at = 0
     let run = 0
     let max = 0
     for (let ms = 0; ms <= endMs; ms += 100) {
       for (let fact = facts[at]; fact !== undefined && fact.atMs <= ms; fact = facts[++at]) leaders.onFact(fact)
-      run = leaders.now().length === 0 ? run + 100 : 0
+      run = leaders.current().length === 0 ? run + 100 : 0
       max = Math.max(max, run)
     }
     const found = watch.longest(endMs)

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { worstFirst } from '#shared/analysis/worst-first.ts'
+import { sortWorstFirst } from '#shared/analysis/worst-first.ts'
 
 test('sorts violations by severity, then newest first', () => {
   const violations = [
@@ -9,7 +9,7 @@ test('sorts violations by severity, then newest first', () => {
     { invariant: 'early-ack', severity: 'minor', atMs: 40 },
     { invariant: 'later-ack', severity: 'minor', atMs: 40 },
   ] as const
-  expect(worstFirst(violations).map(({ invariant }) => invariant)).toEqual([
+  expect(sortWorstFirst(violations).map(({ invariant }) => invariant)).toEqual([
     'two-leaders',
     'one-vote',
     'late',

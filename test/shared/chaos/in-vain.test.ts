@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
-import type { ChaosPlan } from '#shared/chaos/plan.ts'
-import { wrongPlan } from '#shared/chaos/validate-plan.ts'
+import type { FaultPlan } from '#shared/chaos/plan.ts'
+import { validatePlan } from '#shared/chaos/validate-plan.ts'
 import { formatPlanError } from '#shared/describe/plan-errors.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { PlanCondition, PlanStep } from '#shared/sim/model/plan.ts'
@@ -10,8 +10,8 @@ import type { Mission } from '#shared/sim/model/scenario.ts'
 test('rejects a plan with a condition that can never hold in its round', () => {
   const wrong = (when: PlanCondition, id: string, position: string | null = null): string | null => {
     const steps: PlanStep[] = [{ do: 'halt', atMs: 0, when }]
-    const plan: ChaosPlan = { format: PLAN_FORMAT, title: 'Waits', scenario: null, seed: 1, steps }
-    const error = wrongPlan(plan, { mission: scenarios[id] as Mission, position })
+    const plan: FaultPlan = { format: PLAN_FORMAT, title: 'Waits', scenario: null, seed: 1, steps }
+    const error = validatePlan(plan, { mission: scenarios[id] as Mission, position })
     return error && formatPlanError(error)
   }
   const mended = { kind: 'reached', milestone: 'logs-mended' } as const

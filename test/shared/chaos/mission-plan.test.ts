@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { drawnSteps, fittedSteps, missionSteps } from '#shared/chaos/mission-plan.ts'
+import { jitterSteps, fitStepsToRound, missionSteps } from '#shared/chaos/mission-plan.ts'
 import { LAP_MS } from '#shared/chaos/repeat-plan.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { MissionStep } from '#shared/sim/model/plan.ts'
@@ -53,11 +53,11 @@ describe.each(Object.entries(scenarios))('default fault plan of %s', (_, mission
 
 test('keeps a step only if it is at time 0 or at least 20 s before the end', () => {
   const chaos = [0, 40_000, 40_001].map(crashAt)
-  expect(timesOf(fittedSteps({ chaos }, 60_000))).toEqual([0, 40_000])
-  expect(timesOf(fittedSteps({ chaos }, 5_000))).toEqual([0])
+  expect(timesOf(fitStepsToRound({ chaos }, 60_000))).toEqual([0, 40_000])
+  expect(timesOf(fitStepsToRound({ chaos }, 5_000))).toEqual([0])
 })
 
 test('does not delay steps without `jitterMs`', () => {
   const steps = [crashAt(1_234), crashAt(50_000)]
-  for (const seed of seeds) expect(drawnSteps(steps, seed)).toEqual(steps)
+  for (const seed of seeds) expect(jitterSteps(steps, seed)).toEqual(steps)
 })

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
-import { LOOK_MS, RunningPlan } from '#shared/chaos/plan-runner.ts'
-import type { PlanInput, Scene } from '#shared/chaos/plan-runner.ts'
+import { POLL_INTERVAL_MS, RunningPlan } from '#shared/chaos/plan-runner.ts'
+import type { PlanInput, PlanContext } from '#shared/chaos/plan-runner.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
-import { sceneOf } from '#shared/chaos/run-plan.ts'
+import { planContextOf } from '#shared/chaos/run-plan.ts'
 import { botSettings } from '#shared/recording/play-headless.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
@@ -48,13 +48,13 @@ function play(
     const scene = {
       ids,
       leader: leader(nowMs),
-      world: { nowMs, seed, violations: broken(nowMs), faults: acting as unknown as Scene['world']['faults'] },
+      world: { nowMs, seed, violations: broken(nowMs), faults: acting as unknown as PlanContext['world']['faults'] },
     }
-    for (const input of plan.look(scene)) {
+    for (const input of plan.poll(scene)) {
       put.push(input)
       if (input.kind === 'halt') acting = []
       else acting.push({ id: input.id, endsAtMs: input.durationMs === null ? Infinity : nowMs + input.durationMs })
-      plan.took(input)
+      plan.markApplied(input)
     }
   }
   return put
@@ -131,7 +131,7 @@ describe('a conditional step', () => {
     const plan = new RunningPlan([waits(1_000, { kind: 'no-leader', forMs: 0 }), cut(5_000)])
     expect(begun(play(plan, 60_000))).toEqual([['plan1', 5_000]])
     expect(plan.nextStepMs()).toBeNull()
-    expect(plan.nextAtMs()).toBe(60_000 + LOOK_MS)
+    expect(plan.nextAtMs()).toBe(60_000 + POLL_INTERVAL_MS)
   })
 })
 
@@ -192,7 +192,7 @@ describe('RunningPlan', () => {
     ])
     // Inputs of another plan with the same step ids are ignored.
     const other = new RunningPlan(steps, { name: 'p5', fromMs: 0 })
-    for (const input of play(new RunningPlan(steps, { name: 'p4' }), 200_000)) other.took(input)
+    for (const input of play(new RunningPlan(steps, { name: 'p4' }), 200_000)) other.markApplied(input)
     expect(begun(play(other, 5_000))).toEqual([['p5.x', 0]])
   })
 
@@ -241,13 +241,13 @@ function played(seed: number, disk: readonly Input[] = [], killedMs = 0, recalls
   const submit = (input: Input): void => {
     inputs.push(input)
     sim.submit(input)
-    plan.took(input)
+    plan.markApplied(input)
   }
   const recall = (toMs: number): void => {
     for (let atMs = plan.nextAtMs(); recalls && atMs !== null && atMs <= toMs; atMs = plan.nextAtMs()) {
       sim.runUntil(atMs)
       // The resulting inputs are already persisted.
-      plan.look(sceneOf(sim, leaders))
+      plan.poll(planContextOf(sim, leaders))
     }
   }
   for (const input of disk) {
@@ -258,7 +258,7 @@ function played(seed: number, disk: readonly Input[] = [], killedMs = 0, recalls
   sim.runUntil(killedMs)
   for (let atMs = plan.nextAtMs(); atMs !== null && atMs < DURATION_MS; atMs = plan.nextAtMs()) {
     if (atMs > sim.world.nowMs) sim.runUntil(atMs)
-    for (const input of plan.look(sceneOf(sim, leaders))) submit(input)
+    for (const input of plan.poll(planContextOf(sim, leaders))) submit(input)
   }
   return inputs
 }

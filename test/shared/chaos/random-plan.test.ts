@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { registry } from '#shared/faults/index.ts'
-import { monkeyPlan } from '#shared/chaos/random-plan.ts'
+import { faultRegistry } from '#shared/faults/index.ts'
+import { generateRandomPlan } from '#shared/chaos/random-plan.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { nodeIds } from '#shared/sim/create.ts'
@@ -32,7 +32,7 @@ function beyond(
       continue
     }
     const { type, params, durationMs, atMs } = step
-    const fault = registry[type]
+    const fault = faultRegistry[type]
     const limit = limits[type]
     if (fault === undefined || limit === undefined) {
       wrong.push(`${type} is not allowed`)
@@ -42,7 +42,7 @@ function beyond(
       validateFaultParams(fault, params, ids) ??
       validateFaultDuration(fault, durationMs) ??
       checkFaultAllowed(fault, params as FaultParams, mission)
-    if (refusal !== null) wrong.push(describeFaultRefusal(refusal, registry))
+    if (refusal !== null) wrong.push(describeFaultRefusal(refusal, faultRegistry))
     if (durationMs === null || atMs < FROM_MS || atMs + durationMs > UNTIL_MS) {
       wrong.push(`${type} is not over in time`)
       continue
@@ -77,7 +77,7 @@ describe('generateRandomPlan', () => {
       const ids = nodeIds(nodes)
       const met = new Set<string>()
       for (let seed = 1; seed <= SEEDS; seed++) {
-        const plan = monkeyPlan(seed, mission.chaosLimits, ids, FROM_MS, UNTIL_MS)
+        const plan = generateRandomPlan(seed, mission.chaosLimits, ids, FROM_MS, UNTIL_MS)
         expect(beyond(plan, mission.chaosLimits, mission, ids), `seed ${seed}`).toEqual([])
         for (const step of plan) if (step.do === 'fault') met.add(step.type)
       }
@@ -89,7 +89,7 @@ describe('generateRandomPlan', () => {
 
   test('the limit check used by these tests detects steps that exceed the limits', () => {
     const mission = scenarios['election'] as Mission
-    const good = monkeyPlan(4, mission.chaosLimits, nodeIds(5), FROM_MS, UNTIL_MS)
+    const good = generateRandomPlan(4, mission.chaosLimits, nodeIds(5), FROM_MS, UNTIL_MS)
     const fault = (type: string, params: FaultParams, durationMs: number | null, atMs = 10_000): PlanStep => ({
       do: 'fault',
       atMs,
@@ -114,15 +114,15 @@ describe('generateRandomPlan', () => {
   test('gives the same plan for the same seed, and different plans for different seeds', () => {
     const mission = scenarios['election'] as Mission
     const text = (seed: number): string =>
-      JSON.stringify(monkeyPlan(seed, mission.chaosLimits, nodeIds(5), FROM_MS, UNTIL_MS))
+      JSON.stringify(generateRandomPlan(seed, mission.chaosLimits, nodeIds(5), FROM_MS, UNTIL_MS))
     const seeds = Array.from({ length: 100 }, (_, n) => n)
     expect(seeds.map(text)).toEqual(seeds.map(text))
     expect(new Set(seeds.map(text)).size).toBe(100)
   })
 
   test('throws for an unknown fault type, and returns only a halt if no fault is allowed', () => {
-    expect(() => monkeyPlan(1, { earthquake: {} }, nodeIds(5), FROM_MS, UNTIL_MS)).toThrow(/earthquake/)
-    expect(monkeyPlan(1, {}, nodeIds(5), FROM_MS, UNTIL_MS)).toEqual([{ do: 'halt', atMs: UNTIL_MS }])
+    expect(() => generateRandomPlan(1, { earthquake: {} }, nodeIds(5), FROM_MS, UNTIL_MS)).toThrow(/earthquake/)
+    expect(generateRandomPlan(1, {}, nodeIds(5), FROM_MS, UNTIL_MS)).toEqual([{ do: 'halt', atMs: UNTIL_MS }])
   })
 
   test('starts every planned fault without refusal, and leaves none active after the halt', () => {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { missionSteps } from '#shared/chaos/mission-plan.ts'
-import { chosenSteps, LAP_MS, lapsOf, monkeyLap } from '#shared/chaos/repeat-plan.ts'
-import { idOf } from '#shared/chaos/plan-runner.ts'
+import { expandChosenPlan, LAP_MS, repeatPerLap, randomStepsForLap } from '#shared/chaos/repeat-plan.ts'
+import { stepId } from '#shared/chaos/plan-runner.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
@@ -18,8 +18,8 @@ const WAIT_MS_MAX = 60_000
 describe.each(Object.entries(engineMissions))('fault plan of %s', (_id, mission: Mission) => {
   test('is unchanged within one lap, and repeats in a longer round', () => {
     for (const durationMs of [60_000, 150_000, LAP_MS])
-      expect(lapsOf(durationMs, () => mission.chaos)).toEqual(mission.chaos)
-    const long = lapsOf(2.5 * LAP_MS, () => mission.chaos)
+      expect(repeatPerLap(durationMs, () => mission.chaos)).toEqual(mission.chaos)
+    const long = repeatPerLap(2.5 * LAP_MS, () => mission.chaos)
     for (const lap of [0, 1, 2]) {
       expect(
         inLap(long, lap).map(step => [
@@ -30,7 +30,7 @@ describe.each(Object.entries(engineMissions))('fault plan of %s', (_id, mission:
         mission.chaos.map(step => [step.atMs, step.do === 'fault' ? [step.type, step.params, step.durationMs] : null]),
       )
     }
-    expect(new Set(long.map(idOf)).size).toBe(long.length)
+    expect(new Set(long.map(stepId)).size).toBe(long.length)
   })
 
   test('starts the same fault types in every lap at the drawn times, on varying targets', () => {
@@ -54,26 +54,26 @@ describe.each(Object.entries(engineMissions))('fault plan of %s', (_id, mission:
   })
 
   test('continues a random plan with new faults, but runs a custom plan only once', () => {
-    const steps = monkeyLap(mission, 7, 5)
+    const steps = randomStepsForLap(mission, 7, 5)
     const chosen = { seed: 7, steps: JSON.parse(JSON.stringify(steps)) as PlanStep[] }
-    const long = chosenSteps(chosen, mission, 5, 3 * LAP_MS)
+    const long = expandChosenPlan(chosen, mission, 5, 3 * LAP_MS)
     const [first = [], second = [], third = []] = [0, 1, 2].map(lap => inLap(long, lap).filter(isFault))
     expect(long.slice(0, steps.length)).toEqual(steps)
     const faults = (lap: readonly PlannedFault[]): string =>
       JSON.stringify(lap.map(({ type, params }) => [type, params]))
     expect(new Set([first, second, third].map(faults)).size).toBe(3)
     for (const lap of [second, third]) expect(lap.length).toBeGreaterThan(3)
-    expect(new Set(long.map(idOf)).size).toBe(long.length)
+    expect(new Set(long.map(stepId)).size).toBe(long.length)
     // Without its seed, or with a step removed, the plan counts as a custom one.
-    expect(chosenSteps({ ...chosen, steps: steps.slice(1) }, mission, 5, 3 * LAP_MS)).toEqual(steps.slice(1))
-    expect(chosenSteps({ seed: null, steps }, mission, 5, 3 * LAP_MS)).toEqual(steps)
+    expect(expandChosenPlan({ ...chosen, steps: steps.slice(1) }, mission, 5, 3 * LAP_MS)).toEqual(steps.slice(1))
+    expect(expandChosenPlan({ seed: null, steps }, mission, 5, 3 * LAP_MS)).toEqual(steps)
   })
 })
 
 test('an `after` condition in a later lap refers to the step of the same lap', () => {
   const cut: PlanStep = { do: 'fault', atMs: 1_000, type: 'partition', params: { side: ['A'] }, durationMs: 5_000 }
   const next: PlanStep = { ...cut, id: 'next', when: { kind: 'after', fault: 'plan0', ms: 100 } }
-  expect(lapsOf(2 * LAP_MS, () => [cut, next, { do: 'halt', atMs: 90_000 }]).slice(3)).toEqual([
+  expect(repeatPerLap(2 * LAP_MS, () => [cut, next, { do: 'halt', atMs: 90_000 }]).slice(3)).toEqual([
     { ...cut, id: 'plan0-2', atMs: 301_000 },
     { ...cut, id: 'next-2', atMs: 301_000, when: { kind: 'after', fault: 'plan0-2', ms: 100 } },
     { do: 'halt', atMs: 390_000 },

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { resolve } from '#shared/chaos/targets.ts'
-import { readPlan } from '#shared/chaos/validate-plan.ts'
+import { resolveSelectors } from '#shared/chaos/targets.ts'
+import { parsePlan } from '#shared/chaos/validate-plan.ts'
 import { oneWay } from '#shared/faults/network/one-way.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 
@@ -16,8 +16,8 @@ test('removes the only node at one end of a link fault from the other end, selec
       ['half', 'any'],
     ] as const) {
       const cast = { ids, leader: 'A', pick }
-      const raw = [from, to].map(word => list(resolve(oneWay, { from: [word], to: ['all'] }, cast)['from']))
-      const now = resolve(oneWay, { from: [from], to: [to] }, cast)
+      const raw = [from, to].map(word => list(resolveSelectors(oneWay, { from: [word], to: ['all'] }, cast)['from']))
+      const now = resolveSelectors(oneWay, { from: [from], to: [to] }, cast)
       const links = (ends: readonly unknown[]): string[] =>
         list(ends[0]).flatMap(one => list(ends[1]).flatMap(other => (one === other ? [] : [`${one}${other}`])))
       expect(links([now['from'], now['to']])).toEqual(links(raw))
@@ -31,12 +31,12 @@ test('removes the only node at one end of a link fault from the other end, selec
 test('resolves a role selector to its nodes, and accepts it only in a mission with that role', () => {
   const roles = { A: 'till', B: 'till', C: 'bank', D: 'till', E: 'till' }
   const pick = (_what: string, _min: number, max: number): number => max
-  expect(resolve(oneWay, { from: ['bank'], to: ['any-till'] }, { ids, leader: 'A', roles, pick })).toEqual({
+  expect(resolveSelectors(oneWay, { from: ['bank'], to: ['any-till'] }, { ids, leader: 'A', roles, pick })).toEqual({
     from: ['C'],
     to: ['E'],
   })
   const steps = [{ do: 'fault', atMs: 0, type: 'crash', params: { nodes: ['bank'] }, durationMs: 5_000 }]
   const fits = (missionId: string): boolean =>
-    readPlan(JSON.stringify({ format: 'netsplit-plan/1', title: 'The bank', missionId, seed: null, steps })).ok
+    parsePlan(JSON.stringify({ format: 'netsplit-plan/1', title: 'The bank', missionId, seed: null, steps })).ok
   expect(['exactly-once', 'election'].map(fits)).toEqual([true, false])
 })

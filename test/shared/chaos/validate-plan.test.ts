@@ -1,11 +1,11 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { registry } from '#shared/faults/index.ts'
+import { faultRegistry } from '#shared/faults/index.ts'
 import { NODE_SELECTORS } from '#shared/chaos/targets.ts'
-import { monkeySteps } from '#shared/chaos/random-plan.ts'
-import { readPlan, wrongPlan } from '#shared/chaos/validate-plan.ts'
+import { randomStepsForRound } from '#shared/chaos/random-plan.ts'
+import { parsePlan, validatePlan } from '#shared/chaos/validate-plan.ts'
 import { encodePlan, PLAN_FORMAT } from '#shared/chaos/plan.ts'
-import type { ChaosPlan } from '#shared/chaos/plan.ts'
+import type { FaultPlan } from '#shared/chaos/plan.ts'
 import type { PlanError } from '#shared/chaos/plan-errors.ts'
 import { formatPlanError } from '#shared/describe/plan-errors.ts'
 import { formatPlanError as inSpanish } from '#shared/describe/plan-errors-es.ts'
@@ -38,7 +38,7 @@ const lossy: PlannedFault = {
   durationMs: null,
   when: { kind: 'after', fault: 'cut', ms: 1_000 },
 }
-const plan: ChaosPlan = {
+const plan: FaultPlan = {
   format: PLAN_FORMAT,
   title: 'Isolate whoever leads',
   scenario: 'election',
@@ -47,7 +47,7 @@ const plan: ChaosPlan = {
 }
 
 const refusal = (value: unknown, use = {}): string => {
-  const read = readPlan(value, use)
+  const read = parsePlan(value, use)
   return read.ok ? 'it was taken' : formatPlanError(read.error)
 }
 
@@ -70,8 +70,8 @@ function valueOf(field: FaultField): fc.Arbitrary<Json> {
 }
 
 const planned = (place: number): fc.Arbitrary<PlannedFault> =>
-  fc.constantFrom(...Object.keys(registry)).chain(type => {
-    const fault = registry[type]!
+  fc.constantFrom(...Object.keys(faultRegistry)).chain(type => {
+    const fault = faultRegistry[type]!
     const conditions: fc.Arbitrary<PlanCondition>[] = [
       fc.record({ kind: fc.constant('leader' as const), forMs: fc.nat(60_000) }),
       fc.record({ kind: fc.constant('no-leader' as const), forMs: fc.nat(60_000) }),
@@ -99,7 +99,7 @@ const planned = (place: number): fc.Arbitrary<PlannedFault> =>
       })
       .map(({ when, ...step }): PlannedFault => (when === undefined ? step : { ...step, when }))
   })
-const plans: fc.Arbitrary<ChaosPlan> = fc.nat(8).chain(count =>
+const plans: fc.Arbitrary<FaultPlan> = fc.nat(8).chain(count =>
   fc.record({
     format: fc.constant(PLAN_FORMAT),
     title: fc.constantFrom('A', 'Über „Chaos“ 🐒', 'x'.repeat(80)),
@@ -123,7 +123,7 @@ describe('plan files', () => {
     let taken = 0
     fc.assert(
       fc.property(plans, one => {
-        const read = readPlan(encodePlan(one), { mission: lenient })
+        const read = parsePlan(encodePlan(one), { mission: lenient })
         // Random nodes may form invalid parameters. An accepted plan must round-trip unchanged.
         expect(read.ok ? 'steps[0].params' : formatPlanError(read.error)).toMatch(/^steps\[\d\]\.params/)
         if (!read.ok) return
@@ -147,7 +147,7 @@ describe('plan files', () => {
               .toReversed()
               .map(([name, one]) => [name, backwards(one)]),
           )
-    const read = readPlan(JSON.stringify(backwards(plan)))
+    const read = parsePlan(JSON.stringify(backwards(plan)))
     expect(read).toEqual({ ok: true, plan })
     expect(read.ok && encodePlan(read.plan)).toBe(encodePlan(plan))
     expect(encodePlan(plan).split('\n')).toHaveLength(12)
@@ -156,10 +156,10 @@ describe('plan files', () => {
   test('accept the default and random plans of every mission', () => {
     for (const [id, mission] of Object.entries(scenarios)) {
       for (let nodes = mission.nodes.min; nodes <= mission.nodes.max; nodes++) {
-        expect(wrongPlan({ ...plan, scenario: id, steps: mission.chaos }, { mission, nodes })).toBeNull()
+        expect(validatePlan({ ...plan, scenario: id, steps: mission.chaos }, { mission, nodes })).toBeNull()
         for (let seed = 1; seed <= 40; seed++)
           expect(
-            refusal(encodePlan({ ...plan, scenario: id, steps: monkeySteps(mission, seed, nodes, 300_000) }), {
+            refusal(encodePlan({ ...plan, scenario: id, steps: randomStepsForRound(mission, seed, nodes, 300_000) }), {
               mission,
               nodes,
             }),
@@ -430,11 +430,11 @@ describe('plan errors name the offending path', () => {
     ['a list as long as a page', step({ params: { side: Array.from({ length: 99 }, () => 'A') } }), ''],
   ]
   const errors = [...cases, ...more].flatMap(([, value]) => {
-    const read = readPlan(typeof value === 'string' ? value : JSON.stringify(value))
+    const read = parsePlan(typeof value === 'string' ? value : JSON.stringify(value))
     return read.ok ? [] : [read.error]
   })
   const elsewhere: readonly PlanError[] = [
-    { code: 'other-mission', madeFor: 'election', mission: 'other' },
+    { code: 'other-mission', planMission: 'election', mission: 'other' },
     { code: 'wrong-shape' },
     { code: 'not-json', reason: null },
   ]
@@ -546,7 +546,7 @@ describe('parsing corrupted plans', () => {
           } catch {
             return
           }
-          const read = readPlan(damaged)
+          const read = parsePlan(damaged)
           if (read.ok) return
           refused++
           const errorText = formatPlanError(read.error)
@@ -567,14 +567,14 @@ describe('parsing corrupted plans', () => {
     const text = encodePlan(plan)
     fc.assert(
       fc.property(fc.nat(text.length), fc.nat(20), fc.string({ maxLength: 5 }), (at, cutOut, put) => {
-        const read = readPlan(text.slice(0, at) + put + text.slice(at + cutOut))
+        const read = parsePlan(text.slice(0, at) + put + text.slice(at + cutOut))
         expect(read.ok ? '.' : formatPlanError(read.error)).toMatch(/\.$/)
       }),
       runs({ test: 2_000, soak: 20_000 }),
     )
     fc.assert(
       fc.property(fc.anything(), value => {
-        expect(readPlan(value).ok).toBe(false)
+        expect(parsePlan(value).ok).toBe(false)
       }),
       runs({ test: 1_000, soak: 10_000 }),
     )
@@ -591,7 +591,7 @@ test.each([
     for (let n = 0; n < fieldCount; n++)
       Object.defineProperty(params, `field${n}`, { enumerable: true, get: () => ({ read: ++reads }) })
     const wrong = Array.from({ length: stepCount }, () => ({ ...cut, params }))
-    expect(readPlan({ format: PLAN_FORMAT, title: 'Wrong', mission: null, seed: null, steps: wrong }).ok).toBe(false)
+    expect(parsePlan({ format: PLAN_FORMAT, title: 'Wrong', mission: null, seed: null, steps: wrong }).ok).toBe(false)
     return reads
   }
   expect(readsOf(steps, fields)).toBeLessThanOrEqual(readsOf(1, 1))

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { cleanCode, leftOut, readCode } from '#shared/classroom/class-code.ts'
+import { cleanCode, findDroppedChars, parseClassCode } from '#shared/classroom/class-code.ts'
 
 test.each([
   'ＨＴ５ＭＱＭ',
@@ -11,7 +11,7 @@ test.each([
   'HT५MQM',
   '\u200eHT5\u00a0MQM\u200f',
 ])('normalises %s to HT5MQM', typed =>
-  expect([readCode(typed), cleanCode(typed), leftOut(typed)]).toEqual(['HT5MQM', 'HT5MQM', null]),
+  expect([parseClassCode(typed), cleanCode(typed), findDroppedChars(typed)]).toEqual(['HT5MQM', 'HT5MQM', null]),
 )
 
 test('parses the digits of every numbering system that Intl supports', () => {
@@ -19,7 +19,7 @@ test('parses the digits of every numbering system that Intl supports', () => {
     .map(numberingSystem => (234_789).toLocaleString('en', { numberingSystem, useGrouping: false }))
     .filter(digits => /^\p{Nd}+$/u.test(digits))
   expect(written.length).toBeGreaterThan(50)
-  expect(written.filter(digits => readCode(digits) !== '234789')).toEqual([])
+  expect(written.filter(digits => parseClassCode(digits) !== '234789')).toEqual([])
 })
 
 test.each([
@@ -28,7 +28,7 @@ test.each([
   'school.example/#HT5MQM',
   'https://school.example/HT5MQM?lang=es',
 ])('extracts the code from the URL %s', pasted =>
-  expect([cleanCode(pasted), leftOut(pasted)]).toEqual(['HT5MQM', null]),
+  expect([cleanCode(pasted), findDroppedChars(pasted)]).toEqual(['HT5MQM', null]),
 )
 
 test.each([
@@ -36,5 +36,5 @@ test.each([
   ['aß', 'A', 'otherScript', 'ß'],
   ['a０l', 'A', 'lookAlike', '0L'],
 ])('cleans %s to %s and reports the dropped characters', (typed, code, why, chars) =>
-  expect([cleanCode(typed), leftOut(typed)]).toEqual([code, { why, chars }]),
+  expect([cleanCode(typed), findDroppedChars(typed)]).toEqual([code, { reason: why, chars }]),
 )

@@ -1,26 +1,33 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { applied, newClass } from '#shared/classroom/class-record.ts'
-import { brief, choosePlan, closeClass, debrief, setUp, startRound } from '#shared/classroom/class-phases.ts'
-import { formClusters, freeSeat, seatOf, takeSeat } from '#shared/classroom/seats.ts'
+import { recordAppliedCommand, newClass } from '#shared/classroom/class-record.ts'
+import {
+  startBriefing,
+  setFaultPlan,
+  closeClass,
+  startDebrief,
+  configureRound,
+  startRound,
+} from '#shared/classroom/class-phases.ts'
+import { formClusters, findFreeSeat, seatOf, takeSeat } from '#shared/classroom/seats.ts'
 import { joinClass, removeStudent, renameStudent } from '#shared/classroom/students.ts'
-import type { Change, ClassRecord } from '#shared/classroom/class-record.ts'
-import { answerAfter, openQuestion, closeQuestion } from '#shared/classroom/asking/questions.ts'
+import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts'
+import { answerOutsideRound, openQuestion, closeQuestion } from '#shared/classroom/asking/questions.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import { ROUND_MS_MAX } from '#shared/classroom/round-length.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import type { Level } from '#shared/sim/model/types.ts'
-import type { ChaosPlan } from '#shared/chaos/plan.ts'
+import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { headersOf } from '#server/round/recordings.ts'
 
-const must = (change: Change): ClassRecord => {
+const must = (change: ClassChange): ClassRecord => {
   if (!change.ok) throw new Error(change.reason)
   return change.record
 }
-const refusal = (change: Change): string => (change.ok ? '' : change.reason)
+const refusal = (change: ClassChange): string => (change.ok ? '' : change.reason)
 const classOf = (students: number, size = 5): ClassRecord => {
-  let record = must(setUp(newClass('A class'), { scenario: 'election', level: 'L1', clusterSize: size }))
+  let record = must(configureRound(newClass('A class'), { scenario: 'election', level: 'L1', clusterSize: size }))
   for (let n = 0; n < students; n++) record = must(joinClass(record, `s${n}`, `Student ${n}`, 'hash'))
   return record
 }
@@ -70,12 +77,12 @@ describe('ClassRecord', () => {
         fc.array(fc.integer({ min: 0, max: 39 }), { maxLength: 20 }),
         fc.integer({ min: 0, max: 10 }),
         (count, size, leaving, coming) => {
-          let record = must(brief(classOf(count, size), ids(classOf(count, size))))
-          record = must(debrief(must(startRound(record, named(record), false, new Set()))))
+          let record = must(startBriefing(classOf(count, size), ids(classOf(count, size))))
+          record = must(startDebrief(must(startRound(record, named(record), false, new Set()))))
           const before = record
           for (let n = 0; n < coming; n++) record = must(joinClass(record, `late${n}`, 'Late', 'hash'))
           const here = ids(record).filter(id => !leaving.includes(Number(id.slice(1))))
-          const next = must(brief(record, here))
+          const next = must(startBriefing(record, here))
           for (const id of here) {
             const at = seatOf(next, id)
             expect(at).not.toBeNull()
@@ -90,9 +97,9 @@ describe('ClassRecord', () => {
   })
 
   test("gives a latecomer a bot's seat in the cluster with the fewest students", () => {
-    let record = must(brief(classOf(5, 3), ['s0', 's1', 's2', 's3', 's4']))
+    let record = must(startBriefing(classOf(5, 3), ['s0', 's1', 's2', 's3', 's4']))
     record = must(startRound(record, named(record), true, new Set(['s0'])))
-    expect(freeSeat(record)).toEqual({ cluster: 1, seat: 2 })
+    expect(findFreeSeat(record)).toEqual({ cluster: 1, seat: 2 })
     record = must(joinClass(record, 'late', 'Late', 'hash'))
     expect(seatOf(record, 'late')).toEqual({ cluster: 1, seat: 2 })
     expect(refusal(joinClass(record, 'later', 'Later', 'hash'))).toBe(
@@ -107,12 +114,12 @@ describe('ClassRecord', () => {
   test('allows only valid phase transitions', () => {
     const lobby = classOf(3)
     expect(refusal(startRound(lobby, [], false, new Set()))).toBe('A round starts from the briefing.')
-    expect(refusal(debrief(lobby))).toBe('No round is being played.')
-    const briefing = must(brief(lobby, ids(lobby)))
-    expect(refusal(brief(briefing, []))).toMatch(/after the lobby or a debrief/)
-    expect(must(setUp(briefing, lobby.setUp))).toMatchObject({ phase: 'lobby', clusters: briefing.clusters })
+    expect(refusal(startDebrief(lobby))).toBe('No round is being played.')
+    const briefing = must(startBriefing(lobby, ids(lobby)))
+    expect(refusal(startBriefing(briefing, []))).toMatch(/after the lobby or a debrief/)
+    expect(must(configureRound(briefing, lobby.setUp))).toMatchObject({ phase: 'lobby', clusters: briefing.clusters })
     const round = must(startRound(briefing, named(briefing), true, new Set(['s0'])))
-    expect(refusal(setUp(round, lobby.setUp))).toMatch(/between rounds/)
+    expect(refusal(configureRound(round, lobby.setUp))).toMatch(/between rounds/)
     expect(round).toMatchObject({
       phase: 'round',
       round: 1,
@@ -127,7 +134,7 @@ describe('ClassRecord', () => {
         .playing,
     ).toMatchObject({ durationMs: 3_600_000 })
     expect(round.playing).toMatchObject({ durationMs: 300_000 })
-    const closed = must(closeClass(must(debrief(round))))
+    const closed = must(closeClass(must(startDebrief(round))))
     expect(refusal(joinClass(closed, 'x', 'X', 'hash'))).toBe('This class has ended.')
     expect(refusal(closeClass(closed))).toBe('This class has ended.')
   })
@@ -137,7 +144,10 @@ describe('ClassRecord', () => {
       for (const level of LEVELS) {
         for (const minutes of [undefined, 3, 10]) {
           const record = must(
-            brief(must(setUp(newClass('A class'), { scenario: missionId, level, clusterSize: 5, minutes })), []),
+            startBriefing(
+              must(configureRound(newClass('A class'), { scenario: missionId, level, clusterSize: 5, minutes })),
+              [],
+            ),
           )
           const { durationMs = 0 } = must(startRound(record, named(record), true, new Set())).playing ?? {}
           expect([level, durationMs / mission.speed(level)]).toEqual([level, (minutes ?? 5) * 60_000])
@@ -148,19 +158,22 @@ describe('ClassRecord', () => {
 
   test('rejects a round that is too long for its speed, and caps one in an older record', () => {
     const of = (level: Level, minutes: number) =>
-      setUp(newClass('A class'), { scenario: 'heartbeat', level, clusterSize: 5, minutes })
+      configureRound(newClass('A class'), { scenario: 'heartbeat', level, clusterSize: 5, minutes })
     expect(refusal(of('L3', 60))).toBe('At L3 a round of this mission lasts at most 10 minutes.')
     expect([refusal(of('L3', 10)), refusal(of('L2', 60)), refusal(of('L0', 60))]).toEqual(['', '', ''])
     const old = must(
-      brief({ ...newClass('A class'), setUp: { scenario: 'heartbeat', level: 'L3', clusterSize: 5, minutes: 60 } }, []),
+      startBriefing(
+        { ...newClass('A class'), setUp: { scenario: 'heartbeat', level: 'L3', clusterSize: 5, minutes: 60 } },
+        [],
+      ),
     )
     expect(must(startRound(old, named(old), true, new Set())).playing).toMatchObject({ durationMs: ROUND_MS_MAX })
   })
 
   test('stores one answer per student outside a round, until the next briefing', () => {
-    const briefing = must(brief(classOf(3), ['s0', 's1', 's2']))
+    const briefing = must(startBriefing(classOf(3), ['s0', 's1', 's2']))
     const round = must(startRound(briefing, named(briefing), true, new Set()))
-    const over = must(debrief(round))
+    const over = must(startDebrief(round))
     const question = { n: 1, text: 'Who led?', options: ['A', 'B'] }
     expect(refusal(openQuestion(must(closeClass(over)), question))).toBe('This class has ended.')
     // Starting a round clears a question from the briefing.
@@ -169,34 +182,38 @@ describe('ClassRecord', () => {
     ).toBeUndefined()
     // During a round, answers go into the recordings.
     expect(must(openQuestion(round, question)).question).toEqual({ ...question, open: true })
-    expect(refusal(answerAfter(must(openQuestion(round, question)), 's0', 1, { option: 0, confidence: 50 }))).toBe(
-      'This question is closed.',
-    )
+    expect(
+      refusal(answerOutsideRound(must(openQuestion(round, question)), 's0', 1, { option: 0, confidence: 50 })),
+    ).toBe('This question is closed.')
     let withQuestion = must(openQuestion(over, question))
     for (const [who, option] of [
       ['s0', 0],
       ['s1', 1],
       ['s0', 1],
     ] as const)
-      withQuestion = must(answerAfter(withQuestion, who, 1, { option, confidence: 75 }))
+      withQuestion = must(answerOutsideRound(withQuestion, who, 1, { option, confidence: 75 }))
     expect(withQuestion.question?.answers).toEqual({
       s0: { option: 1, confidence: 75 },
       s1: { option: 1, confidence: 75 },
     })
-    expect(refusal(answerAfter(withQuestion, 's0', 2, { option: 0, confidence: 50 }))).toBe('This question is closed.')
-    expect(refusal(answerAfter(withQuestion, 's0', 1, { option: 2, confidence: 50 }))).toBe('There is no such answer.')
+    expect(refusal(answerOutsideRound(withQuestion, 's0', 2, { option: 0, confidence: 50 }))).toBe(
+      'This question is closed.',
+    )
+    expect(refusal(answerOutsideRound(withQuestion, 's0', 1, { option: 2, confidence: 50 }))).toBe(
+      'There is no such answer.',
+    )
     const closed = must(closeQuestion(withQuestion))
-    expect(refusal(answerAfter(closed, 's2', 1, { option: 0, confidence: 50 }))).toBe('This question is closed.')
-    expect(must(brief(closed, ['s0'])).question).toBeUndefined()
+    expect(refusal(answerOutsideRound(closed, 's2', 1, { option: 0, confidence: 50 }))).toBe('This question is closed.')
+    expect(must(startBriefing(closed, ['s0'])).question).toBeUndefined()
   })
 
   test('rejects invalid settings, names and students with a reason', () => {
     const record = classOf(2)
-    expect(refusal(setUp(record, { scenario: '__proto__', level: 'L1', clusterSize: 5 }))).toBe(
+    expect(refusal(configureRound(record, { scenario: '__proto__', level: 'L1', clusterSize: 5 }))).toBe(
       'There is no such mission.',
     )
     for (const clusterSize of [2, 8])
-      expect(refusal(setUp(record, { scenario: 'election', level: 'L1', clusterSize }))).toBe(
+      expect(refusal(configureRound(record, { scenario: 'election', level: 'L1', clusterSize }))).toBe(
         'A cluster of this mission has 3 to 7 nodes.',
       )
     expect(refusal(renameStudent(record, 's9', 'Ada'))).toBe('That student is not in this class.')
@@ -204,7 +221,7 @@ describe('ClassRecord', () => {
     expect(must(renameStudent(record, 's0', 'student 1')).students[0]!.name).toBe('student 1 2')
     expect(must(renameStudent(record, 's0', 'Student 0')).students[0]!.name).toBe('Student 0')
     expect(refusal(removeStudent(record, 's9'))).toBe('That student is not in this class.')
-    expect(refusal(brief(classOf(40, 3), ids(classOf(40, 3))))).toBe(
+    expect(refusal(startBriefing(classOf(40, 3), ids(classOf(40, 3))))).toBe(
       '40 students do not fit into 12 clusters of 3. Choose larger clusters.',
     )
     expect(refusal(joinClass(classOf(84, 7), 'x', 'X', 'hash'))).toBe('This class is full.')
@@ -212,20 +229,27 @@ describe('ClassRecord', () => {
 
   test('remembers only the latest 64 applied commands', () => {
     let record = classOf(0)
-    for (let seq = 1; seq <= 100; seq++) record = applied(record, { author: 'host', seq })
+    for (let seq = 1; seq <= 100; seq++) record = recordAppliedCommand(record, { author: 'host', seq })
     expect(record.applied).toHaveLength(64)
     expect(record.applied.at(-1)).toBe(100)
-    expect(applied(record, { author: 'host:tablet', seq: 1 }).applied.at(-1)).toBe('host:tablet 1')
+    expect(recordAppliedCommand(record, { author: 'host:tablet', seq: 1 }).applied.at(-1)).toBe('host:tablet 1')
   })
 
   test('validates cluster parameters and passes them to the round', () => {
     const lobby = classOf(3)
     const store = { ...lobby.setUp, scenario: 'quorum-store', clusterSize: 5 }
-    expect(refusal(setUp(lobby, { ...store, chosen: { read: 6 } }))).toBe('read must be a whole number from 1 to 5.')
-    expect(refusal(setUp(lobby, { ...store, chosen: { lease: 6 } }))).toBe('quorum-store has no lease to choose.')
-    expect(refusal(setUp(lobby, { ...store, chosen: { wrongCosts: -1 } }))).toMatch(/^wrongCosts must be/)
+    expect(refusal(configureRound(lobby, { ...store, chosen: { read: 6 } }))).toBe(
+      'read must be a whole number from 1 to 5.',
+    )
+    expect(refusal(configureRound(lobby, { ...store, chosen: { lease: 6 } }))).toBe(
+      'quorum-store has no lease to choose.',
+    )
+    expect(refusal(configureRound(lobby, { ...store, chosen: { wrongCosts: -1 } }))).toMatch(/^wrongCosts must be/)
     const briefing = must(
-      brief(must(setUp(lobby, { ...store, chosen: { read: 1, write: 5, wrongCosts: 9 } })), ids(lobby)),
+      startBriefing(
+        must(configureRound(lobby, { ...store, chosen: { read: 1, write: 5, wrongCosts: 9 } })),
+        ids(lobby),
+      ),
     )
     const { playing } = must(startRound(briefing, named(briefing), true, new Set()))
     expect(playing === null ? [] : headersOf(playing).map(({ settings }) => settings.chosen)).toEqual([
@@ -234,24 +258,27 @@ describe('ClassRecord', () => {
   })
 
   test('sets the fault plan only between rounds, without affecting a started round', () => {
-    const plan: ChaosPlan = {
+    const plan: FaultPlan = {
       format: PLAN_FORMAT,
       title: 'Halt',
       scenario: null,
       seed: null,
       steps: [{ do: 'halt', atMs: 1 }],
     }
-    const chosen = must(choosePlan(classOf(3), plan))
-    const playing = must(startRound(must(brief(chosen, ids(chosen))), [{ recordingId: 'r', seed: 1 }], true, new Set()))
+    const chosen = must(setFaultPlan(classOf(3), plan))
+    const playing = must(
+      startRound(must(startBriefing(chosen, ids(chosen))), [{ recordingId: 'r', seed: 1 }], true, new Set()),
+    )
     expect(playing.playing?.plan).toEqual(plan)
-    expect([refusal(choosePlan(playing, null)), refusal(choosePlan(must(closeClass(chosen)), null))]).toEqual(
+    expect([refusal(setFaultPlan(playing, null)), refusal(setFaultPlan(must(closeClass(chosen)), null))]).toEqual(
       Array(2).fill('The plan of the next rounds can be chosen between rounds.'),
     )
-    const after = must(choosePlan(must(debrief(playing)), null))
+    const after = must(setFaultPlan(must(startDebrief(playing)), null))
     expect(after).not.toHaveProperty('plan')
     expect(after.playing?.plan).toEqual(plan)
     expect(
-      must(startRound(must(brief(after, ids(after))), [{ recordingId: 's', seed: 2 }], true, new Set())).playing,
+      must(startRound(must(startBriefing(after, ids(after))), [{ recordingId: 's', seed: 2 }], true, new Set()))
+        .playing,
     ).not.toHaveProperty('plan')
   })
 })

@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { cleanName, CLUSTER_NAMES, NAME_LENGTH_MAX, proposeName } from '#shared/classroom/names.ts'
+import { cleanName, CLUSTER_NAMES, NAME_LENGTH_MAX, suggestName } from '#shared/classroom/names.ts'
 import { runs } from '../../draws.ts'
 import { distinctName } from '#shared/classroom/distinct-name.ts'
-import { charactersOf } from '#shared/classroom/legible.ts'
+import { splitCharacters } from '#shared/classroom/legible.ts'
 
 const cleaned = (raw: string): string | null => {
   const result = cleanName(raw)
@@ -56,7 +56,7 @@ describe('names', () => {
         raw => {
           const name = cleaned(raw)
           if (name === null) return
-          expect(charactersOf(name).length).toBeLessThanOrEqual(NAME_LENGTH_MAX)
+          expect(splitCharacters(name).length).toBeLessThanOrEqual(NAME_LENGTH_MAX)
           expect(name).not.toMatch(/[\p{Cc}\p{Bidi_Control}\p{Co}\p{Cn}\p{Cs}]|^ | $| {2}/u)
           expect(cleaned(name)).toBe(name)
         },
@@ -82,7 +82,7 @@ describe('names', () => {
     ['joined emoji', '👩🏽\u200d💻🏳\ufe0f\u200d🌈👨\u200d👩\u200d👧\u200d👦', 3],
     ['flags and keys', '🇪🇸1\ufe0f\u20e3🏴\u{e0067}\u{e0062}\u{e0073}\u{e0063}\u{e0074}\u{e007f}', 3],
   ])('preserves %s', (_script, name, length) => {
-    expect([cleaned(name), charactersOf(name).length]).toEqual([name, length])
+    expect([cleaned(name), splitCharacters(name).length]).toEqual([name, length])
   })
 
   test.each([
@@ -111,22 +111,22 @@ describe('names', () => {
     for (let n = 0; n < 84; n++)
       taken.push(distinctName(n % 2 === 0 ? 'Maximilian Alexander' : 'MAXIMILIAN ALEXANDER', taken))
     expect(new Set(taken.map(name => name.toLowerCase())).size).toBe(84)
-    expect(taken.every(name => charactersOf(name).length <= NAME_LENGTH_MAX)).toBe(true)
+    expect(taken.every(name => splitCharacters(name).length <= NAME_LENGTH_MAX)).toBe(true)
     expect(taken.slice(0, 3)).toEqual(['Maximilian Alexander', 'MAXIMILIAN ALEXAND 2', 'Maximilian Alexand 3'])
   })
 
   test.each(['en', 'es'] as const)('suggested names (%s) and cluster names are valid', language => {
-    const proposed = Array.from({ length: 576 }, (_, n) => proposeName(n, language))
+    const proposed = Array.from({ length: 576 }, (_, n) => suggestName(n, language))
     expect(new Set(proposed).size).toBe(576)
     for (const name of [...proposed, ...CLUSTER_NAMES]) expect(cleaned(name)).toBe(name)
-    expect(proposeName(-1.5, language)).toBe(proposeName(1, language))
+    expect(suggestName(-1.5, language)).toBe(suggestName(1, language))
   })
 
   test('suggests Spanish names for Spanish pages', () => {
-    const english = new Set(Array.from({ length: 576 }, (_, n) => proposeName(n).split(' ')).flat())
+    const english = new Set(Array.from({ length: 576 }, (_, n) => suggestName(n).split(' ')).flat())
     // Some words are the same in both.
     const shared = new Set(
-      Array.from({ length: 576 }, (_, n) => proposeName(n, 'es').split(' '))
+      Array.from({ length: 576 }, (_, n) => suggestName(n, 'es').split(' '))
         .flat()
         .filter(word => english.has(word)),
     )

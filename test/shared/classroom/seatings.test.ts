@@ -1,20 +1,20 @@
 import { describe, expect, test } from 'vitest'
-import { brief, debrief, setUp, startRound } from '#shared/classroom/class-phases.ts'
+import { startBriefing, startDebrief, configureRound, startRound } from '#shared/classroom/class-phases.ts'
 import { joinClass, removeStudent } from '#shared/classroom/students.ts'
 import { moveStudent } from '#shared/classroom/seats.ts'
 import { newClass } from '#shared/classroom/class-record.ts'
-import type { Change, ClassRecord } from '#shared/classroom/class-record.ts'
-import { EARLIER_SEATINGS_MAX, RECENT_SEATINGS_MAX, seatingOf } from '#shared/classroom/seatings.ts'
+import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts'
+import { PACKED_SEATINGS_MAX, RECENT_SEATINGS_MAX, seatingOf } from '#shared/classroom/seatings.ts'
 import { headersOf } from '#server/round/recordings.ts'
 
-const must = (change: Change): ClassRecord => {
+const must = (change: ClassChange): ClassRecord => {
   if (!change.ok) throw new Error(change.reason)
   return change.record
 }
 const join = (record: ClassRecord, id: string): ClassRecord => must(joinClass(record, id, `Student ${id}`, 'hash'))
 const started = (record: ClassRecord): ClassRecord => {
   const briefed = must(
-    brief(
+    startBriefing(
       record,
       record.students.map(({ id }) => id),
     ),
@@ -33,7 +33,7 @@ const playing = (): ClassRecord =>
   started(
     ['ann', 'bob'].reduce(
       join,
-      must(setUp(newClass('A class'), { scenario: 'election', level: 'L1', clusterSize: 3 })),
+      must(configureRound(newClass('A class'), { scenario: 'election', level: 'L1', clusterSize: 3 })),
     ),
   )
 const seats = (record: ClassRecord, round = 1) => seatingOf(record, round)?.clusters
@@ -59,7 +59,7 @@ describe('seating history', () => {
   })
 
   test('is unaffected by seat changes between rounds', () => {
-    const over = must(debrief(playing()))
+    const over = must(startDebrief(playing()))
     for (const later of [
       join(over, 'cyd'),
       must(moveStudent(over, 'ann', { cluster: 0, seat: 1 })),
@@ -71,20 +71,20 @@ describe('seating history', () => {
   })
 
   test('packs older rounds without losing them', () => {
-    let record = started(must(moveStudent(must(debrief(playing())), 'ann', { cluster: 0, seat: 2 })))
-    for (let round = 3; round <= RECENT_SEATINGS_MAX + 2; round++) record = started(must(debrief(record)))
+    let record = started(must(moveStudent(must(startDebrief(playing())), 'ann', { cluster: 0, seat: 2 })))
+    for (let round = 3; round <= RECENT_SEATINGS_MAX + 2; round++) record = started(must(startDebrief(record)))
     expect(record.seatings).toHaveLength(RECENT_SEATINGS_MAX)
     expect([seats(record, 1), seats(record, 2)]).toEqual([[['ann', 'bob', null]], [[null, 'bob', 'ann']]])
     expect([3, record.round].map(round => seatingOf(record, round)?.round)).toEqual([3, RECENT_SEATINGS_MAX + 2])
     // Roster indices shift when a student is removed.
-    const later = started(must(removeStudent(must(debrief(record)), 'ann')))
+    const later = started(must(removeStudent(must(startDebrief(record)), 'ann')))
     expect([seats(later, 1), later.earlierSeatings?.students]).toEqual([[[null, 'bob', null]], ['bob']])
   })
 
   test('drops the oldest packed rounds beyond the limit', () => {
-    const rounds = Array.from({ length: EARLIER_SEATINGS_MAX }, (_, at) => ({ round: -1 - at, clusters: [[0]] }))
+    const rounds = Array.from({ length: PACKED_SEATINGS_MAX }, (_, at) => ({ round: -1 - at, clusters: [[0]] }))
     let record: ClassRecord = { ...playing(), earlierSeatings: { students: ['bob'], rounds } }
-    for (let round = 2; round <= RECENT_SEATINGS_MAX + 1; round++) record = started(must(debrief(record)))
+    for (let round = 2; round <= RECENT_SEATINGS_MAX + 1; round++) record = started(must(startDebrief(record)))
     expect([seats(record, -1), seats(record, -2), seats(record, 1)]).toEqual([
       undefined,
       [['bob']],
@@ -101,7 +101,10 @@ describe('seating history', () => {
 
 describe('the single-node role', () => {
   const classOf = (students: string[], clusterSize: number): ClassRecord =>
-    students.reduce(join, must(setUp(newClass('A class'), { scenario: 'exactly-once', level: 'L2', clusterSize })))
+    students.reduce(
+      join,
+      must(configureRound(newClass('A class'), { scenario: 'exactly-once', level: 'L2', clusterSize })),
+    )
 
   /** Returns who plays the bank in each cluster over several rounds. `between` runs after each round. */
   function banks(first: ClassRecord, rounds: number, between = (record: ClassRecord): ClassRecord => record): string[] {
@@ -111,7 +114,7 @@ describe('the single-node role', () => {
       const who = headersOf(record.playing!).map(
         ({ settings }, at) => record.clusters[at]?.seats[settings.turn!] ?? 'bot',
       )
-      record = between(must(debrief(record)))
+      record = between(must(startDebrief(record)))
       return who.join(' ')
     })
   }
@@ -128,7 +131,12 @@ describe('the single-node role', () => {
     const swapped = (record: ClassRecord): ClassRecord =>
       must(moveStudent(record, 'a', { cluster: 0, seat: record.round % 3 }))
     const other = (record: ClassRecord): ClassRecord =>
-      must(setUp(must(debrief(started(must(setUp(record, { ...record.setUp, scenario: 'election' }))))), record.setUp))
+      must(
+        configureRound(
+          must(startDebrief(started(must(configureRound(record, { ...record.setUp, scenario: 'election' }))))),
+          record.setUp,
+        ),
+      )
     for (const between of [swapped, other])
       expect(banks(classOf(['a', 'b', 'c'], 3), 3, between).toSorted()).toEqual(['a', 'b', 'c'])
   })

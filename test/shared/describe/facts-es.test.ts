@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { describeFact } from '#shared/describe/facts.ts'
 import { describeFact as enEspanol } from '#shared/describe/facts-es.ts'
 import { botSettings, recordInputs } from '#shared/recording/play-headless.ts'
-import { cursorOf } from '#shared/recording/cursor.ts'
+import { createCursor } from '#shared/recording/cursor.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { inSpanish } from '../missions/in-spanish.ts'
@@ -132,9 +132,9 @@ test('describing a recording in Spanish changes neither the recording nor its fa
   const replayed = replay(recording)
   const factsJson = JSON.stringify(replayed.facts)
   const sentences = replayed.facts.map(fact => enEspanol(fact, own))
-  const badges = cursorOf(replayed, own).at(30_000).badges
+  const badges = createCursor(replayed, own).at(30_000).badges
   expect(sentences.filter(one => one.includes('No te presentas') || one.includes('El puente no está'))).toHaveLength(2)
-  expect(JSON.stringify(badges)).not.toBe(JSON.stringify(cursorOf(replayed).at(30_000).badges))
+  expect(JSON.stringify(badges)).not.toBe(JSON.stringify(createCursor(replayed).at(30_000).badges))
   expect([JSON.stringify(recording), JSON.stringify(replayed.facts)]).toEqual([text, factsJson])
   expect(factsJson).toContain('{"code":"not-standing"}')
   expect(replay(recording)).toMatchObject({ digestOk: true, digest: replayed.digest })

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import * as english from '#shared/describe/refusals.ts'
-import type { Refusing } from '#shared/describe/refusals.ts'
+import type { RefusalDescriber } from '#shared/describe/refusals.ts'
 import * as spanish from '#shared/describe/refusals-es.ts'
-import { registry } from '#shared/faults/index.ts'
-import { inSpanish as faultsInSpanish } from '#shared/faults/spanish.ts'
+import { faultRegistry } from '#shared/faults/index.ts'
+import { spanishFaults as faultsInSpanish } from '#shared/faults/spanish.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Refusal } from '#shared/sim/model/refusals.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
@@ -37,7 +37,7 @@ describe('every refusal is a complete sentence in both languages', () => {
   )
   test.each(samplesOfFaults.map(one => [JSON.stringify(one), one] as const))('of a fault: %s', (_name, refusal) =>
     expectSentences(
-      english.describeFaultRefusal(refusal, registry),
+      english.describeFaultRefusal(refusal, faultRegistry),
       spanish.describeFaultRefusal(refusal, faultsInSpanish),
     ),
   )
@@ -54,20 +54,20 @@ describe('every refusal is a complete sentence in both languages', () => {
 })
 
 test('validation error keys are unique across faults', () => {
-  const keys = Object.values(registry).flatMap(({ validator: invalid }) => Object.keys(invalid?.sentences ?? {}))
+  const keys = Object.values(faultRegistry).flatMap(({ validator: invalid }) => Object.keys(invalid?.sentences ?? {}))
   expect(keys.length).toBeGreaterThan(2)
   expect(new Set(keys).size).toBe(keys.length)
 })
 
-test.each([english, spanish] as readonly Refusing[])(
+test.each([english, spanish] as readonly RefusalDescriber[])(
   'returns legacy refusal text unchanged, and names an unknown code',
   ({ describeRefusal, describeFaultRefusal }) => {
     expect(describeRefusal('No te presentas.', scenarios['election']!)).toBe('No te presentas.')
-    expect(describeFaultRefusal('The bridge stands on neither side.', registry)).toBe(
+    expect(describeFaultRefusal('The bridge stands on neither side.', faultRegistry)).toBe(
       'The bridge stands on neither side.',
     )
     for (const code of ['gone-with-version-7', 'constructor', '__proto__'])
       expect(describeRefusal({ code }, scenarios['election']!)).toContain(`(${code})`)
-    expect(describeFaultRefusal({ code: 'invalid', why: 'toString' }, registry)).toContain('(toString)')
+    expect(describeFaultRefusal({ code: 'invalid', why: 'toString' }, faultRegistry)).toContain('(toString)')
   },
 )

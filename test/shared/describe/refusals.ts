@@ -1,4 +1,4 @@
-import { registry } from '#shared/faults/index.ts'
+import { faultRegistry } from '#shared/faults/index.ts'
 import type { ActionRefusal, ExpectedValue, FaultRefusal } from '#shared/sim/model/refusals.ts'
 
 /**
@@ -52,7 +52,7 @@ export const samplesOfFaults: readonly FaultRefusal[] = [
     'lost-writes': {},
   }),
   ...wrongValues,
-  ...Object.values(registry).flatMap(({ validator: invalid }) =>
+  ...Object.values(faultRegistry).flatMap(({ validator: invalid }) =>
     Object.keys(invalid?.sentences ?? {}).map(why => ({ code: 'invalid' as const, why })),
   ),
 ]

@@ -7,7 +7,7 @@ import type { History } from '#shared/consistency/history.ts'
 import { readHistory } from '#shared/consistency/read/index.ts'
 import { historyOf } from '#shared/export/history.ts'
 import { formats } from '#shared/export/index.ts'
-import type { Round } from '#shared/export/format.ts'
+import type { ExportRound } from '#shared/export/format.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
 import { linearizable } from '#shared/invariants/replication/linearizable.ts'
 import type { ClusterInfo, Checker } from '#shared/sim/model/claim.ts'
@@ -109,7 +109,7 @@ function checkedShop(mode: ServingMode, values: number | null): Mission {
 
 interface Played {
   name: string
-  round: Round
+  round: ExportRound
   online: boolean
   facts: readonly Fact[]
 }
@@ -152,7 +152,7 @@ afterAll(() => {
 })
 
 /** Writes each round to a file and returns the verdicts of `netsplit check`, in order. */
-async function checked(of: (round: Round) => string, ending: string): Promise<string[]> {
+async function checked(of: (round: ExportRound) => string, ending: string): Promise<string[]> {
   const files = rounds.map(({ name, round }) => {
     writeFileSync(join(folder, `${name}.${ending}`), of(round))
     return `${name}.${ending}`

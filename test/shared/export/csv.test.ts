@@ -1,9 +1,9 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { formats } from '#shared/export/index.ts'
-import { dialectOf, rowText } from '#shared/export/csv-dialect.ts'
-import { partsOf, plainJson } from '#shared/export/format.ts'
-import { edn } from '#shared/export/edn.ts'
+import { csvDialectFor, formatRow } from '#shared/export/csv-dialect.ts'
+import { toChunks, safeJson } from '#shared/export/format.ts'
+import { toEdn } from '#shared/export/edn.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { readCsv } from './csv-reader.ts'
@@ -63,7 +63,7 @@ describe('CSV export', () => {
       fc.property(
         fc.array(fc.oneof(hostile, fc.integer(), fc.constant(null)), { minLength: 1, maxLength: 5 }),
         cells => {
-          const row = rowText(cells, dialectOf('en'))
+          const row = formatRow(cells, csvDialectFor('en'))
           expect(row).not.toMatch(/[\p{Cc}\u2028\u2029]/u)
           const [read] = readCsv(`${row}\r\n`)
           expect(read).toHaveLength(cells.length)
@@ -79,7 +79,7 @@ describe('CSV export', () => {
     )
   })
   test('leaves harmless text unchanged', () =>
-    expect(rowText(['A sends to B.', 'a,b', 'say "x"', "C's timer", -5, null], dialectOf('en'))).toBe(
+    expect(formatRow(['A sends to B.', 'a,b', 'say "x"', "C's timer", -5, null], csvDialectFor('en'))).toBe(
       'A sends to B.,"a,b","say ""x""",C\'s timer,-5,',
     ))
   test.each([
@@ -87,17 +87,19 @@ describe('CSV export', () => {
     ['de', '-1,5;v1.2;"a;b"'],
     ['de-CH', '-1.5;v1.2;"a;b"'],
     ['es-MX', '-1.5,v1.2,"a;b"'],
-  ])('in %s formats a row as %s', (locale, row) => expect(rowText([-1.5, 'v1.2', 'a;b'], dialectOf(locale))).toBe(row))
+  ])('in %s formats a row as %s', (locale, row) =>
+    expect(formatRow([-1.5, 'v1.2', 'a;b'], csvDialectFor(locale))).toBe(row),
+  )
   test('the test reader rejects malformed CSV', () => expect(() => readCsv('a,"b\r\n')).toThrow('no cell'))
 })
 
 test('JSON and EDN round-trip any text without emitting control characters', () => {
   fc.assert(
     fc.property(fc.oneof(fc.jsonValue({ maxDepth: 3, noUnicodeString: false }), hostileText()), value => {
-      const given = JSON.parse(JSON.stringify(value)) as Parameters<typeof edn>[0]
-      expect(plainJson(given)).not.toMatch(/[\p{Cc}\u2028\u2029]/u)
-      expect(JSON.parse(plainJson(given))).toEqual(given)
-      const text = edn(given)
+      const given = JSON.parse(JSON.stringify(value)) as Parameters<typeof toEdn>[0]
+      expect(safeJson(given)).not.toMatch(/[\p{Cc}\u2028\u2029]/u)
+      expect(JSON.parse(safeJson(given))).toEqual(given)
+      const text = toEdn(given)
       expect(text).not.toMatch(/[\p{Cc}\u2028\u2029]/u)
       expect(asJson(readEdn(text))).toEqual(given)
     }),
@@ -121,9 +123,9 @@ function asJson(value: ReturnType<typeof readEdn>): unknown {
 
 test('chunks concatenate to the original lines and are bounded in size', () => {
   const lines = Array.from({ length: 20_000 }, (_, n) => `line ${n}`)
-  const parts = [...partsOf(lines)]
+  const parts = [...toChunks(lines)]
   expect(parts.join('')).toBe(`${lines.join('\n')}\n`)
   expect(parts.length).toBeGreaterThan(2)
   expect(Math.max(...parts.map(part => part.length))).toBeLessThan(70_000)
-  expect([...partsOf([])]).toEqual([])
+  expect([...toChunks([])]).toEqual([])
 })

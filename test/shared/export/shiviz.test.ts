@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import { formats } from '#shared/export/index.ts'
-import type { Round } from '#shared/export/format.ts'
+import type { ExportRound } from '#shared/export/format.ts'
 import { SHIVIZ_PARSER } from '#shared/export/shiviz.ts'
 import { VectorClocks } from '#shared/analysis/causality/vector-clocks.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import { originOf, recordingOf, runFork } from '#shared/fork/run.ts'
+import { forkOriginOf, forkToRecording, runFork } from '#shared/fork/run.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { play } from '../analysis/decisions.ts'
@@ -16,7 +16,7 @@ import { shop, textOf, wildRound } from './shop.ts'
 import { engineMissions } from '../../missions.ts'
 
 const election = scenarios['election'] as Mission
-const textFor = (round: Round): string => textOf(formats.shiviz.write(round, { key: null }))
+const textFor = (round: ExportRound): string => textOf(formats.shiviz.write(round, { key: null }))
 const factOf = ({ text }: Event): number => Number(/Fact (\d+)\.$/.exec(text)?.[1] ?? NaN)
 
 /** Returns each fact's causal past by following `before`, independently of the vector clocks. */
@@ -71,10 +71,10 @@ describe('ShiViz export', () => {
       'a fork of election',
       () => {
         const { recording } = play(election, { seed: 6, level: 'L1', who: 'good', minutes: 3 })
-        const origin = originOf(election, replay(recording), 60_000)
-        return recordingOf(
+        const origin = forkOriginOf(election, replay(recording), 60_000)
+        return forkToRecording(
           origin,
-          runFork(origin, { atMs: 60_000, changes: [{ kind: 'play', seat: 0, belief: null }] }),
+          runFork(origin, { atMs: 60_000, changes: [{ kind: 'play', seat: 0, misconception: null }] }),
         )
       },
     ],
@@ -165,7 +165,7 @@ test('a fact without a node passes on its causes but increments no clock', () =>
     [fact(0, 'A', []), fact(1, null, [0]), fact(2, 'B', [1]), fact(3, 'C', [])],
     ['A', 'B', 'C'],
   )
-  expect([0, 1, 2, 3].map(n => [...clocks.of(n)])).toEqual([
+  expect([0, 1, 2, 3].map(n => [...clocks.clockOf(n)])).toEqual([
     [1, 0, 0],
     [1, 0, 0],
     [1, 1, 0],

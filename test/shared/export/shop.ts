@@ -1,8 +1,8 @@
 import type { Seed } from '#shared/sim/model/types.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { requestField, peerField } from '#shared/sim/model/fields.ts'
-import { headerOf } from '#shared/recording/header.ts'
-import type { Round } from '#shared/export/format.ts'
+import { createHeader } from '#shared/recording/header.ts'
+import type { ExportRound } from '#shared/export/format.ts'
 import type { Rule, Mission, Workload } from '#shared/sim/model/scenario.ts'
 import { probe } from '../sim/probe.ts'
 import { playWild } from '../sim/wild.ts'
@@ -203,11 +203,11 @@ export function shopWith(change: {
 export function roundOf(
   mission: Mission,
   seed: Seed,
-  settings: Round['header']['settings'],
+  settings: ExportRound['header']['settings'],
   facts: readonly Fact[],
-): Round {
+): ExportRound {
   return {
-    header: headerOf(mission, seed, settings, 'Heron', 1),
+    header: createHeader(mission, seed, settings, 'Heron', 1),
     mission,
     facts,
     endMs: facts.at(-1)?.atMs ?? 0,
@@ -216,7 +216,7 @@ export function roundOf(
 }
 
 /** Plays a round with random faults, actions and client requests. */
-export function wildRound(mission: Mission, seed: Seed, durationMs = 30_000, nodes = 4): Round {
+export function wildRound(mission: Mission, seed: Seed, durationMs = 30_000, nodes = 4): ExportRound {
   const { settings, facts } = playWild(mission, seed, {
     nodes,
     durationMs,
@@ -229,7 +229,7 @@ export function wildRound(mission: Mission, seed: Seed, durationMs = 30_000, nod
 }
 
 /** Returns the whole output of an export as one string. Throws if the export failed. */
-export function textOf(written: { ok: true; parts: Iterable<string> } | { ok: false; error: string }): string {
+export function textOf(written: { ok: true; chunks: Iterable<string> } | { ok: false; error: string }): string {
   if (!written.ok) throw new Error(written.error)
-  return [...written.parts].join('')
+  return [...written.chunks].join('')
 }

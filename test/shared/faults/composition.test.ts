@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { faults, registry } from '#shared/faults/index.ts'
+import { faults, faultRegistry } from '#shared/faults/index.ts'
 import type { FaultParams, FaultRegistry } from '#shared/sim/model/fault.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import { bench } from '../sim/probe.ts'
@@ -24,7 +24,7 @@ interface Blow {
 const between = { from: [...IDS], to: [...IDS] }
 /** Returns a fault of this type with random valid parameters. */
 function anyBlow(id: string, type: string, next: (min: number, max: number) => number): Blow {
-  const fault = registry[type]
+  const fault = faultRegistry[type]
   const some = (min: number, max: number): string[] => {
     const pool = [...IDS]
     return Array.from({ length: next(min, max) }, () => pool.splice(next(0, pool.length - 1), 1)[0] ?? '')
@@ -55,7 +55,7 @@ function anyBlow(id: string, type: string, next: (min: number, max: number) => n
 function fatesOf(
   blows: readonly Blow[],
   seed: number,
-  faultsThere: FaultRegistry = registry,
+  faultsThere: FaultRegistry = faultRegistry,
 ): { fates: [string, string][]; clocks: number[] } {
   const one = bench({
     registry: faultsThere,

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { faults, registry } from '#shared/faults/index.ts'
+import { faults, faultRegistry } from '#shared/faults/index.ts'
 import type { Fault } from '#shared/sim/model/fault.ts'
 import { checkFaultAllowed } from '#shared/sim/fault-check.ts'
 import * as contract from './contract.ts'
@@ -22,29 +22,30 @@ function deviates(check: () => void): boolean {
 test('every fault has a reference definition, and vice versa', () =>
   expect(Object.keys(definitions)).toEqual(Object.keys(faults)))
 
-describe.each(Object.entries(registry))('%s', (id, fault: Fault) => {
+describe.each(Object.entries(faultRegistry))('%s', (id, fault: Fault) => {
   const definition = definitions[id as keyof typeof definitions]
   const misplaced = Object.entries(contract.misplaced(definition))
 
-  test('declares the nodes and links that it affects', () => contract.ensureReach(registry, id, definition))
+  test('declares the nodes and links that it affects', () => contract.ensureReach(faultRegistry, id, definition))
   test.each(misplaced)('the scope check detects a mutant with %s', (_wrong, plant) => {
-    expect(() => contract.ensureReach(withPlanted(registry, id, plant), id, definition)).toThrow(Deviation)
+    expect(() => contract.ensureReach(withPlanted(faultRegistry, id, plant), id, definition)).toThrow(Deviation)
   })
   test('affects exactly those nodes and links, leaving all other outcomes identical', () =>
-    contract.ensureTraces(registry, id, definition))
+    contract.ensureTraces(faultRegistry, id, definition))
   test.each(misplaced)('the effect check detects a mutant with %s', (_wrong, plant) => {
-    expect(() => contract.ensureTraces(withPlanted(registry, id, plant), id, definition)).toThrow(Deviation)
+    expect(() => contract.ensureTraces(withPlanted(faultRegistry, id, plant), id, definition)).toThrow(Deviation)
   })
   test('leaves no effect after it expires, is healed or is halted', () =>
-    contract.ensureRecovery(registry, id, definition))
+    contract.ensureRecovery(faultRegistry, id, definition))
   test('fails the recovery checks while it is still active', () => {
-    const { nothingLeft, base } = contract.ensureRecoveredTooEarly(registry, id, definition)
+    const { nothingLeft, base } = contract.ensureRecoveredTooEarly(faultRegistry, id, definition)
     expect(nothingLeft).toThrow(Deviation)
     // A clock fault delays no message.
     expect(deviates(base)).toBe(fault.clock === undefined)
   })
-  test('does not change earlier facts when it ends early', () => contract.ensurePastStays(registry, id, definition))
-  test('refuses invalid parameters with an error message', () => contract.ensureRefuses(registry, id, definition))
+  test('does not change earlier facts when it ends early', () =>
+    contract.ensurePastStays(faultRegistry, id, definition))
+  test('refuses invalid parameters with an error message', () => contract.ensureRefuses(faultRegistry, id, definition))
   test('has complete sentences, presets and a valid default duration', () => {
     for (const text of [fault.sentence(definition.sample), fault.compositionHelp])
       expect(text).toMatch(/^[A-Z0-9].*\.$/)
@@ -55,7 +56,7 @@ describe.each(Object.entries(registry))('%s', (id, fault: Fault) => {
 })
 
 test('a mission without corruption, clock faults or power failures refuses exactly those faults', () => {
-  const refused = Object.entries(registry)
+  const refused = Object.entries(faultRegistry)
     .filter(
       ([id, fault]) =>
         checkFaultAllowed(fault, definitions[id as keyof typeof definitions].sample, {

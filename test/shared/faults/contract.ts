@@ -1,4 +1,4 @@
-import { resolve } from '#shared/chaos/targets.ts'
+import { resolveSelectors } from '#shared/chaos/targets.ts'
 import type { Fault, FaultField, FaultParams, FaultRegistry } from '#shared/sim/model/fault.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
@@ -45,7 +45,7 @@ function examples(fault: Fault, { sample }: Definition): { params: FaultParams; 
     ...[3, 4, 5, 6, 7, 8, 9].flatMap(nodes => {
       const ids = nodeIds(nodes)
       return ids.flatMap(leader =>
-        fault.presets.map(preset => ({ params: resolve(fault, preset.params, cast(ids, leader)), ids })),
+        fault.presets.map(preset => ({ params: resolveSelectors(fault, preset.params, cast(ids, leader)), ids })),
       )
     }),
   ]

@@ -1,7 +1,7 @@
 import { RunningPlan } from '#shared/chaos/plan-runner.ts'
 import { faults } from '#shared/faults/index.ts'
-import { monkeyPlan } from '#shared/chaos/random-plan.ts'
-import { settingsFor } from '#shared/recording/header.ts'
+import { generateRandomPlan } from '#shared/chaos/random-plan.ts'
+import { createSettings } from '#shared/recording/header.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
 import type { Fact, FactKind } from '#shared/sim/model/facts.ts'
@@ -58,7 +58,7 @@ const OF_FAULTS: ReadonlySet<FactKind> = new Set<FactKind>([
 export function halted({ mission, limits, hands }: Stage, seed: Seed, left = false): Halted {
   const nodes = drawBetween(seed, 'halt nodes', 0, 0, Math.max(3, mission.nodes.min), Math.min(7, mission.nodes.max))
   const facts: Fact[] = []
-  const settings = settingsFor(
+  const settings = createSettings(
     mission,
     seed,
     nodes,
@@ -67,12 +67,12 @@ export function halted({ mission, limits, hands }: Stage, seed: Seed, left = fal
     Array.from({ length: nodes }, () => 'bot' as const),
   )
   const sim = startSimulation({ mission, faults, sink: fact => facts.push(fact) }, seed, settings)
-  const plan = new RunningPlan(monkeyPlan(seed, limits, sim.ids, ...PLAN_MS))
+  const plan = new RunningPlan(generateRandomPlan(seed, limits, sim.ids, ...PLAN_MS))
   const haltedMs = drawBetween(seed, 'halt', 0, 0, 15_000, 90_000)
   for (let atMs = plan.nextAtMs(); atMs !== null && atMs < haltedMs; atMs = plan.nextAtMs()) {
     hands(sim, sim.world.nowMs, atMs)
     sim.runUntil(atMs)
-    for (const input of plan.look({ world: sim.world, ids: sim.ids, leader: null })) sim.submit(input)
+    for (const input of plan.poll({ world: sim.world, ids: sim.ids, leader: null })) sim.submit(input)
   }
   hands(sim, sim.world.nowMs, haltedMs)
   sim.runUntil(haltedMs)

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
-import { settingsFor } from '#shared/recording/header.ts'
+import { createSettings } from '#shared/recording/header.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { forkSimulation, startSimulation } from '#shared/sim/simulation.ts'
@@ -27,7 +27,7 @@ test('releases thousands of held messages quickly, in the order in which they we
   const sim = startSimulation(
     parts,
     7,
-    settingsFor(
+    createSettings(
       mission,
       7,
       7,

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { registry } from '#shared/faults/index.ts'
-import { inSpanish } from '#shared/faults/spanish.ts'
+import { faultRegistry } from '#shared/faults/index.ts'
+import { spanishFaults } from '#shared/faults/spanish.ts'
 import type { Fault, FaultField, FaultPreset } from '#shared/sim/model/fault.ts'
-import { resolve } from '#shared/chaos/targets.ts'
+import { resolveSelectors } from '#shared/chaos/targets.ts'
 import { choicesFor, defaultFormValues } from '#client/model/faults/form.ts'
 import { englishIn, putIn } from '../../english.ts'
 import { definitions } from './defined/index.ts'
@@ -22,10 +22,10 @@ function takes(field: FaultField): object {
 const offered = ({ title: _title, leaderlessTitle: unled, ...does }: FaultPreset) => ({ ...does, unled: typeof unled })
 
 test('the Spanish registry has the same faults in the same order', () =>
-  expect(Object.keys(inSpanish)).toEqual(Object.keys(registry)))
+  expect(Object.keys(spanishFaults)).toEqual(Object.keys(faultRegistry)))
 
-describe.each(Object.entries(registry))('%s in Spanish', (type, fault: Fault) => {
-  const there = inSpanish[type]!
+describe.each(Object.entries(faultRegistry))('%s in Spanish', (type, fault: Fault) => {
+  const there = spanishFaults[type]!
   const params = definitions[type as keyof typeof definitions].sample
 
   test('has the same effects, field constraints and preset parameters', () => {
@@ -62,7 +62,7 @@ describe.each(Object.entries(registry))('%s in Spanish', (type, fault: Fault) =>
   })
 
   test('mentions the same nodes and numbers for every preset', () => {
-    for (const given of [params, ...fault.presets.map(preset => resolve(fault, preset.params, cast))]) {
+    for (const given of [params, ...fault.presets.map(preset => resolveSelectors(fault, preset.params, cast))]) {
       const translated = there.sentence(given)
       expect(putIn(translated)).toEqual(putIn(fault.sentence(given)))
       expect(englishIn(translated)).toBeNull()

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import { encodeRecording, inputsOf } from '#shared/recording/format.ts'
-import { readRecording, replay } from '#shared/recording/replay.ts'
-import type { Replayed } from '#shared/recording/replay.ts'
-import { wrongFork } from '#shared/fork/change.ts'
-import type { Change } from '#shared/fork/change.ts'
-import { originOf, recordingOf, runFork } from '#shared/fork/run.ts'
-import type { Forked } from '#shared/fork/run.ts'
+import { parseRecording, replay } from '#shared/recording/replay.ts'
+import type { ReplayResult } from '#shared/recording/replay.ts'
+import { validateFork } from '#shared/fork/change.ts'
+import type { ForkChange } from '#shared/fork/change.ts'
+import { forkOriginOf, forkToRecording, runFork } from '#shared/fork/run.ts'
+import type { ForkResult } from '#shared/fork/run.ts'
 import { faults } from '#shared/faults/index.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import { scenarios } from '#shared/missions/index.ts'
@@ -18,36 +18,36 @@ import { draws } from '../../draws.ts'
 import { engineMissions } from '../../missions.ts'
 
 interface Branch {
-  forked: Forked
+  forked: ForkResult
   facts: Fact[]
-  again: Replayed
+  again: ReplayResult
 }
 
 /** Forks a round, then encodes, parses and replays the fork's recording. */
 function fork(
   mission: Mission,
-  round: Replayed,
+  round: ReplayResult,
   atMs: number,
-  changes: readonly Change[] = [],
+  changes: readonly ForkChange[] = [],
   luck: number | null = null,
 ): Branch {
   const facts: Fact[] = []
-  const origin = originOf(mission, round, atMs)
-  expect(wrongFork(mission, round.recording, round.endMs, { atMs, changes })).toBeNull()
+  const origin = forkOriginOf(mission, round, atMs)
+  expect(validateFork(mission, round.recording, round.endMs, { atMs, changes })).toBeNull()
   const forked = runFork(
     origin,
     { atMs, changes },
-    { sink: fact => facts.push(fact), ...(luck === null ? {} : { luck }) },
+    { sink: fact => facts.push(fact), ...(luck === null ? {} : { forkSeed: luck }) },
   )
-  const read = readRecording(encodeRecording(recordingOf(origin, forked)))
+  const read = parseRecording(encodeRecording(forkToRecording(origin, forked)))
   assert(read.ok, 'the recording of a fork is one')
   expect(read.damage).toBeNull()
   return { forked, facts, again: replay(read.recording) }
 }
 
-const rounds = new Map<string, Replayed>()
+const rounds = new Map<string, ReplayResult>()
 /** Returns a cached round in which a student at A plays by `rules` under the mission's default faults. */
-function roundOf(id: string, who: string, seed: number): Replayed {
+function roundOf(id: string, who: string, seed: number): ReplayResult {
   const key = `${id} ${who} ${seed}`
   const known = rounds.get(key) ?? replay(play(scenarios[id]!, { seed, level: 'L1', who }).recording)
   rounds.set(key, known)
@@ -80,17 +80,19 @@ describe.each(ids)('a fork of %s', id => {
 
   test('has a different digest if it loses a decision', () => {
     const round = roundOf(id, 'good', 1)
-    const origin = originOf(mission, round, 0)
+    const origin = forkOriginOf(mission, round, 0)
     const forked = runFork(origin, { atMs: 0, changes: [] })
     const lost = forked.inputs.findLastIndex(input => input.kind === 'act')
-    const again = replay(recordingOf(origin, { ...forked, inputs: forked.inputs.toSpliced(lost, 1) }))
+    const again = replay(forkToRecording(origin, { ...forked, inputs: forked.inputs.toSpliced(lost, 1) }))
     expect(again.digest).not.toBe(round.digest)
   })
 
   test("shares the original's past, is deterministic and replays to the same facts", () => {
     const round = roundOf(id, 'good', 4)
     const atMs = 120_000
-    const changes: Change[] = [{ kind: 'play', seat: 1, belief: Object.keys(mission.misconceptions)[0] ?? null }]
+    const changes: ForkChange[] = [
+      { kind: 'play', seat: 1, misconception: Object.keys(mission.misconceptions)[0] ?? null },
+    ]
     const one = fork(mission, round, atMs, changes)
     const other = fork(mission, round, atMs, changes)
     expect(other.again.digest).toBe(one.again.digest)
@@ -212,7 +214,11 @@ describe.each(ids)('a fork of %s', id => {
   test('has no safety violation with correct rules in every seat, for other seeds', () => {
     const round = roundOf(id, 'good', 8)
     const atMs = 60_000
-    const changes: Change[] = round.recording.header.nodes.map((_, seat) => ({ kind: 'play', seat, belief: null }))
+    const changes: ForkChange[] = round.recording.header.nodes.map((_, seat) => ({
+      kind: 'play',
+      seat,
+      misconception: null,
+    }))
     for (let luck = 1; luck <= FUTURES; luck++) {
       const { facts } = fork(mission, round, atMs, changes, luck)
       expect(
@@ -257,8 +263,8 @@ test('a misconception introduced at the fork violates the invariant that it name
   for (let seed = 1; seed <= 20 && !broken.has('one-vote'); seed++) {
     const round = roundOf('election', 'good', seed)
     for (const fact of fork(mission, round, 20_000, [
-      { kind: 'play', seat: 1, belief: 'double-voter' },
-      { kind: 'play', seat: 2, belief: 'double-voter' },
+      { kind: 'play', seat: 1, misconception: 'double-voter' },
+      { kind: 'play', seat: 2, misconception: 'double-voter' },
     ]).facts)
       if (fact.kind === 'breached') broken.add(fact.claim)
   }
@@ -298,16 +304,16 @@ test('validateFork explains why a fork is invalid', () => {
   const act = inputs.findIndex(input => input.kind === 'act')
   const fault = inputs.find(input => input.kind === 'fault')
   assert(fault !== undefined, 'the mission has a fault in its plan')
-  const wrong = (atMs: number, ...changes: Change[]): string | null =>
-    wrongFork(mission, round.recording, round.endMs, { atMs, changes })
+  const wrong = (atMs: number, ...changes: ForkChange[]): string | null =>
+    validateFork(mission, round.recording, round.endMs, { atMs, changes })
   expect(wrong(-1)).toBe(`A fork is at a whole number of ms from 0 to ${round.endMs}, not at -1.`)
   expect(wrong(round.endMs + 1)).toContain('A fork is at a whole number')
   expect(wrong(1.5)).toContain('not at 1.5')
   expect(wrong(0, { kind: 'drop-fault', input: act })).toBe(`Input ${act} began no fault.`)
   expect(wrong(0, { kind: 'withdraw', input: 9_999 })).toBe('Input 9999 is no decision.')
   expect(wrong(round.endMs, { kind: 'withdraw', input: act })).toMatch(/^That was decided at \d+ ms, before the fork/)
-  expect(wrong(0, { kind: 'play', seat: 5, belief: null })).toBe('There is no seat 5 in a cluster of 5.')
-  expect(wrong(0, { kind: 'play', seat: 0, belief: 'toString' })).toMatch(
+  expect(wrong(0, { kind: 'play', seat: 5, misconception: null })).toBe('There is no seat 5 in a cluster of 5.')
+  expect(wrong(0, { kind: 'play', seat: 0, misconception: 'toString' })).toMatch(
     /^The misconceptions of election are eager, .*; not toString\.$/,
   )
   expect(wrong(0, { kind: 'add-fault', fault })).toBe(`There is a fault ${fault.id} already.`)

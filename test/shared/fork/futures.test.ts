@@ -1,16 +1,23 @@
 import { describe, expect, test } from 'vitest'
-import { NO_SHARES, brokenIn, counted, futuresOf, luckOf, pointOfNoReturn } from '#shared/fork/futures.ts'
-import { originOf, runFork } from '#shared/fork/run.ts'
+import {
+  NO_FUTURES,
+  runFuture,
+  countFuture,
+  createFutureRunner,
+  futureSeed,
+  pointOfNoReturn,
+} from '#shared/fork/futures.ts'
+import { forkOriginOf, runFork } from '#shared/fork/run.ts'
 import { recordRound } from '#shared/recording/play-headless.ts'
 import { replay } from '#shared/recording/replay.ts'
-import type { Replayed } from '#shared/recording/replay.ts'
+import type { ReplayResult } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { play } from '../analysis/decisions.ts'
 import { draws, firstOf } from '../../draws.ts'
 import { engineMissions } from '../../missions.ts'
 
-const round = (id: string, rules: string, seed: number): Replayed =>
+const round = (id: string, rules: string, seed: number): ReplayResult =>
   replay(recordRound(scenarios[id]!, { seed, nodes: 5, durationMs: 240_000, rules, chaos: 'default', level: 'L2' }))
 const FUTURES = draws({ test: 18, soak: 60 })
 const numbers = (to: number): number[] => Array.from({ length: to }, (_, at) => at + 1)
@@ -22,21 +29,21 @@ describe.each(Object.keys(engineMissions))('futures of %s', id => {
     const played = replay(play(mission, { seed: 5, level: 'L1', who: 'good' }).recording)
     const atMs = 150_000
     const plan = { atMs, changes: [] }
-    const origin = originOf(mission, played, atMs)
+    const origin = forkOriginOf(mission, played, atMs)
     const far = { ...origin, checkpoint: played.checkpoints[0]! }
-    const ready = futuresOf(origin, plan)
+    const ready = createFutureRunner(origin, plan)
     for (const n of firstOf([50, 1, 2], 1)) {
       const facts: Fact[][] = [[], []]
       const forks = [far, { ...origin, facts: null }].map((from, at) =>
         runFork({ ...from, facts: null }, plan, {
-          luck: luckOf(played.recording.header.seed, n),
+          forkSeed: futureSeed(played.recording.header.seed, n),
           sink: fact => facts[at]!.push(fact),
-          ...(at === 0 ? {} : { undigested: true as const }),
+          ...(at === 0 ? {} : { skipDigest: true as const }),
         }),
       )
       expect(facts[1]).toEqual(facts[0])
       expect(facts[0]!.length).toBeGreaterThan(100)
-      expect([ready(n), brokenIn(far, plan, n)]).toEqual([forks[0]!.broken, forks[1]!.broken])
+      expect([ready(n), runFuture(far, plan, n)]).toEqual([forks[0]!.violated, forks[1]!.violated])
     }
   })
 
@@ -46,7 +53,7 @@ describe.each(Object.keys(engineMissions))('futures of %s', id => {
       invariant => mission.invariants[invariant]!.severity !== 'liveness',
     )
     for (const atMs of firstOf([90_000, 239_000, 0, 40_000, 150_000], 2)) {
-      const ready = futuresOf(originOf(mission, played, atMs), { atMs, changes: [] })
+      const ready = createFutureRunner(forkOriginOf(mission, played, atMs), { atMs, changes: [] })
       expect(numbers(FUTURES / 6).flatMap(n => ready(n).filter(invariant => safe.includes(invariant)))).toEqual([])
     }
   })
@@ -59,18 +66,18 @@ test('a violation before the fork persists in all futures, and an earlier fix pr
   const sharesAt = (atMs: number, beliefs: boolean, of = FUTURES) =>
     numbers(of)
       .map(
-        futuresOf(originOf(mission, played, atMs), {
+        createFutureRunner(forkOriginOf(mission, played, atMs), {
           atMs,
           changes: beliefs
             ? []
-            : played.recording.header.nodes.map((_, seat) => ({ kind: 'play', seat, belief: null })),
+            : played.recording.header.nodes.map((_, seat) => ({ kind: 'play', seat, misconception: null })),
         }),
       )
-      .reduce(counted, NO_SHARES)
+      .reduce(countFuture, NO_FUTURES)
   expect(first.atMs).toBeGreaterThan(10_000)
   expect(sharesAt(first.atMs + 1, true)).toMatchObject({
-    of: FUTURES,
-    any: FUTURES,
+    total: FUTURES,
+    violating: FUTURES,
     byInvariant: { linearizable: FUTURES },
   })
   expect(sharesAt(first.atMs + 1, false).byInvariant['linearizable']).toBe(FUTURES)
@@ -90,5 +97,9 @@ test('the point of no return is the first time from which the share stays at 95%
 })
 
 test('countFuture counts each future once in total, and once per violated invariant', () => {
-  expect([['a'], [], ['a', 'b']].reduce(counted, NO_SHARES)).toEqual({ of: 3, any: 2, byInvariant: { a: 2, b: 1 } })
+  expect([['a'], [], ['a', 'b']].reduce(countFuture, NO_FUTURES)).toEqual({
+    total: 3,
+    violating: 2,
+    byInvariant: { a: 2, b: 1 },
+  })
 })

@@ -8,8 +8,8 @@ import {
   writesApart,
 } from '#shared/invariants/index.ts'
 import type { Delivery } from '#shared/invariants/causality/causal-delivery.ts'
-import type { Shows } from '#shared/invariants/common/observed.ts'
-import type { VectorStamped } from '#shared/invariants/causality/vector-exactness.ts'
+import type { Extractor } from '#shared/invariants/common/observed.ts'
+import type { VectorEvent } from '#shared/invariants/causality/vector-exactness.ts'
 import type { Invariant } from '#shared/sim/model/claim.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
@@ -26,7 +26,7 @@ interface Timed<E> {
 }
 interface Compared<E> {
   id: string
-  make(shows: Shows<E>): unknown
+  make(shows: Extractor<E>): unknown
   events(chance: Chance): Timed<E>[]
   broken(events: readonly Timed<E>[]): boolean
   /** Mutations that drop or weaken an event before the invariant sees it. The comparison must detect each. */
@@ -45,7 +45,7 @@ function firstBroken<E>({ broken }: Compared<E>, events: readonly Timed<E>[]): n
  */
 function search<E>(
   compared: Compared<E>,
-  shows: Shows<E>,
+  shows: Extractor<E>,
   seeds: number,
 ): { wrong: string | null; brokenRounds: number } {
   const { id } = compared
@@ -194,7 +194,7 @@ export const comparisons: readonly Comparison[] = [
         clock: clock + (chance(0, 14) === 0 ? oneOf(chance, [-1, 1, 2]) : 0),
       })),
   }),
-  compare<VectorStamped>({
+  compare<VectorEvent>({
     id: 'vector-exactness',
     make: vectorExactness,
     broken: vectorsBroken,

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
-import { eachTries } from '#shared/invariants/common/trials.ts'
+import { exercisedByEach } from '#shared/invariants/common/trials.ts'
 import * as shared from '#shared/invariants/index.ts'
 import { decodeRecording, encodeRecording } from '#shared/recording/format.ts'
-import { entryCheck } from '#shared/recording/validate.ts'
+import { createEntryValidator } from '#shared/recording/validate.ts'
 import type { Invariant } from '#shared/sim/model/claim.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import { complaints, stepsApart } from './contract.ts'
@@ -72,7 +72,7 @@ describe('every shared invariant has a violating example and a near miss', () =>
 
 /** Returns the digest at the end of a recording, and the digest from replaying its encoded inputs. */
 function digestsOf({ mission, recording }: Recorded): { recorded: string | undefined; again: string } {
-  const read = decodeRecording(encodeRecording(recording), () => null, entryCheck(recording.header))
+  const read = decodeRecording(encodeRecording(recording), () => null, createEntryValidator(recording.header))
   if (!read.ok || read.damage !== null) throw new Error(read.ok ? (read.damage ?? '') : read.error)
   const { header, entries } = read.recording
   const sim = startSimulation({ mission, faults }, header.seed, header.settings)
@@ -104,7 +104,7 @@ const twice = (
       if (first !== fact.n) judge.reportViolation(note, witness(first, fact.n), { node: fact.node, text: text ?? '' })
     },
   },
-  coverage: eachTries<string>({ acted: ({ node }) => node }),
+  coverage: exercisedByEach<string>({ acted: ({ node }) => node }),
   sentence: v => `${v['node']} said ${v['text']} twice.`,
   ...change,
 })
@@ -145,7 +145,7 @@ describe('the contract detects faulty invariants', () => {
     expect(heard(twice({ init: () => ({ first: [] as unknown as Notes['first'] }) })).join()).toContain('no plain JSON')
   })
   test('an invariant that is violated without being exercised', () =>
-    expect(heard(twice({ coverage: eachTries({}) }))).toEqual(['it broke, and nothing had tried it']))
+    expect(heard(twice({ coverage: exercisedByEach({}) }))).toEqual(['it broke, and nothing had tried it']))
   test('an invariant that shares state between runs', () => {
     const shared: Notes = { first: {} }
     expect(heard(twice({ init: () => shared }))).not.toEqual([])

@@ -1,9 +1,9 @@
 import type { Delivery } from '#shared/invariants/causality/causal-delivery.ts'
-import type { Stamped } from '#shared/invariants/causality/clock-condition.ts'
+import type { LamportEvent } from '#shared/invariants/causality/clock-condition.ts'
 import type { Replica } from '#shared/invariants/replication/convergence.ts'
-import type { Fenced } from '#shared/invariants/locks/fencing-monotonic.ts'
-import type { Holding, Landed } from '#shared/invariants/locks/mutual-exclusion.ts'
-import type { VectorStamped } from '#shared/invariants/causality/vector-exactness.ts'
+import type { FencedWrite } from '#shared/invariants/locks/fencing-monotonic.ts'
+import type { LockEvent, AppliedWrite } from '#shared/invariants/locks/mutual-exclusion.ts'
+import type { VectorEvent } from '#shared/invariants/causality/vector-exactness.ts'
 import { sameJson } from '#shared/consistency/json.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 
@@ -17,7 +17,7 @@ type Timed<E> = readonly { atMs: SimMs; event: E }[]
 /**
  * Returns whether a lock was acquired while another holder's latest acquisition had neither expired nor been released.
  */
-export function twoHolders(events: Timed<Holding>): boolean {
+export function twoHolders(events: Timed<LockEvent>): boolean {
   return events.some(
     ({ atMs, event: second }, at) =>
       second.change === 'taken' &&
@@ -37,7 +37,7 @@ export function twoHolders(events: Timed<Holding>): boolean {
 }
 
 /** Returns whether a write under one grant lies between two writes to the same resource under another. */
-export function interrupted(events: Timed<Landed>): boolean {
+export function interrupted(events: Timed<AppliedWrite>): boolean {
   return events.some(({ event: b }, at) =>
     events
       .slice(0, at)
@@ -53,7 +53,7 @@ export function interrupted(events: Timed<Landed>): boolean {
 }
 
 /** Returns whether a store accepted a token after it had seen a higher one. */
-export function wentBack(events: Timed<Fenced>): boolean {
+export function wentBack(events: Timed<FencedWrite>): boolean {
   return events.some(
     ({ event: late }, at) =>
       late.accepted &&
@@ -78,14 +78,14 @@ function pasts(events: Timed<{ name: string; node: string; after: readonly strin
 }
 
 /** Returns whether some event happened before another without having a lower timestamp. */
-export function clockBroken(events: Timed<Stamped>): boolean {
+export function clockBroken(events: Timed<LamportEvent>): boolean {
   return pasts(events).some((past, at) =>
     [...past].some(from => (events[from]?.event.clock ?? 0) >= (events[at]?.event.clock ?? 0)),
   )
 }
 
 /** Returns whether vector order differs from happened-before for some pair of events. */
-export function vectorsBroken(events: Timed<VectorStamped>): boolean {
+export function vectorsBroken(events: Timed<VectorEvent>): boolean {
   const past = pasts(events)
   const seats = [0, 1, 2, 3]
   return events.some(({ event: e }, from) =>

@@ -12,12 +12,12 @@ import {
 } from '#shared/invariants/index.ts'
 import { hashOf } from '#shared/consistency/json.ts'
 import type { Delivery } from '#shared/invariants/causality/causal-delivery.ts'
-import type { Stamped } from '#shared/invariants/causality/clock-condition.ts'
+import type { LamportEvent } from '#shared/invariants/causality/clock-condition.ts'
 import type { Replica } from '#shared/invariants/replication/convergence.ts'
-import type { Fenced } from '#shared/invariants/locks/fencing-monotonic.ts'
-import type { Merged } from '#shared/invariants/replication/merge-laws.ts'
-import type { Holding, Landed } from '#shared/invariants/locks/mutual-exclusion.ts'
-import type { VectorStamped } from '#shared/invariants/causality/vector-exactness.ts'
+import type { FencedWrite } from '#shared/invariants/locks/fencing-monotonic.ts'
+import type { MergeEvent } from '#shared/invariants/replication/merge-laws.ts'
+import type { LockEvent, AppliedWrite } from '#shared/invariants/locks/mutual-exclusion.ts'
+import type { VectorEvent } from '#shared/invariants/causality/vector-exactness.ts'
 import type { Invariant } from '#shared/sim/model/claim.ts'
 import { mixValue } from '#shared/sim/engine/digest.ts'
 import { draw } from '#shared/sim/engine/random.ts'
@@ -49,8 +49,8 @@ function violationSentences<E>(
 }
 
 describe('one-holder', () => {
-  const invariant = oneHolder(shown<Holding>())
-  const taken = (holder: string, untilMs: SimMs | null, lock = 'l'): Holding => ({
+  const invariant = oneHolder(shown<LockEvent>())
+  const taken = (holder: string, untilMs: SimMs | null, lock = 'l'): LockEvent => ({
     change: 'taken',
     lock,
     holder,
@@ -89,8 +89,8 @@ describe('one-holder', () => {
 })
 
 describe('writes-apart', () => {
-  const invariant = writesApart(shown<Landed>())
-  const write = (holder: string, grant: number, resource = 'r'): Landed => ({ resource, holder, grant })
+  const invariant = writesApart(shown<AppliedWrite>())
+  const write = (holder: string, grant: number, resource = 'r'): AppliedWrite => ({ resource, holder, grant })
   test('allows a stale write before or after all writes of the later holder', () => {
     expect(violationSentences(invariant, [write('x', 1), write('y', 2), write('y', 2)])).toEqual([])
     expect(violationSentences(invariant, [write('y', 2), write('y', 2), write('x', 1)])).toEqual([])
@@ -123,7 +123,7 @@ describe('writes-apart', () => {
     ]
     const copiesIn = (played: readonly Step[]): number[] => {
       const { violations, facts } = script(
-        { 'writes-apart': writesApart(heard<Landed>('write')) as unknown as Invariant },
+        { 'writes-apart': writesApart(heard<AppliedWrite>('write')) as unknown as Invariant },
         played,
       )
       return violations
@@ -136,7 +136,7 @@ describe('writes-apart', () => {
 })
 
 describe('fencing-monotonic', () => {
-  const invariant = fencingMonotonic(shown<Fenced>())
+  const invariant = fencingMonotonic(shown<FencedWrite>())
   test('allows equal and rejected tokens, separates stores, and remembers rejected tokens', () => {
     expect(
       violationSentences(invariant, [
@@ -157,8 +157,8 @@ describe('fencing-monotonic', () => {
 })
 
 describe('clock-condition', () => {
-  const invariant = clockCondition(shown<Stamped>())
-  const event = (node: string, name: string, clock: number, ...after: string[]): Stamped => ({
+  const invariant = clockCondition(shown<LamportEvent>())
+  const event = (node: string, name: string, clock: number, ...after: string[]): LamportEvent => ({
     node,
     name,
     clock,
@@ -188,8 +188,8 @@ describe('clock-condition', () => {
 })
 
 describe('vector-exactness', () => {
-  const invariant = vectorExactness(shown<VectorStamped>())
-  const event = (node: string, name: string, vector: number[], ...after: string[]): VectorStamped => ({
+  const invariant = vectorExactness(shown<VectorEvent>())
+  const event = (node: string, name: string, vector: number[], ...after: string[]): VectorEvent => ({
     node,
     name,
     vector,
@@ -400,7 +400,7 @@ describe('applied-everywhere', () => {
 
 describe('merge-laws', () => {
   test('tests idempotence on the merged state too', () => {
-    const invariant = mergeLaws(shown<Merged>(), {
+    const invariant = mergeLaws(shown<MergeEvent>(), {
       odd: (left, right) => (left === right ? (left === 3 ? 4 : left) : 3),
     })
     expect(violationSentences(invariant, [{ node: 'A', by: 'odd', left: 1, right: 2 }])[0]).toBe(
@@ -408,7 +408,7 @@ describe('merge-laws', () => {
     )
   })
   test('ignores unknown merge functions, and abbreviates long states', () => {
-    const invariant = mergeLaws(shown<Merged>(), {
+    const invariant = mergeLaws(shown<MergeEvent>(), {
       append: (left, right) => [...(left as number[]), ...(right as number[])],
     })
     expect(violationSentences(invariant, [{ node: 'A', by: 'toString', left: [1], right: [2] }])).toEqual([])
@@ -430,22 +430,22 @@ describe.each(['constructor', '__proto__'])('treats %s as an ordinary name', nam
     expect(violationSentences(invariant, eventsOf(name), { at: [0, 0, 0, 0] })).toHaveLength(baseline)
   }
   test('a lock', () =>
-    counts(oneHolder(shown<Holding>()), lock =>
+    counts(oneHolder(shown<LockEvent>()), lock =>
       ['A', 'B'].map(holder => ({ change: 'taken', lock, holder, untilMs: null })),
     ))
   test('a resource', () =>
-    counts(writesApart(shown<Landed>()), resource =>
+    counts(writesApart(shown<AppliedWrite>()), resource =>
       [1, 2, 1].map(grant => ({ resource, holder: `h${grant}`, grant })),
     ))
   test('a store', () =>
-    counts(fencingMonotonic(shown<Fenced>()), store => [2, 1].map(token => ({ store, token, accepted: true }))))
+    counts(fencingMonotonic(shown<FencedWrite>()), store => [2, 1].map(token => ({ store, token, accepted: true }))))
   test('an event with a Lamport timestamp', () =>
-    counts(clockCondition(shown<Stamped>()), event => [
+    counts(clockCondition(shown<LamportEvent>()), event => [
       { name: event, node: 'A', after: [], clock: 2 },
       { name: 'y', node: 'B', after: [event], clock: 1 },
     ]))
   test('an event with a vector', () =>
-    counts(vectorExactness(shown<VectorStamped>()), event => [
+    counts(vectorExactness(shown<VectorEvent>()), event => [
       { name: event, node: 'A', after: [], vector: [1, 0, 0] },
       { name: 'y', node: 'B', after: [event], vector: [0, 1, 0] },
     ]))

@@ -1,4 +1,4 @@
-import type { Shows } from '#shared/invariants/common/observed.ts'
+import type { Extractor } from '#shared/invariants/common/observed.ts'
 import type { Invariant } from '#shared/sim/model/claim.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -10,7 +10,7 @@ import type { RunFacts } from './stage.ts'
 export type Laid<E> = { atMs: SimMs } & ({ node: NodeId; event: E } | { fault: 'started' | 'ended' })
 
 /** Returns the extractor for the events of a synthetic run. */
-export const shown = <E>(): Shows<E> => ({ acted: fact => (fact.action as unknown as { event: E }).event })
+export const shown = <E>(): Extractor<E> => ({ acted: fact => (fact.action as unknown as { event: E }).event })
 
 /**
  * Builds one fact per event, feeds them to an invariant until `untilMs`, and returns them followed by the violations.

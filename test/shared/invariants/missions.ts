@@ -1,13 +1,13 @@
-import { playRound, startOf } from '#shared/recording/play-headless.ts'
-import type { RoundPlan } from '#shared/recording/play-headless.ts'
+import { playRound, roundStartOf } from '#shared/recording/play-headless.ts'
+import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { clusterInfoOf } from '#shared/sim/create.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { RunFacts } from './stage.ts'
 
 /** Plays a round of a mission, and returns its facts and cluster. */
-export function runMission(mission: Mission, plan: RoundPlan): RunFacts {
+export function runMission(mission: Mission, plan: HeadlessOptions): RunFacts {
   const facts: Fact[] = []
   playRound(mission, plan, fact => facts.push(fact))
-  return { cluster: clusterInfoOf(mission, startOf(plan)), facts }
+  return { cluster: clusterInfoOf(mission, roundStartOf(plan)), facts }
 }

@@ -1,7 +1,7 @@
 import type { Recording } from '#shared/recording/format.ts'
 import { faults } from '#shared/faults/index.ts'
 import { recordInputs } from '#shared/recording/play-headless.ts'
-import type { Shows } from '#shared/invariants/common/observed.ts'
+import type { Extractor } from '#shared/invariants/common/observed.ts'
 import type { Invariant, ClusterInfo } from '#shared/sim/model/claim.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
@@ -247,7 +247,7 @@ export function script(
 }
 
 /** Returns an extractor for notes of the form `{ shows: eventType, ...event }`. */
-export function noted<E>(sort: string): Shows<E> {
+export function noted<E>(sort: string): Extractor<E> {
   return {
     acted(fact) {
       const action = fact.action as Puppet['action']
@@ -259,7 +259,7 @@ export function noted<E>(sort: string): Shows<E> {
 }
 
 /** Returns an extractor for delivered messages of one event type. Each duplicate counts as an event. */
-export function heard<E>(sort: string): Shows<E> {
+export function heard<E>(sort: string): Extractor<E> {
   return {
     delivered(fact) {
       const event = (fact.body as Puppet['message']).says as { shows?: string } | null

@@ -1,12 +1,19 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { outcomeOf } from '#server/cli/command.ts'
-import { expectedShare, gapsOf, labCurve, labStrips, LESSON, wrongLab } from '#shared/lab/heartbeat.ts'
+import {
+  expectedSuspicionRate,
+  createGapGenerator,
+  measureTimeouts,
+  labStrips,
+  LESSON_SETTINGS,
+  validateLabSettings,
+} from '#shared/lab/heartbeat.ts'
 import type { LabSettings } from '#shared/lab/heartbeat.ts'
 import { runs } from '../../draws.ts'
 
 const shareAt = (timeoutS: number, seconds: number): number =>
-  labCurve({ ...LESSON, timeoutS }, [timeoutS], 1, seconds)[0]?.suspectedShare ?? NaN
+  measureTimeouts({ ...LESSON_SETTINGS, timeoutS }, [timeoutS], 1, seconds)[0]?.suspectedShare ?? NaN
 
 describe('the heartbeat experiment', () => {
   test.each([
@@ -14,7 +21,7 @@ describe('the heartbeat experiment', () => {
     [0.6, 4 / 45],
     [0.5, 5 / 36],
   ])('analytically, a timeout of %f s gives a false suspicion rate of %f', (timeoutS, share) => {
-    expect(expectedShare({ ...LESSON, timeoutS })).toBeCloseTo(share, 12)
+    expect(expectedSuspicionRate({ ...LESSON_SETTINGS, timeoutS })).toBeCloseTo(share, 12)
   })
 
   test.each([
@@ -27,12 +34,12 @@ describe('the heartbeat experiment', () => {
   })
 
   test('counts the same suspicious polls as a naive poll-by-poll simulation', () => {
-    const settings = { ...LESSON, nodes: 1 }
-    const gaps = gapsOf(settings, 7, 0)
+    const settings = { ...LESSON_SETTINGS, nodes: 1 }
+    const gaps = createGapGenerator(settings, 7, 0)
     const beats = [0]
     while ((beats.at(-1) ?? 0) < 2_000_000_000) beats.push((beats.at(-1) ?? 0) + gaps())
     const end = beats.at(-1) ?? 0
-    const [whole] = labCurve(settings, [0.8], 1, 2_000, 7)
+    const [whole] = measureTimeouts(settings, [0.8], 1, 2_000, 7)
     let polls = 0
     let suspected = 0
     let last = 0
@@ -59,8 +66,8 @@ describe('the heartbeat experiment', () => {
         fc.double({ min: 0, max: 1, noNaN: true }),
         fc.double({ min: 0.05, max: 1, noNaN: true }),
         (seed, slowShare, intervalS) => {
-          const settings: LabSettings = { ...LESSON, slowShare, intervalS }
-          const points = labCurve(
+          const settings: LabSettings = { ...LESSON_SETTINGS, slowShare, intervalS }
+          const points = measureTimeouts(
             settings,
             Array.from({ length: 33 }, (_, at) => 0.3 + at * 0.025),
             3,
@@ -79,8 +86,8 @@ describe('the heartbeat experiment', () => {
   })
 
   test("with the lesson's settings, the rate falls to 0 as the timeout grows from 0.3 to 1.1 s", () => {
-    const shares = labCurve(
-      LESSON,
+    const shares = measureTimeouts(
+      LESSON_SETTINGS,
       Array.from({ length: 17 }, (_, at) => Math.round((0.3 + at * 0.05) * 100) / 100),
       200,
       30,
@@ -92,14 +99,14 @@ describe('the heartbeat experiment', () => {
 
   test("detection time is the timeout, minus the last heartbeat's age, plus the wait for a poll", () => {
     // No heartbeat is late, so the last one is 0.1 s old on average. The next poll comes 0.1 s later on average.
-    const [one] = labCurve({ ...LESSON, slowShare: 0 }, [0.8], 4_000, 1)
+    const [one] = measureTimeouts({ ...LESSON_SETTINGS, slowShare: 0 }, [0.8], 4_000, 1)
     expect(one?.detectionS).toBeCloseTo(0.8, 2)
   })
 
   test('a strip shows suspicion from the timeout until the next heartbeat', () => {
-    const strips = labStrips(LESSON, 3, 60)
+    const strips = labStrips(LESSON_SETTINGS, 3, 60)
     expect(strips).toHaveLength(3)
-    for (const { beatsS, suspectedS } of strips) {
+    for (const { heartbeatsS: beatsS, suspectedS } of strips) {
       for (const { fromS, toS } of suspectedS) {
         const before = beatsS.filter(at => at <= fromS).at(-1) ?? NaN
         expect(fromS - before).toBeCloseTo(0.8, 6)
@@ -114,7 +121,9 @@ describe('the heartbeat experiment', () => {
     [{ timeoutS: NaN }, 'timeoutS must be from 0.01 to 120, not NaN.'],
     [{ extraS: [0.8, 0.2] as const }, 'extraS must be two times from 0 to 60, the lesser first, not 0.8 and 0.2.'],
     [{ nodes: 1.5 }, 'nodes must be a whole number, not 1.5.'],
-  ])('reports invalid settings: %j', (change, errorText) => expect(wrongLab({ ...LESSON, ...change })).toBe(errorText))
+  ])('reports invalid settings: %j', (change, errorText) =>
+    expect(validateLabSettings({ ...LESSON_SETTINGS, ...change })).toBe(errorText),
+  )
 })
 
 describe('netsplit lab', () => {

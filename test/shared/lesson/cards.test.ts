@@ -8,23 +8,25 @@ import { spanish } from '#shared/lesson/cards/deck/es.ts'
 import { pictureOf } from '#shared/lesson/cards/deck/pictures.ts'
 import { CARD_IDS, isCardId } from '#shared/lesson/cards/ids.ts'
 import { SHEET_IDS } from '#shared/lesson/sheets/ids.ts'
-import { CARD_PARTS, cardPlaces, cardsOfMission, cardsOfPart } from '#shared/lesson/cards/registry.ts'
-import { spanned } from '#shared/lesson/cards/table.ts'
+import { CARD_PARTS, cardRegistry, cardsOfMission, cardsOfPart } from '#shared/lesson/cards/registry.ts'
+import { normalizeCell } from '#shared/lesson/cards/table.ts'
 import type { CardTable } from '#shared/lesson/cards/table.ts'
 import { english as englishReading } from '#shared/lesson/reading/en.ts'
 import { spanish as spanishReading } from '#shared/lesson/reading/es.ts'
-import { glossaryOf, lookUp } from '#shared/lesson/reading/glossary.ts'
+import { buildGlossary, searchGlossary } from '#shared/lesson/reading/glossary.ts'
 import { readings } from '#shared/lesson/reading/list.ts'
 import { sources } from '#shared/lesson/reading/sources.ts'
-import { missions } from '#shared/missions/registry.ts'
+import { missionRegistry } from '#shared/missions/registry.ts'
 import { OPTION_LENGTH_MAX } from '#shared/wire/question.ts'
 import { top } from '../../tools/top.ts'
 
 async function glossaryIn(language: 'en' | 'es') {
   const ofMissions = await Promise.all(
-    Object.entries(missions).map(async ([id, mission]) => [id, (await mission[language]()).lesson.glossary] as const),
+    Object.entries(missionRegistry).map(
+      async ([id, mission]) => [id, (await mission[language]()).lesson.glossary] as const,
+    ),
   )
-  return glossaryOf(
+  return buildGlossary(
     (language === 'en' ? englishReading : spanishReading).terms,
     Object.fromEntries(ofMissions),
     language,
@@ -39,7 +41,9 @@ describe.each([
   const all: CardText[] = CARD_IDS.map(id => deck[id])
 
   test('each answer explains more than its correct option', () => {
-    const echoes = all.filter(({ answer, vote }) => answer.length < (vote?.options[vote.right ?? -1]?.length ?? 0) + 20)
+    const echoes = all.filter(
+      ({ answer, vote }) => answer.length < (vote?.options[vote.correctOption ?? -1]?.length ?? 0) + 20,
+    )
     expect(echoes.map(({ answer }) => answer)).toEqual([])
   })
 
@@ -53,7 +57,7 @@ describe.each([
   })
 
   test('each vote has two to four distinct, short options and a valid correct one', () => {
-    for (const { options, right } of all.flatMap(({ vote }) => vote ?? [])) {
+    for (const { options, correctOption: right } of all.flatMap(({ vote }) => vote ?? [])) {
       expect([2, 3, 4]).toContain(options.length)
       expect(new Set(options).size).toBe(options.length)
       expect(Math.max(...options.map(option => option.length))).toBeLessThanOrEqual(OPTION_LENGTH_MAX)
@@ -72,20 +76,21 @@ describe.each([
 
   test('each card term is in the glossary, and each lesson term has a card', () => {
     const known = glossaries[language].map(({ term }) => term)
-    const ofCards = CARD_IDS.flatMap(id => cardPlaces[id][language].terms)
+    const ofCards = CARD_IDS.flatMap(id => cardRegistry[id][language].terms)
     expect(ofCards.filter(term => !known.includes(term))).toEqual([])
     expect(reading.terms.filter(({ term }) => !ofCards.includes(term))).toEqual([])
   })
 })
 
 test('both languages have the same correct options and option counts', () => {
-  const votes = (deck: typeof english) => CARD_IDS.map(id => [id, deck[id].vote?.right, deck[id].vote?.options.length])
+  const votes = (deck: typeof english) =>
+    CARD_IDS.map(id => [id, deck[id].vote?.correctOption, deck[id].vote?.options.length])
   expect(votes(spanish)).toEqual(votes(english))
 })
 
 test('each comparison row spans all columns, identically in both languages', () => {
   const spansOf = ({ groups }: CardTable): number[][] =>
-    groups.flatMap(({ rows }) => rows.map(({ cells }) => cells.map(cell => spanned(cell)[0])))
+    groups.flatMap(({ rows }) => rows.map(({ cells }) => cells.map(cell => normalizeCell(cell)[0])))
   const { table } = english.compared
   expect(spansOf(spanish.compared.table)).toEqual(spansOf(table))
   for (const spans of spansOf(table)) expect(spans.reduce((sum, span) => sum + span)).toBe(table.columns.length)
@@ -94,8 +99,8 @@ test('each comparison row spans all columns, identically in both languages', () 
 test('the parts in order make up the deck', () => expect(CARD_PARTS.flatMap(cardsOfPart)).toEqual(CARD_IDS))
 
 test('cards refer only to existing missions, and each mission has its own cards', () => {
-  const named = CARD_IDS.map(id => cardPlaces[id].missions).flatMap(ids => (ids === 'all' ? [] : ids))
-  expect(new Set(named)).toEqual(new Set(Object.keys(missions)))
+  const named = CARD_IDS.map(id => cardRegistry[id].missions).flatMap(ids => (ids === 'all' ? [] : ids))
+  expect(new Set(named)).toEqual(new Set(Object.keys(missionRegistry)))
   expect(cardsOfMission('sharding')).toEqual(['replication-sharding', 'copy-or-split', 'illusions'])
 })
 
@@ -109,7 +114,7 @@ test('each part has a reading, and each source is cited', () => {
 })
 
 describe('the glossary', () => {
-  const first = (typed: string, language: 'en' | 'es') => lookUp(glossaries[language], typed, language)[0]
+  const first = (typed: string, language: 'en' | 'es') => searchGlossary(glossaries[language], typed, language)[0]
 
   test('ranks an exact match first, with all its meanings and cards', () => {
     expect(first(' Lease', 'en')).toMatchObject({ term: 'lease', cards: ['ladder', 'lease', 'fencing'] })
@@ -120,12 +125,12 @@ describe('the glossary', () => {
   test('ignores accents and hyphens, and finds a Spanish term by its English name', () => {
     expect(first('quorum', 'es')?.term).toBe('quórum')
     expect(first('fan out', 'en')?.term).toBe('fan-out')
-    expect(lookUp(glossaries.es, 'lease', 'es').map(({ term }) => term)).toContain('permiso')
+    expect(searchGlossary(glossaries.es, 'lease', 'es').map(({ term }) => term)).toContain('permiso')
   })
 
   test('matches everything for an empty query, and treats regex syntax literally', () => {
-    expect(lookUp(glossaries.en, '', 'en')).toEqual(glossaries.en)
-    expect(lookUp(glossaries.en, '.*(', 'en')).toEqual([])
+    expect(searchGlossary(glossaries.en, '', 'en')).toEqual(glossaries.en)
+    expect(searchGlossary(glossaries.en, '.*(', 'en')).toEqual([])
   })
 })
 
@@ -139,7 +144,7 @@ test('the curriculum lists every worksheet and refers only to existing ids', () 
   const needed = places('sheet', SHEET_IDS)
   const known = [
     ...needed,
-    ...places('mission', Object.keys(missions)),
+    ...places('mission', Object.keys(missionRegistry)),
     ...places('card', CARD_IDS),
     ...places(
       'reading',

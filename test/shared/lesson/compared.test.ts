@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
-import type { ChaosPlan } from '#shared/chaos/plan.ts'
+import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { english } from '#shared/lesson/cards/deck/compared/en.ts'
 import { spanish } from '#shared/lesson/cards/deck/compared/es.ts'
-import { cardPlaces } from '#shared/lesson/cards/registry.ts'
+import { cardRegistry } from '#shared/lesson/cards/registry.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
-import { missions } from '#shared/missions/registry.ts'
+import { missionRegistry } from '#shared/missions/registry.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { usualLimits } from '#shared/missions/usual/limits.ts'
@@ -17,7 +17,7 @@ import { goodPlan, missionOf } from '../missions/contract/rounds.ts'
 const COLUMNS = ['quorum-store', 'paxos', 'replicated-log', 'election', 'lease']
 const ROUNDS = draws({ test: 3, soak: 300 })
 
-const planOf = (steps: readonly PlanStep[]): ChaosPlan => ({
+const planOf = (steps: readonly PlanStep[]): FaultPlan => ({
   format: PLAN_FORMAT,
   title: 'Trial',
   scenario: null,
@@ -26,7 +26,7 @@ const planOf = (steps: readonly PlanStep[]): ChaosPlan => ({
 })
 
 /** Returns the invariants that correct bots violate in the given number of rounds. */
-function broken(mission: Mission, rounds: number, chaos: ChaosPlan | 'monkey'): string[] {
+function broken(mission: Mission, rounds: number, chaos: FaultPlan | 'monkey'): string[] {
   const invariants = new Set<string>()
   for (const seed of seedsTo(rounds))
     playRound(mission, { ...goodPlan(mission, seed), chaos }, fact => {
@@ -36,9 +36,9 @@ function broken(mission: Mission, rounds: number, chaos: ChaosPlan | 'monkey'): 
 }
 
 test('the columns are named as on the course map, and the card lists those missions', () => {
-  expect(english.compared.table.columns).toEqual(COLUMNS.map(id => missions[id]?.place.en.name))
-  expect(spanish.compared.table.columns).toEqual(COLUMNS.map(id => missions[id]?.place.es.name))
-  expect(cardPlaces.compared.missions).toEqual(COLUMNS)
+  expect(english.compared.table.columns).toEqual(COLUMNS.map(id => missionRegistry[id]?.place.en.name))
+  expect(spanish.compared.table.columns).toEqual(COLUMNS.map(id => missionRegistry[id]?.place.es.name))
+  expect(cardRegistry.compared.missions).toEqual(COLUMNS)
 })
 
 describe('with clocks that jump and drift', () => {

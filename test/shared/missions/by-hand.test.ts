@@ -3,7 +3,7 @@ import { dialsOf } from '#client/model/student/sliders.ts'
 import type { Dial } from '#client/model/student/desk.ts'
 import { faults } from '#shared/faults/index.ts'
 import { createMetricFolds, metricValues, foldMissionMetrics } from '#shared/analysis/figures.ts'
-import { settingsFor } from '#shared/recording/header.ts'
+import { createSettings } from '#shared/recording/header.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { RecordedAction } from '#shared/sim/model/inputs.ts'
@@ -11,7 +11,7 @@ import type { ActionSpec, Mission } from '#shared/sim/model/scenario.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import type { MissionTypes } from '#shared/sim/model/types.ts'
-import { startOf } from '#shared/recording/play-headless.ts'
+import { roundStartOf } from '#shared/recording/play-headless.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 
 const missionOf = (id: string): Mission => scenarios[id] as Mission
@@ -22,7 +22,7 @@ function atL3(mission: Mission, seed = 4, sink: (fact: Fact) => void = () => und
   const sim = startSimulation(
     { mission, faults, sink },
     seed,
-    settingsFor(
+    createSettings(
       mission,
       seed,
       mission.nodes.min,
@@ -122,7 +122,7 @@ describe('a number that a rule sets too', () => {
 test('logical-clocks: who sends again more often has it everywhere sooner, and pays with messages', () => {
   const mission = missionOf('logical-clocks')
   const after = (repeatMs: number): { [metric: string]: number | null } => {
-    const folds = createMetricFolds(mission, startOf({ seed: 1, nodes: 3, level: 'L3' }))
+    const folds = createMetricFolds(mission, roundStartOf({ seed: 1, nodes: 3, level: 'L3' }))
     const sim = atL3(mission, 7, fact => foldMissionMetrics(folds, fact))
     sim.submit({
       kind: 'fault',

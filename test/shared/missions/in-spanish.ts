@@ -1,7 +1,7 @@
-import { missions } from '#shared/missions/registry.ts'
+import { missionRegistry } from '#shared/missions/registry.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 
 /** All missions in Spanish. */
 export const inSpanish: { readonly [id: string]: Mission } = Object.fromEntries(
-  await Promise.all(Object.entries(missions).map(async ([id, mission]) => [id, await mission.es()])),
+  await Promise.all(Object.entries(missionRegistry).map(async ([id, mission]) => [id, await mission.es()])),
 )

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import * as refusing from '#shared/describe/refusals.ts'
-import type { Refusing } from '#shared/describe/refusals.ts'
+import type { RefusalDescriber } from '#shared/describe/refusals.ts'
 import * as refusingInSpanish from '#shared/describe/refusals-es.ts'
 import { faults } from '#shared/faults/index.ts'
 import { playRound, recordRound } from '#shared/recording/play-headless.ts'
@@ -20,7 +20,7 @@ import type { Self } from '#shared/sim/model/types.ts'
  * Everything a student's screen says of a node: the view, its letters and requests, and its keys with their warnings
  * and refusals.
  */
-function said(mission: Mission, self: Self, { describeRefusal }: Refusing): string[] {
+function said(mission: Mission, self: Self, { describeRefusal }: RefusalDescriber): string[] {
   const view = mission.view(self)
   const peers = Object.values(view.peers)
   const on = [null, ...self.inbox, ...self.requests]

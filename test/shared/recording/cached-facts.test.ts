@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { recordRound } from '#shared/recording/play-headless.ts'
 import type { Recording } from '#shared/recording/format.ts'
-import { fromCache, readFacts } from '#shared/recording/cached-facts.ts'
-import { cursorOf } from '#shared/recording/cursor.ts'
+import { replayFromCache, parseCachedFacts } from '#shared/recording/cached-facts.ts'
+import { createCursor } from '#shared/recording/cursor.ts'
 import { missionOf, replay } from '#shared/recording/replay.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 
@@ -21,8 +21,8 @@ const changed = (change: (fact: Fact) => object, at = 500): string =>
 
 describe("replaying another version's recording from cached facts", () => {
   test('gives the original facts, violations and digest, and sets `fromCache`', () => {
-    const read = readFacts(cachedJson, older.header)
-    const shown = fromCache(older, null, read ?? [])
+    const read = parseCachedFacts(cachedJson, older.header)
+    const shown = replayFromCache(older, null, read ?? [])
     const played = replay(recording)
     expect(shown).toMatchObject({
       version: 'other',
@@ -39,17 +39,17 @@ describe("replaying another version's recording from cached facts", () => {
   })
 
   test('reports a digest mismatch for altered or truncated facts', () => {
-    const late = readFacts(
+    const late = parseCachedFacts(
       changed(fact => ({ because: [...fact.because, 0] })),
       older.header,
     )
-    expect(fromCache(older, null, late ?? [])).toMatchObject({ digestOk: false, divergedAtFact: 0 })
-    expect(fromCache(older, null, facts.slice(0, -1)).digestOk).toBe(false)
+    expect(replayFromCache(older, null, late ?? [])).toMatchObject({ digestOk: false, divergedAtFact: 0 })
+    expect(replayFromCache(older, null, facts.slice(0, -1)).digestOk).toBe(false)
   })
 
   test('derives players and crashes from the facts, without node state', () => {
-    const cursor = cursorOf(fromCache(older, null, facts))
-    const played = cursorOf(replay(recording))
+    const cursor = createCursor(replayFromCache(older, null, facts))
+    const played = createCursor(replay(recording))
     const crash = facts.find(fact => fact.kind === 'crashed')
     expect(crash).toBeDefined()
     for (const ms of [0, 100_000, (crash?.atMs ?? 0) + 1, 240_000]) {
@@ -68,5 +68,5 @@ describe("replaying another version's recording from cached facts", () => {
     ['a cause that comes later', changed(() => ({ before: [500] }))],
     ['a node of another cluster', changed(() => ({ node: 'F' }))],
     ['a fact without causes', changed(() => ({ because: undefined }))],
-  ])('rejects %s', (_what, text) => expect(readFacts(text, older.header)).toBeNull())
+  ])('rejects %s', (_what, text) => expect(parseCachedFacts(text, older.header)).toBeNull())
 })

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { playRound } from '#shared/recording/play-headless.ts'
-import { FactPacker, packedAll, unpackedAll } from '#shared/recording/compact-facts.ts'
+import { FactPacker, packFacts, unpackFacts } from '#shared/recording/compact-facts.ts'
 import type { PackedFact } from '#shared/recording/compact-facts.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -20,9 +20,9 @@ test.each(Object.entries(engineMissions))(
   'facts of %s round-trip through packing, in bulk or singly, and unpacked facts pass unchanged',
   (_id, mission) => {
     const facts = roundOf(mission, 6, 'monkey')
-    const sent = JSON.parse(JSON.stringify(packedAll(facts))) as PackedFact[]
-    expect(unpackedAll(sent)).toEqual(facts)
-    expect(unpackedAll(facts)).toEqual(facts)
+    const sent = JSON.parse(JSON.stringify(packFacts(facts))) as PackedFact[]
+    expect(unpackFacts(sent)).toEqual(facts)
+    expect(unpackFacts(facts)).toEqual(facts)
     const one = new FactPacker()
     const other = new FactPacker()
     expect(facts.map(fact => other.unpack(one.pack(fact)))).toEqual(facts)
@@ -33,7 +33,7 @@ test('the packed size of a fact stays constant while a log grows', () => {
   const facts = roundOf(scenarios['logical-clocks'] as Mission, draws({ test: 20, soak: 50 }), 'none')
   const third = Math.floor(facts.length / 3)
   const bytes = (some: readonly PackedFact[]): number => JSON.stringify(some).length / some.length
-  const packed = packedAll(facts)
+  const packed = packFacts(facts)
   expect(bytes(packed.slice(-third))).toBeLessThan(bytes(packed.slice(0, third)) * 1.5)
   // Unpacked, the last facts are several times as large as the first.
   expect(bytes(facts.slice(-third))).toBeGreaterThan(bytes(facts.slice(0, third)) * 3)

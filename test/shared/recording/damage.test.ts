@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { recordInputs, recordRound } from '#shared/recording/play-headless.ts'
 import { encodeLine, encodeRecording } from '#shared/recording/format.ts'
 import type { Entry } from '#shared/recording/format.ts'
-import { readRecording, replay } from '#shared/recording/replay.ts'
+import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { LatencyDistribution } from '#shared/sim/model/types.ts'
@@ -32,7 +32,7 @@ describe('a damaged recording replays up to the damage and reports it', () => {
         const old = lines[at] ?? ''
         const spot = where % old.length
         const changed = `${old.slice(0, spot)}${old[spot] === 'x' ? 'y' : 'x'}${old.slice(spot + 1)}`
-        const read = readRecording([...lines.slice(0, at), changed, ...lines.slice(at + 1)].join('\n') + '\n')
+        const read = parseRecording([...lines.slice(0, at), changed, ...lines.slice(at + 1)].join('\n') + '\n')
         if (!read.ok) throw new Error(read.error)
         expect(read.damage).toContain(`Line ${at + 1} is damaged`)
         expect(read.recording.entries).toEqual(recording.entries.slice(0, at - 1))
@@ -49,7 +49,7 @@ describe('a damaged recording replays up to the damage and reports it', () => {
     const headerLength = (lines[0] ?? '').length
     fc.assert(
       fc.property(fc.integer({ min: headerLength + 2, max: text.length - 2 }), length => {
-        const read = readRecording(text.slice(0, length))
+        const read = parseRecording(text.slice(0, length))
         if (!read.ok) throw new Error(read.error)
         expect(read.damage !== null).toBe(text[length - 1] !== '\n')
         const done = replay(read.recording, read.damage)
@@ -134,7 +134,7 @@ describe('a damaged recording replays up to the damage and reports it', () => {
     ['a list', [1, 2, 3], 'object'],
     ['nothing', null, 'object'],
   ])('%s', (_, content, expectedText) => {
-    const read = readRecording(withEntry(last, content))
+    const read = parseRecording(withEntry(last, content))
     if (!read.ok) throw new Error(read.error)
     expect(read.damage).toContain(expectedText)
     expect(read.damage).toContain(`Line ${last + 1} is damaged`)
@@ -142,7 +142,7 @@ describe('a damaged recording replays up to the damage and reports it', () => {
   })
 
   test('an entry after the `closed` entry', () => {
-    const read = readRecording(`${text}${line(input({}))}\n`)
+    const read = parseRecording(`${text}${line(input({}))}\n`)
     expect(read.ok && read.damage).toContain('after the end')
   })
 
@@ -197,7 +197,7 @@ describe('an invalid recording is rejected with a one-line error', () => {
     ['an unknown field', withHeader({ hello: 1 }), 'hello'],
     ['a seed below zero', withHeader({ seed: -1 }), 'seed'],
   ])('%s', (_, broken, expectedText) => {
-    const read = readRecording(broken)
+    const read = parseRecording(broken)
     expect(read.ok).toBe(false)
     expect(!read.ok && read.error).toContain(expectedText)
     expect(!read.ok && read.error.includes('\n')).toBe(false)
@@ -206,7 +206,7 @@ describe('an invalid recording is rejected with a one-line error', () => {
   test('arbitrary bytes are rejected without throwing', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'binary', maxLength: 300 }), bytes => {
-        expect(readRecording(bytes).ok).toBe(false)
+        expect(parseRecording(bytes).ok).toBe(false)
       }),
       runs({ test: 100, soak: 2_000 }),
     )
@@ -226,7 +226,7 @@ describe('an invalid recording is rejected with a one-line error', () => {
     const round = recordInputs(election, 5, { ...recording.header.settings, latency, durationMs: 60_000 }, [
       { kind: 'end', atMs: 60_000 },
     ])
-    const read = readRecording(encodeRecording(round))
+    const read = parseRecording(encodeRecording(round))
     expect(read).toEqual({ ok: true, recording: round, damage: null })
     expect(replay(round)).toMatchObject({ digestOk: true, damage: null, closed: true })
   })
@@ -254,7 +254,7 @@ describe('an invalid recording is rejected with a one-line error', () => {
     let replayed = 0
     fc.assert(
       fc.property(header, one => {
-        const read = readRecording(`${line(one)}\n${line({ t: 'watermark', toMs: 30_000 })}\n`)
+        const read = parseRecording(`${line(one)}\n${line({ t: 'watermark', toMs: 30_000 })}\n`)
         if (!read.ok) return
         replayed++
         expect(replay(read.recording).damage).toBeNull()

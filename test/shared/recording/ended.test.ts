@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { recordRound } from '#shared/recording/play-headless.ts'
-import { entryCheck } from '#shared/recording/validate.ts'
+import { createEntryValidator } from '#shared/recording/validate.ts'
 import { scenarios } from '#shared/missions/index.ts'
 
 test('accepts an action persisted after the `end` input, but not a `closed` entry before it', () => {
@@ -13,7 +13,7 @@ test('accepts an action persisted after the `end` input, but not a `closed` entr
     level: 'L2',
   })
   const errorsFor = (closedMs: number): (string | null)[] => {
-    const check = entryCheck(header)
+    const check = createEntryValidator(header)
     return [
       { t: 'input', input: { kind: 'end', atMs: 5_000 } },
       { t: 'input', input: { kind: 'act', atMs: 5_008, seat: 0, action: { kind: 'stand' } } },

@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { recordRound } from '#shared/recording/play-headless.ts'
-import { decodeRecording, encodeLine, encodeRecording, endOf } from '#shared/recording/format.ts'
-import type { Decoded } from '#shared/recording/format.ts'
+import { decodeRecording, encodeLine, encodeRecording, recordingEndMs } from '#shared/recording/format.ts'
+import type { DecodeResult } from '#shared/recording/format.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 
@@ -15,7 +15,7 @@ const recording = recordRound(scenarios['election'] as Mission, {
 })
 const text = encodeRecording(recording)
 const lines = text.split('\n')
-const decode = (damaged: string): Decoded =>
+const decode = (damaged: string): DecodeResult =>
   decodeRecording(
     damaged,
     () => null,
@@ -95,9 +95,9 @@ describe('invalid input', () => {
 })
 
 test('a recording ends at the latest time in any entry', () => {
-  expect(endOf({ entries: [] })).toBe(0)
+  expect(recordingEndMs({ entries: [] })).toBe(0)
   expect(
-    endOf({
+    recordingEndMs({
       entries: [
         { t: 'input', input: { kind: 'halt', atMs: 5 } },
         { t: 'watermark', toMs: 900 },
@@ -105,5 +105,5 @@ test('a recording ends at the latest time in any entry', () => {
       ],
     }),
   ).toBe(900)
-  expect(endOf(recording)).toBe(600_000)
+  expect(recordingEndMs(recording)).toBe(600_000)
 })

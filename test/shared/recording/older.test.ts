@@ -7,9 +7,9 @@ import type { Loading } from '#client/pages/replay/load.ts'
 import { runReplay } from '#server/cli/commands/replay.ts'
 import { describeFact } from '#shared/describe/facts.ts'
 import { describeFact as enEspanol } from '#shared/describe/facts-es.ts'
-import { fromCache, readFacts } from '#shared/recording/cached-facts.ts'
-import { isVouched, missionOf, readRecording, replay } from '#shared/recording/replay.ts'
-import type { Replayed } from '#shared/recording/replay.ts'
+import { replayFromCache, parseCachedFacts } from '#shared/recording/cached-facts.ts'
+import { isVerified, missionOf, parseRecording, replay } from '#shared/recording/replay.ts'
+import type { ReplayResult } from '#shared/recording/replay.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
@@ -19,7 +19,7 @@ import { eager, cachedFactsInSpanish, refusedInSpanish } from './simulation-5/in
 /** Tests recordings that simulation version 5 produced. */
 
 function opened(text: string): Recording {
-  const read = readRecording(text)
+  const read = parseRecording(text)
   if (!read.ok) throw new Error(read.error)
   expect(read.damage).toBeNull()
   expect(read.recording.header.simVersion).toBe(5)
@@ -27,7 +27,7 @@ function opened(text: string): Recording {
 }
 
 /** Returns the description of each refusal in both languages. */
-const refusalsIn = ({ facts, recording: { header } }: Pick<Replayed, 'facts' | 'recording'>): [string, string][] =>
+const refusalsIn = ({ facts, recording: { header } }: Pick<ReplayResult, 'facts' | 'recording'>): [string, string][] =>
   facts
     .filter(({ kind }) => kind === 'refused' || kind === 'fault-refused')
     .map(fact => [describeFact(fact, missionOf(header)), enEspanol(fact, inSpanish[header.scenario]!)])
@@ -53,13 +53,13 @@ afterEach(() => {
 
 test('an old recording is not verified if its mission has changed since', () => {
   Object.assign(scenarios, { election })
-  expect(isVouched(replay(opened(eager)))).toBe(false)
+  expect(isVerified(replay(opened(eager)))).toBe(false)
 })
 
 test('an old recording without refusals replays to the same digest', () => {
   const replayed = replay(opened(eager))
   expect(replayed.version).toBe('other')
-  expect(isVouched(replayed)).toBe(true)
+  expect(isVerified(replayed)).toBe(true)
   expect(replayed.violations.length).toBeGreaterThan(0)
 })
 
@@ -82,9 +82,9 @@ test('old refusals are translated in a new replay, and shown as stored from cach
       'B intenta lo que no se puede hacer. Ese mensaje ya no está.',
     ],
   ])
-  const cachedFacts = readFacts(cachedFactsInSpanish, recording.header)
-  const shown = fromCache(recording, null, cachedFacts ?? [])
-  expect(isVouched(shown)).toBe(true)
+  const cachedFacts = parseCachedFacts(cachedFactsInSpanish, recording.header)
+  const shown = replayFromCache(recording, null, cachedFacts ?? [])
+  expect(isVerified(shown)).toBe(true)
   expect(shown.facts.map(({ kind, atMs }) => [kind, atMs])).toEqual(again.facts.map(({ kind, atMs }) => [kind, atMs]))
   expect(refusalsIn(shown)[0]).toEqual([
     'B tries what cannot be done. No te presentas, así que no hay voto que pedir.',

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
-import { settingsFor } from '#shared/recording/header.ts'
+import { createSettings } from '#shared/recording/header.ts'
 import { botSettings, playRound, recordRound } from '#shared/recording/play-headless.ts'
-import type { RoundPlan } from '#shared/recording/play-headless.ts'
+import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { FACTS_PER_DIGEST } from '#shared/recording/format.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { validateSettings } from '#shared/sim/create.ts'
@@ -13,7 +13,7 @@ import type { Mission } from '#shared/sim/model/scenario.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 
 const election = scenarios['election'] as Mission
-const plan = (change: Partial<RoundPlan> = {}): RoundPlan => ({
+const plan = (change: Partial<HeadlessOptions> = {}): HeadlessOptions => ({
   seed: 4,
   nodes: 5,
   durationMs: 240_000,
@@ -26,7 +26,7 @@ describe('settings', () => {
   test('are valid for every size and seed, with clock offsets within the limit', () => {
     for (let seed = 0; seed < 50; seed++) {
       const nodes = 3 + (seed % 5)
-      const settings = settingsFor(
+      const settings = createSettings(
         election,
         seed,
         nodes,

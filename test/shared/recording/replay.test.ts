@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
 import { recordRound } from '#shared/recording/play-headless.ts'
-import type { RoundPlan } from '#shared/recording/play-headless.ts'
+import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import type { Entry, Recording } from '#shared/recording/format.ts'
-import { cursorOf } from '#shared/recording/cursor.ts'
-import { missionOf, readRecording, replay, replaySteps } from '#shared/recording/replay.ts'
+import { createCursor } from '#shared/recording/cursor.ts'
+import { missionOf, parseRecording, replay, replaySteps } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
@@ -13,7 +13,7 @@ import { startSimulation } from '#shared/sim/simulation.ts'
 const election = scenarios['election']
 if (election === undefined) throw new Error('the mission election is gone')
 
-const plan = (more: Partial<RoundPlan> = {}): RoundPlan => ({
+const plan = (more: Partial<HeadlessOptions> = {}): HeadlessOptions => ({
   seed: 7,
   nodes: 5,
   durationMs: 120_000,
@@ -22,7 +22,7 @@ const plan = (more: Partial<RoundPlan> = {}): RoundPlan => ({
   ...more,
 })
 
-function record(more: Partial<RoundPlan> = {}): { recording: Recording; facts: Fact[] } {
+function record(more: Partial<HeadlessOptions> = {}): { recording: Recording; facts: Fact[] } {
   const facts: Fact[] = []
   const recording = recordRound(missionOf({ scenario: 'election' } as Recording['header']), plan(more), fact =>
     facts.push(fact),
@@ -59,7 +59,7 @@ describe('a recording replays to the same facts', () => {
 
   test('after encoding and parsing', () => {
     const { recording, facts } = record()
-    const read = readRecording(encodeRecording(recording))
+    const read = parseRecording(encodeRecording(recording))
     expect(read).toMatchObject({ ok: true, damage: null })
     expect(read.ok && replay(read.recording).facts).toEqual(facts)
   })
@@ -153,7 +153,7 @@ describe('the cursor', () => {
     const { recording } = record({ durationMs: 300_000, rules: 'good' })
     const done = replay(recording)
     expect(done.checkpoints.length).toBeGreaterThan(1)
-    const cursor = cursorOf(done)
+    const cursor = createCursor(done)
     for (const atMs of [0, 150_000, 149_999, 20_000, 20_001, 299_999, 300_000, 61_234, 61_234, 5]) {
       const sim = startSimulation({ mission: election, faults }, recording.header.seed, recording.header.settings)
       for (const entry of recording.entries)
@@ -166,14 +166,14 @@ describe('the cursor', () => {
   })
 
   test('clamps times outside of the round', () => {
-    const cursor = cursorOf(replay(record({ durationMs: 30_000 }).recording))
+    const cursor = createCursor(replay(record({ durationMs: 30_000 }).recording))
     const end = JSON.stringify(cursor.at(30_000))
     expect(JSON.stringify(cursor.at(99_000))).toBe(end)
     expect(() => cursor.at(-5)).not.toThrow()
   })
 
   test('returns the same badges array while nothing changes, so that rendering can be skipped', () => {
-    const cursor = cursorOf(replay(record({ chaos: 'none', durationMs: 30_000 }).recording))
+    const cursor = createCursor(replay(record({ chaos: 'none', durationMs: 30_000 }).recording))
     expect(cursor.at(100).badges).toBe(cursor.at(101).badges)
   })
 })

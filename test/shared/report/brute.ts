@@ -1,7 +1,7 @@
 import { faults } from '#shared/faults/index.ts'
 import { inputsOf } from '#shared/recording/format.ts'
 import { missionOf } from '#shared/recording/replay.ts'
-import type { Replayed } from '#shared/recording/replay.ts'
+import type { ReplayResult } from '#shared/recording/replay.ts'
 import { offsetAt } from '#shared/sim/engine/clock.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
@@ -105,7 +105,7 @@ export function waitingAt(node: string, soFar: readonly Fact[]): number {
 }
 
 /** Returns how far a node's disk is behind the most advanced one, or -1 if the mission does not measure lag. */
-export function behindAt(node: string, { recording: { header } }: Replayed, soFar: readonly Fact[]): number {
+export function behindAt(node: string, { recording: { header } }: ReplayResult, soFar: readonly Fact[]): number {
   const { behind } = missionOf(header)
   if (behind === undefined) return -1
   const at = (one: string): number => {
@@ -116,7 +116,7 @@ export function behindAt(node: string, { recording: { header } }: Replayed, soFa
 }
 
 /** Returns the longest run of consecutive lost heartbeats to a node. */
-export function longestMissed(node: string, { facts, recording: { header } }: Replayed): number {
+export function longestMissed(node: string, { facts, recording: { header } }: ReplayResult): number {
   const beats = Object.entries(missionOf(header).messages)
     .filter(([, spec]) => spec.family === 'beat')
     .map(([kind]) => kind)
@@ -144,7 +144,7 @@ export function powerAt(node: string, soFar: readonly Fact[]): { up: boolean; ru
 
 /** Replays a round and samples the world directly, to measure clock skew and the time without a running leader. */
 export function looked(
-  { recording, facts, endMs }: Replayed,
+  { recording, facts, endMs }: ReplayResult,
   everyMs: number,
 ): { skewMs: number; offsets: number[]; leaderlessMs: number } {
   const { header } = recording

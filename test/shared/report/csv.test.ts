@@ -1,41 +1,41 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { dialectOf } from '#shared/export/csv-dialect.ts'
+import { csvDialectFor } from '#shared/export/csv-dialect.ts'
 import { recordRound } from '#shared/recording/play-headless.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { REPORT_TABLES, reportCsv } from '#shared/report/csv.ts'
-import { reportOf } from '#shared/report/index.ts'
-import { classJson, namedSeats, nameOf, reportJson } from '#shared/report/names.ts'
-import type { Named } from '#shared/report/names.ts'
+import { buildReport } from '#shared/report/index.ts'
+import { classReportJson, visibleSeats, visibleNameOf, reportJson } from '#shared/report/names.ts'
+import type { NamedReport } from '#shared/report/names.ts'
 import { reportText as spanish } from '#shared/report/words-es.ts'
 import { reportText as english } from '#shared/report/words.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Decision } from '#shared/analysis/decisions/judge-decision.ts'
-import type { AboutViewer, RecordingAbout } from '#shared/wire/about.ts'
+import type { RecordingViewer, RecordingInfo } from '#shared/wire/about.ts'
 import { readCsv } from '../export/csv-reader.ts'
 import { runs } from '../../draws.ts'
 
 const mission = scenarios['election']!
-const report = reportOf(
+const report = buildReport(
   replay(recordRound(mission, { seed: 7, nodes: 5, durationMs: 300_000, rules: 'eager', chaos: 'default' })),
   mission,
 )
 const ATTACKS = ['=HYPERLINK("http://evil.example","Ada")', "+1+cmd|' /C calc'!A0", '-2+3', '@SUM(1+1)', '\t=1+1']
-const about = (viewer: AboutViewer, names: readonly (string | null)[] = ATTACKS, own = 1): RecordingAbout => ({
+const about = (viewer: RecordingViewer, names: readonly (string | null)[] = ATTACKS, own = 1): RecordingInfo => ({
   viewer,
   clusters: [],
-  seats: report.nodes.map((node, at) => ({ node, name: names[at] ?? null, own: at === own })),
+  seats: report.nodes.map((node, at) => ({ node, name: names[at] ?? null, isOwn: at === own })),
 })
-const files = (all: readonly Named[], t = english): string[] =>
-  REPORT_TABLES.map(table => [...reportCsv(table, all, mission.title, t, dialectOf('en'))].join(''))
+const files = (all: readonly NamedReport[], t = english): string[] =>
+  REPORT_TABLES.map(table => [...reportCsv(table, all, mission.title, t, csvDialectFor('en'))].join(''))
 /** Concatenates the three tables, for checks that apply to every cell. */
-const csv = (all: readonly Named[], t = english): string => files(all, t).join('')
+const csv = (all: readonly NamedReport[], t = english): string => files(all, t).join('')
 
 describe('reportCsv', () => {
-  const rows = readCsv(csv([{ report, about: about('instructor') }]))
+  const rows = readCsv(csv([{ report, recordingInfo: about('instructor') }]))
 
   test('writes three rectangular tables with distinct headings', () => {
-    const parts = files([{ report, about: about('instructor') }]).map(file => readCsv(file))
+    const parts = files([{ report, recordingInfo: about('instructor') }]).map(file => readCsv(file))
     expect(parts.map(part => part[0]?.[0])).toEqual(REPORT_TABLES.map(() => '\ufeffCluster'))
     for (const [head, ...body] of parts) {
       expect(new Set(head).size).toBe(head?.length)
@@ -55,7 +55,7 @@ describe('reportCsv', () => {
       'severe',
       'B led term 7 with 2 of 5 votes: B and E. It takes 3.',
     ])
-    expect(csv([{ report, about: null }]).startsWith('\ufeff')).toBe(true)
+    expect(csv([{ report, recordingInfo: null }]).startsWith('\ufeff')).toBe(true)
   })
 
   test('escapes student names so that no cell runs as a formula', () => {
@@ -90,7 +90,7 @@ describe('reportCsv', () => {
           csv([
             {
               report,
-              about: about(
+              recordingInfo: about(
                 'instructor',
                 report.nodes.map(() => name),
               ),
@@ -107,13 +107,13 @@ describe('reportCsv', () => {
   })
 
   test('escapes names that look like dates', () => {
-    expect(csv([{ report, about: about('instructor', ['Jan 2']) }])).toContain(",A,'Jan 2,")
+    expect(csv([{ report, recordingInfo: about('instructor', ['Jan 2']) }])).toContain(",A,'Jan 2,")
   })
 
   test('has a row per cluster and one for the class, in both languages', () => {
     const both = [
-      { report, about: null },
-      { report: { ...report, cluster: 'Osprey' }, about: null },
+      { report, recordingInfo: null },
+      { report: { ...report, cluster: 'Osprey' }, recordingInfo: null },
     ]
     expect(
       readCsv(csv(both))
@@ -135,18 +135,18 @@ describe('name visibility in a report', () => {
     ['anyone', [null, null, null, null, null]],
   ] as const)('%s sees %j, regardless of what the server sent', (viewer, read) => {
     const visible = about(viewer, NAMES)
-    const named = { report, about: visible }
-    expect(report.nodes.map(node => nameOf(visible, node))).toEqual(read)
-    for (const text of [csv([named]), reportJson(named), classJson([named])])
+    const named = { report, recordingInfo: visible }
+    expect(report.nodes.map(node => visibleNameOf(visible, node))).toEqual(read)
+    for (const text of [csv([named]), reportJson(named), classReportJson([named])])
       for (const [at, name] of NAMES.entries()) expect(text.includes(name)).toBe(read[at] !== null)
   })
 
   test('omits names and their column when there is no recording info', () => {
-    expect(namedSeats({ report, about: null }).map(({ name, own }) => [name, own])).toEqual(
+    expect(visibleSeats({ report, recordingInfo: null }).map(({ name, isOwn: own }) => [name, own])).toEqual(
       report.nodes.map(() => [null, false]),
     )
-    expect(csv([{ report, about: null }])).not.toContain('Name')
-    expect(JSON.parse(reportJson({ report, about: null }))).toEqual(report)
+    expect(csv([{ report, recordingInfo: null }])).not.toContain('Name')
+    expect(JSON.parse(reportJson({ report, recordingInfo: null }))).toEqual(report)
   })
 
   test('a student sees only their own seat in every format, and all cluster metrics', () => {
@@ -155,14 +155,18 @@ describe('name visibility in a report', () => {
       seats: report.seats.map((seat, at) => ({
         ...seat,
         playedBy: 'student' as const,
-        quality: { offered: 10, agreed: 9 - at, missed: [{ at: `missed by ${seat.node}` } as unknown as Decision] },
+        quality: {
+          decisionCount: 10,
+          soundCount: 9 - at,
+          mistakes: [{ at: `missed by ${seat.node}` } as unknown as Decision],
+        },
       })),
     }
-    const own = { report: judged, about: about('student', NAMES) }
-    const teacher = { report: judged, about: about('instructor', NAMES) }
-    const elsewhere = { report: judged, about: about('student', NAMES, -1) }
-    expect(namedSeats(own).map(({ seat, own: isOwn }) => [seat.node, isOwn])).toEqual([['B', true]])
-    expect(namedSeats(teacher).map(({ seat }) => seat.node)).toEqual(['A', 'B', 'C', 'D', 'E'])
+    const own = { report: judged, recordingInfo: about('student', NAMES) }
+    const teacher = { report: judged, recordingInfo: about('instructor', NAMES) }
+    const elsewhere = { report: judged, recordingInfo: about('student', NAMES, -1) }
+    expect(visibleSeats(own).map(({ seat, isOwn: isOwn }) => [seat.node, isOwn])).toEqual([['B', true]])
+    expect(visibleSeats(teacher).map(({ seat }) => seat.node)).toEqual(['A', 'B', 'C', 'D', 'E'])
     const all = reportJson(teacher)
     const visible = reportJson(own)
     for (const node of report.nodes)
@@ -173,7 +177,7 @@ describe('name visibility in a report', () => {
         reportJson(elsewhere).includes(`missed by ${node}`),
       ]).toEqual([node, true, node === 'B', false])
     expect((JSON.parse(visible) as typeof judged).metrics).toEqual((JSON.parse(all) as typeof judged).metrics)
-    const tables = (named: Named): string[][][] => files([named]).map(file => readCsv(file))
+    const tables = (named: NamedReport): string[][][] => files([named]).map(file => readCsv(file))
     const [clusters = [], seats = [], violations = []] = tables(own)
     const [allClusters = [], allSeats = [], allViolations = []] = tables(teacher)
     // The cluster's row has the combined decision quality of all five.

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import { recordRound } from '#shared/recording/play-headless.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
-import type { ChaosPlan } from '#shared/chaos/plan.ts'
+import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { PERCENTILES } from '#shared/analysis/load.ts'
 import { replay } from '#shared/recording/replay.ts'
-import type { Replayed } from '#shared/recording/replay.ts'
-import { watchBurdens } from '#shared/report/burdens.ts'
-import { reportOf } from '#shared/report/index.ts'
+import type { ReplayResult } from '#shared/recording/replay.ts'
+import { watchLoad } from '#shared/report/burdens.ts'
+import { buildReport } from '#shared/report/index.ts'
 import type { Report } from '#shared/report/report.ts'
 import { nearestRank } from '#shared/report/watch.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -27,10 +27,10 @@ const rounds = Object.keys(engineMissions).flatMap(id =>
 /** Short, because the brute-force reference takes quadratic time. */
 const MINUTES = draws({ test: 2, soak: 3 })
 
-function made(id: string, chaos: 'default' | 'monkey', seed: number): { replayed: Replayed; report: Report } {
+function made(id: string, chaos: 'default' | 'monkey', seed: number): { replayed: ReplayResult; report: Report } {
   const mission = scenarios[id]!
   const replayed = replay(recordRound(mission, { seed, nodes: 5, durationMs: MINUTES * 60_000, rules: 'good', chaos }))
-  return { replayed, report: reportOf(replayed, mission) }
+  return { replayed, report: buildReport(replayed, mission) }
 }
 
 describe.each(rounds)('the report of %s with %s faults, seed %i, matches brute force', (id, chaos, seed) => {
@@ -60,9 +60,9 @@ describe.each(rounds)('the report of %s with %s faults, seed %i, matches brute f
             missed,
             excused,
             open,
-            inTimeShare: answered / (answered + missed),
+            onTimeShare: answered / (answered + missed),
             latencyMs,
-            tookMs: tookMs.toSorted((a, b) => a - b),
+            sortedLatenciesMs: tookMs.toSorted((a, b) => a - b),
           },
     )
     expect(metrics.errors).toMatchObject({ timeout, unreachable, refused })
@@ -89,21 +89,21 @@ describe.each(rounds)('the report of %s with %s faults, seed %i, matches brute f
     const lags = counted
       ? header.nodes.map(node => overTime(facts, endMs, soFar => behindAt(node, replayed, soFar)))
       : []
-    expect(seats.map(({ behind }) => behind !== null)).toEqual(seats.map(() => counted))
-    expect(metrics.behind?.max ?? -Infinity).toBe(Math.max(...lags.map(({ max }) => max)))
+    expect(seats.map(({ replicationLag: behind }) => behind !== null)).toEqual(seats.map(() => counted))
+    expect(metrics.replicationLag?.max ?? -Infinity).toBe(Math.max(...lags.map(({ max }) => max)))
     for (const [seat, lag] of lags.entries()) {
-      expect(seats[seat]?.behind?.max).toBe(lag.max)
-      expect(seats[seat]?.behind?.mean).toBeCloseTo(lag.mean, 9)
-      expect(metrics.behind?.mean).toBeCloseTo(mean(lags), 9)
+      expect(seats[seat]?.replicationLag?.max).toBe(lag.max)
+      expect(seats[seat]?.replicationLag?.mean).toBeCloseTo(lag.mean, 9)
+      expect(metrics.replicationLag?.mean).toBeCloseTo(mean(lags), 9)
     }
   })
 
   test('missed heartbeats and uptime', () => {
     const beats = Object.values(scenarios[id]!.messages).some(({ family }) => family === 'beat')
-    expect(seats.map(({ missedBeats }) => missedBeats)).toEqual(
+    expect(seats.map(({ missedHeartbeats: missedBeats }) => missedBeats)).toEqual(
       header.nodes.map(node => (beats ? longestMissed(node, replayed) : null)),
     )
-    expect(metrics.missedBeats).toBe(
+    expect(metrics.missedHeartbeats).toBe(
       beats ? Math.max(...header.nodes.map(node => longestMissed(node, replayed))) : null,
     )
     for (const [seat, node] of header.nodes.entries()) {
@@ -128,7 +128,7 @@ describe.each(rounds)('the report of %s with %s faults, seed %i, matches brute f
     const { leading, ...mission } = scenarios[id]!
     const counted = { ms: seen.leaderlessMs, share: seen.leaderlessMs / endMs }
     const { leaderlessMetric: timeWithout, ...plain } = leading ?? {}
-    const fallbackReport = reportOf(
+    const fallbackReport = buildReport(
       replayed,
       leading === undefined ? mission : { ...mission, leading: plain as typeof leading },
     )
@@ -147,7 +147,10 @@ describe.each(rounds)('the report of %s with %s faults, seed %i, matches brute f
 test('the comparison detects a missing client timeout', () => {
   const { replayed } = made('election', 'monkey', 4)
   const lost = replayed.facts.findIndex(({ kind }) => kind === 'expired')
-  const { errors } = reportOf({ ...replayed, facts: replayed.facts.toSpliced(lost, 1) }, scenarios['election']!).metrics
+  const { errors } = buildReport(
+    { ...replayed, facts: replayed.facts.toSpliced(lost, 1) },
+    scenarios['election']!,
+  ).metrics
   expect(errors.timeout).not.toBe(fates(replayed.facts).timeout)
 })
 
@@ -160,9 +163,9 @@ test('counts a wrong answer for each violation that cites a reply, however old',
   const wrong = violations.filter(({ before, because }) =>
     [...before, ...because].some(n => facts[n]?.kind === 'replied'),
   )
-  expect(reportOf(replayed, fullMission).metrics.errors.wrong).toBe(wrong.length)
+  expect(buildReport(replayed, fullMission).metrics.errors.wrong).toBe(wrong.length)
   expect(wrong.length).toBeGreaterThan(5)
-  const burdens = watchBurdens(['A'], fullMission)
+  const burdens = watchLoad(['A'], fullMission)
   const base = { before: [], atMs: 1_000 }
   const answer = (n: number): Fact =>
     ({
@@ -177,9 +180,9 @@ test('counts a wrong answer for each violation that cites a reply, however old',
       reply: {},
       tookMs: 60,
     }) as unknown as Fact
-  for (let n = 0; n < 300; n++) burdens.take(answer(n))
+  for (let n = 0; n < 300; n++) burdens.onFact(answer(n))
   for (const because of [[0], [299], [300]])
-    burdens.take({
+    burdens.onFact({
       ...base,
       because,
       n: 301,
@@ -190,11 +193,11 @@ test('counts a wrong answer for each violation that cites a reply, however old',
       values: {},
       node: null,
     } as unknown as Fact)
-  expect(burdens.result(2_000).all.errors.wrong).toBe(2)
+  expect(burdens.result(2_000).cluster.errors.wrong).toBe(2)
 })
 
 describe('rare fault combinations', () => {
-  const planned = (id: string, steps: ChaosPlan['steps']): { replayed: Replayed; report: Report } => {
+  const planned = (id: string, steps: FaultPlan['steps']): { replayed: ReplayResult; report: Report } => {
     const fullMission = scenarios[id]!
     const replayed = replay(
       recordRound(fullMission, {
@@ -205,7 +208,7 @@ describe('rare fault combinations', () => {
         chaos: { format: PLAN_FORMAT, title: id, scenario: null, seed: null, steps },
       }),
     )
-    return { replayed, report: reportOf(replayed, fullMission) }
+    return { replayed, report: buildReport(replayed, fullMission) }
   }
 
   test('a node that crashes while paused is running after its restart', () => {

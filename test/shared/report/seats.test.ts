@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import { recordRound } from '#shared/recording/play-headless.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
-import { fromCache } from '#shared/recording/cached-facts.ts'
-import { readRecording, replay } from '#shared/recording/replay.ts'
-import { classOf } from '#shared/report/class.ts'
-import { reportOf } from '#shared/report/index.ts'
-import { metricGroups, qualityTogether, seatLines, valueText } from '#shared/report/lines.ts'
+import { replayFromCache } from '#shared/recording/cached-facts.ts'
+import { parseRecording, replay } from '#shared/recording/replay.ts'
+import { aggregateMetrics } from '#shared/report/class.ts'
+import { buildReport } from '#shared/report/index.ts'
+import { metricGroups, totalQuality, seatMetricRows, formatMetricValue } from '#shared/report/lines.ts'
 import type { Report } from '#shared/report/report.ts'
 import { reportText } from '#shared/report/words.ts'
 import { scenarios } from '#shared/missions/index.ts'
@@ -20,10 +20,12 @@ const away: Input[] = [
 ]
 const linesOf = (reports: readonly Report[]): { [key: string]: number | string | null } =>
   Object.fromEntries(
-    metricGroups(reports, reportText).flatMap(({ lines }) => lines.map(({ key, value, why }) => [key, value ?? why])),
+    metricGroups(reports, reportText).flatMap(({ lines }) =>
+      lines.map(({ key, value, missingReason: why }) => [key, value ?? why]),
+    ),
   )
 const botRound = (seed: number, id = 'election', minutes = 3): Report =>
-  reportOf(
+  buildReport(
     replay(
       recordRound(scenarios[id]!, { seed, nodes: 5, durationMs: minutes * 60_000, rules: 'good', chaos: 'default' }),
     ),
@@ -33,7 +35,7 @@ const botRound = (seed: number, id = 'election', minutes = 3): Report =>
 describe('seat reports', () => {
   const played = play(mission, { seed: 4, level: 'L1', who: 'eager', minutes: 3, more: away })
   const replayed = replay(played.recording)
-  const report = reportOf(replayed, mission)
+  const report = buildReport(replayed, mission)
   const [own, other] = report.seats
 
   test('list who played and when, with `both` if a bot stood in', () => {
@@ -48,22 +50,22 @@ describe('seat reports', () => {
 
   test('count manual and rule actions, and match the live decision quality', () => {
     const acted = replayed.facts.filter(fact => fact.kind === 'acted' && fact.node === 'A')
-    expect([own?.decided, own?.byRule]).toEqual([
+    expect([own?.manualActions, own?.ruleActions]).toEqual([
       acted.filter(fact => fact.kind === 'acted' && fact.rule === null).length,
       acted.filter(fact => fact.kind === 'acted' && fact.rule !== null).length,
     ])
-    expect(own?.decided).toBeGreaterThan(5)
+    expect(own?.manualActions).toBeGreaterThan(5)
     const { watched } = played
     expect(own?.quality).toEqual({
-      offered: watched?.offered,
-      agreed: watched?.agreed,
-      missed: watched?.decisions.filter(({ agreed }) => !agreed).slice(0, 12),
+      decisionCount: watched?.offered,
+      soundCount: watched?.agreed,
+      mistakes: watched?.decisions.filter(({ isSound: agreed }) => !agreed).slice(0, 12),
     })
-    expect(own?.quality?.agreed).toBeLessThan(own?.quality?.offered ?? 0)
-    expect([other?.decided, other?.quality]).toEqual([0, null])
-    expect(qualityTogether([report, report])).toEqual({
-      offered: 2 * (watched?.offered ?? 0),
-      agreed: 2 * (watched?.agreed ?? 0),
+    expect(own?.quality?.soundCount).toBeLessThan(own?.quality?.decisionCount ?? 0)
+    expect([other?.manualActions, other?.quality]).toEqual([0, null])
+    expect(totalQuality([report, report])).toEqual({
+      decisionCount: 2 * (watched?.offered ?? 0),
+      soundCount: 2 * (watched?.agreed ?? 0),
     })
   })
 
@@ -89,7 +91,7 @@ describe('seat reports', () => {
   })
 
   test('attribute a violation only to nodes with an action in its witness', () => {
-    const wrong = reportOf(
+    const wrong = buildReport(
       replay(recordRound(mission, { seed: 17, nodes: 5, durationMs: 300_000, rules: 'eager', chaos: 'default' })),
       mission,
     )
@@ -97,7 +99,11 @@ describe('seat reports', () => {
       ['quorum-to-lead', 'B led term 4 with 2 of 5 votes: B and D. It takes 3.'],
     ])
     expect(
-      wrong.seats.map(({ node, belief, violations }) => [node, belief, violations.map(({ fact }) => fact)]),
+      wrong.seats.map(({ node, misconception: belief, violations }) => [
+        node,
+        belief,
+        violations.map(({ fact }) => fact),
+      ]),
     ).toEqual([
       ['A', null, []],
       ['B', 'eager', [wrong.violations[0]?.fact]],
@@ -106,7 +112,7 @@ describe('seat reports', () => {
       ['E', null, []],
     ])
     // A crash or a delivered heartbeat is not a node's action.
-    const missed = reportOf(
+    const missed = buildReport(
       replay(
         recordRound(scenarios['heartbeat']!, {
           seed: 5,
@@ -123,12 +129,12 @@ describe('seat reports', () => {
       missed.seats.flatMap(({ violations }) => violations),
     ]).toEqual([['strong-completeness'], []])
     expect(wrong.violations[0]?.witness).toEqual(
-      expect.arrayContaining([...(wrong.seats[1]?.violations[0]?.did ?? [-1])]),
+      expect.arrayContaining([...(wrong.seats[1]?.violations[0]?.ownFacts ?? [-1])]),
     )
   })
 
   test('are the same from cached facts, except for decision quality', () => {
-    const fromCachedFacts = reportOf(fromCache(replayed.recording, null, replayed.facts), mission)
+    const fromCachedFacts = buildReport(replayFromCache(replayed.recording, null, replayed.facts), mission)
     expect(fromCachedFacts).toEqual({
       ...report,
       factsOnly: true,
@@ -139,13 +145,13 @@ describe('seat reports', () => {
 
   test('cover a damaged recording up to the damage, and describe it', () => {
     const text = encodeRecording(played.recording).split('\n')
-    const cut = readRecording([...text.slice(0, 20), 'x', ''].join('\n'))
+    const cut = parseRecording([...text.slice(0, 20), 'x', ''].join('\n'))
     if (!cut.ok) throw new Error(cut.error)
-    const part = reportOf(replay(cut.recording, cut.damage), mission)
+    const part = buildReport(replay(cut.recording, cut.damage), mission)
     expect(part.damage).toMatch(/^Line 21 is damaged/)
-    expect([part.trusted, part.closed]).toEqual([false, false])
+    expect([part.isVerified, part.closed]).toEqual([false, false])
     expect(part.endMs).toBeLessThan(report.endMs)
-    expect(part.seats[0]?.quality?.offered).toBeLessThanOrEqual(report.seats[0]?.quality?.offered ?? 0)
+    expect(part.seats[0]?.quality?.decisionCount).toBeLessThanOrEqual(report.seats[0]?.quality?.decisionCount ?? 0)
   })
 })
 
@@ -153,8 +159,8 @@ describe('aggregateMetrics', () => {
   const reports = [botRound(1), botRound(2), botRound(3, 'election', 5)]
 
   test('pools percentiles, adds counts and weights means by time', () => {
-    const together = classOf(reports)
-    const tookMs = reports.flatMap(({ metrics }) => metrics.clients?.tookMs ?? [])
+    const together = aggregateMetrics(reports)
+    const tookMs = reports.flatMap(({ metrics }) => metrics.clients?.sortedLatenciesMs ?? [])
     for (const percent of [50, 95, 99, 99.9] as const)
       expect(together.clients?.latencyMs[`${percent}`]).toBe(percentile(tookMs, percent))
     const means =
@@ -171,17 +177,17 @@ describe('aggregateMetrics', () => {
       reports.reduce((sum, { metrics, endMs }) => sum + metrics.queue.mean * endMs, 0) / 660_000,
       12,
     )
-    expect([together.queue.max, together.skewMs, together.missedBeats, together.behind?.max]).toEqual([
+    expect([together.queue.max, together.skewMs, together.missedHeartbeats, together.replicationLag?.max]).toEqual([
       Math.max(...reports.map(({ metrics }) => metrics.queue.max)),
       Math.max(...reports.map(({ metrics }) => metrics.skewMs)),
-      Math.max(...reports.map(({ metrics }) => metrics.missedBeats ?? 0)),
-      Math.max(...reports.map(({ metrics }) => metrics.behind?.max ?? 0)),
+      Math.max(...reports.map(({ metrics }) => metrics.missedHeartbeats ?? 0)),
+      Math.max(...reports.map(({ metrics }) => metrics.replicationLag?.max ?? 0)),
     ])
   })
 
   test("returns a single cluster's own metrics", () => {
     const [{ metrics } = { metrics: null }] = reports
-    expect({ ...classOf(reports.slice(0, 1)), score: metrics?.score }).toEqual(metrics)
+    expect({ ...aggregateMetrics(reports.slice(0, 1)), score: metrics?.score }).toEqual(metrics)
   })
 })
 
@@ -190,7 +196,7 @@ test('the on-time share matches the score, with excused requests listed separate
   const lines = linesOf(reports)
   for (const report of reports)
     expect(linesOf([report])).toMatchObject({
-      inTime: report.metrics.score.inTime,
+      inTime: report.metrics.score.onTimePercent,
       excused: report.metrics.score.excused,
     })
   const total = (key: 'served' | 'missed' | 'excused'): number =>
@@ -217,9 +223,9 @@ test('every metric has either a value or a reason for its absence', () => {
   for (const report of [heartbeat, clocks])
     for (const lines of [
       metricGroups([report], reportText).flatMap(group => group.lines),
-      ...report.seats.map(seat => seatLines(seat, report, reportText)),
+      ...report.seats.map(seat => seatMetricRows(seat, report, reportText)),
     ]) {
-      expect(lines.filter(({ value, why }) => (value === null) === (why === null))).toEqual([])
+      expect(lines.filter(({ value, missingReason: why }) => (value === null) === (why === null))).toEqual([])
     }
 })
 
@@ -228,9 +234,9 @@ test('seat rows include latency percentiles, or say that the node served nobody'
   const [seat] = report.seats
   if (seat === undefined) throw new Error('no seat')
   const latencyRows = (one: typeof seat): (string | number | null)[] =>
-    seatLines(one, report, reportText)
+    seatMetricRows(one, report, reportText)
       .filter(({ key }) => /^p\d/.test(key))
-      .map(({ value, why }) => value ?? why)
+      .map(({ value, missingReason: why }) => value ?? why)
   expect(latencyRows(seat)).toEqual([seat.latencyMs['50'], seat.latencyMs['95'], seat.latencyMs['99']])
   expect(seat.latencyMs['50']).toBeGreaterThan(0)
   expect(latencyRows({ ...seat, latencyMs: { 50: null, 95: null, 99: null, 99.9: null } })).toEqual(
@@ -240,8 +246,8 @@ test('seat rows include latency percentiles, or say that the node served nobody'
   expect(
     heartbeat.seats
       .slice(0, 1)
-      .flatMap(one => seatLines(one, heartbeat, reportText))
-      .find(({ key }) => key === 'p99')?.why,
+      .flatMap(one => seatMetricRows(one, heartbeat, reportText))
+      .find(({ key }) => key === 'p99')?.missingReason,
   ).toBe('no customers in this mission')
 })
 
@@ -257,7 +263,7 @@ test('formats values with units, and never rounds up to 100%', () => {
     [0.0752, 'count'],
     [null, 'ms'],
   ] as const
-  expect(texts.map(([value, unit]) => valueText({ value, unit }))).toEqual([
+  expect(texts.map(([value, unit]) => formatMetricValue({ value, unit }))).toEqual([
     '587 ms',
     '15.4 s',
     '-2.9 s',
@@ -279,7 +285,7 @@ test('the JSON format is stable', () => {
         : value === null
           ? 'null'
           : typeof value
-  const eager = reportOf(replay(play(mission, { seed: 1, level: 'L1', who: 'double-voter' }).recording), mission)
+  const eager = buildReport(replay(play(mission, { seed: 1, level: 'L1', who: 'double-voter' }).recording), mission)
   expect(JSON.parse(JSON.stringify(eager))).toEqual(eager)
   const spread = { max: 'number', mean: 'number' }
   expect(shape(eager)).toEqual({

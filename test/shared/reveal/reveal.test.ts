@@ -1,28 +1,28 @@
 import { describe, expect, test } from 'vitest'
 import { scenarios } from '#shared/missions/index.ts'
-import { missions } from '#shared/missions/registry.ts'
+import { missionRegistry } from '#shared/missions/registry.ts'
 import type { Input, PlacedBet } from '#shared/sim/model/inputs.ts'
 import type { Json } from '#shared/sim/model/json.ts'
 import { NODE_IDS } from '#shared/sim/model/types.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import type { Debrief } from '#shared/reveal/reveal.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { chiefMoments } from '#shared/reveal/chief-moments.ts'
+import { selectKeyMoments } from '#shared/reveal/chief-moments.ts'
 import { dealt, undealtOf } from '#client/solo/solo-game.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { gapsOf, sit } from './students.ts'
 import { headlineOf, describeMoment } from '#client/localized/reveal-words.ts'
 import { hiddenOf } from '#client/solo/hidden-idea.ts'
 import { highlightSteps } from '#shared/reveal/highlight.ts'
-import { isDoubtful } from '#shared/reveal/moments.ts'
+import { isUnsound } from '#shared/reveal/moments.ts'
 import { nodeIds } from '#shared/sim/create.ts'
-import { playableIn, replay } from '#shared/recording/replay.ts'
+import { parseReplayable, replay } from '#shared/recording/replay.ts'
 import { recordInputs } from '#shared/recording/play-headless.ts'
 import { debriefSteps } from '#shared/reveal/reveal.ts'
-import { runThrough } from '#shared/recording/run-steps.ts'
-import { settingsFor } from '#shared/recording/header.ts'
+import { runToCompletion } from '#shared/recording/run-steps.ts'
+import { createSettings } from '#shared/recording/header.ts'
 import { watchBotLogs } from '#shared/reveal/diaries.ts'
-import { slumps } from '#shared/reveal/slump.ts'
+import { findSlumps } from '#shared/reveal/slump.ts'
 import { firstOf } from '../../draws.ts'
 import { engineMissions, thresholds } from '../../missions.ts'
 
@@ -31,12 +31,12 @@ const election = scenarios['election']!
 
 /** Records a round with a student at A, four bots and the given inputs. */
 const recorded = (mission: Mission, endMs: number, ...inputs: Input[]): Recording =>
-  recordInputs(mission, 1, settingsFor(mission, 1, 5, 300_000, 'L2', ['student', 'bot', 'bot', 'bot', 'bot']), [
+  recordInputs(mission, 1, createSettings(mission, 1, 5, 300_000, 'L2', ['student', 'bot', 'bot', 'bot', 'bot']), [
     ...inputs,
     { kind: 'end', atMs: endMs },
   ])
 const revealed = (...round: Parameters<typeof recorded>): Debrief =>
-  runThrough(debriefSteps(round[0], recorded(...round), 0))
+  runToCompletion(debriefSteps(round[0], recorded(...round), 0))
 const fault = (atMs: number, type: string, params: Json): Input => ({
   kind: 'fault',
   atMs,
@@ -67,7 +67,7 @@ describe('bets', () => {
     ['Slow', fault(10_000, 'hold', { from: ['B'], to: ['A'] })],
   ])('settles a silence as "%s" at the time of the question, even if answered late', (right, cause) => {
     expect(revealed(heartbeat, 60_000, cause, bet(55_000, { agoMs: 35_000 })).bets).toMatchObject([
-      { promptedAtMs: 20_000, outcome: { right, isWon: right === 'Dead' } },
+      { promptedAtMs: 20_000, outcome: { correctAnswer: right, isWon: right === 'Dead' } },
     ])
   })
 
@@ -78,7 +78,7 @@ describe('bets', () => {
       bet(40_000, { bet: 'follows' }),
     ]
     expect(revealed(election, 60_000, ...bets).bets).toMatchObject([{ promptedAtMs: 40_000, outcome: null }])
-    expect(replay(playableIn(encodeRecording(recorded(election, 60_000, ...bets)))!).digest).toBe(
+    expect(replay(parseReplayable(encodeRecording(recorded(election, 60_000, ...bets)))!).digest).toBe(
       replay(recorded(election, 60_000)).digest,
     )
   })
@@ -91,7 +91,7 @@ describe('debrief', () => {
       ({ kind, atMs }) => kind === 'lost' && atMs <= 39_000,
     ).length
     expect(headlineOf(worst!)).toEqual(['They were not gone.', 'You were.'])
-    expect(worst).toMatchObject({ atMs: 39_000, cut: { sinceMs: 10_000, lost } })
+    expect(worst).toMatchObject({ atMs: 39_000, partition: { sinceMs: 10_000, lost } })
     expect(headlineOf(last)).toEqual(['It was as you thought.'])
   })
 
@@ -108,7 +108,7 @@ describe('debrief', () => {
     expect(decided(heartbeat, 30_000, suspectB(26_000))).toMatchObject({
       verdict: 'mistake',
       cost: heartbeat.pay.wrongCosts,
-      broke: 'suspicion-earned',
+      violatedInvariant: 'suspicion-earned',
     })
     const stand: Input = { kind: 'act', atMs: 61_000, seat: 0, action: { kind: 'stand', durable: true } }
     expect(decided(election, 62_000, fault(60_000, 'crash', { nodes: ['B', 'C', 'D', 'E'] }), stand)).toMatchObject({
@@ -125,7 +125,7 @@ describe('debrief', () => {
       { kind: 'seat', atMs: 17_000, seat: 0, playedBy: 'bot' },
       { kind: 'seat', atMs: 25_000, seat: 0, playedBy: 'student', reason: 'latecomer' },
     )
-    expect([moments.filter(isDoubtful), bets]).toEqual([[], []])
+    expect([moments.filter(isUnsound), bets]).toEqual([[], []])
   })
 
   test('records the actual duration of a fault that was healed manually', () => {
@@ -136,17 +136,19 @@ describe('debrief', () => {
 
   test('finds where a cluster fell behind, unless it is within the reference range', () => {
     const debrief = revealed(election, 300_000)
-    const course = debrief.earned.course.map((total, step) => total + Math.max(0, Math.min(12, step - 23)))
-    expect(slumps(debrief, { low: Infinity, course })).toMatchObject([{ atMs: 120_000, untilMs: 180_000, points: 12 }])
-    expect(slumps(debrief, { low: 0, course })).toEqual([])
+    const course = debrief.earned.timeline.map((total, step) => total + Math.max(0, Math.min(12, step - 23)))
+    expect(findSlumps(debrief, { low: Infinity, timeline: course })).toMatchObject([
+      { atMs: 120_000, untilMs: 180_000, points: 12 },
+    ])
+    expect(findSlumps(debrief, { low: 0, timeline: course })).toEqual([])
   })
 
   test('highlights a violation, else a leaderless period, else the greatest belief error', () => {
-    const shown = (mission: Mission, ...all: Recording[]) => runThrough(highlightSteps(mission, all))
+    const shown = (mission: Mission, ...all: Recording[]) => runToCompletion(highlightSteps(mission, all))
     const calm = recorded(heartbeat, 30_000, cutA)
     expect(shown(heartbeat, calm, recorded(heartbeat, 30_000, suspectB(26_000)))).toMatchObject({
       why: 'breach',
-      map: { atMs: 26_000, closed: [] },
+      map: { atMs: 26_000, blockedLinks: [] },
       arrows: [{ from: 'B', to: 'A' }],
     })
     expect(shown(election, recorded(election, 40_000))).toMatchObject({ why: 'leaderless', fromMs: 0 })
@@ -165,19 +167,19 @@ describe.each(Object.entries(engineMissions))('%s', (id, mission) => {
   })
 
   test.each(firstOf([1, 4], 1))('seed %i: a student who plays correctly gets three key moments and no blame', seed => {
-    const { moments } = runThrough(debriefSteps(mission, sit(mission, { seed, seats: [seed] }).recording, seed))
-    expect(chiefMoments(moments)).toHaveLength(3)
-    expect(moments.filter(isDoubtful)).toEqual([])
+    const { moments } = runToCompletion(debriefSteps(mission, sit(mission, { seed, seats: [seed] }).recording, seed))
+    expect(selectKeyMoments(moments)).toHaveLength(3)
+    expect(moments.filter(isUnsound)).toEqual([])
   })
 
   test("moment costs add up to the cluster's penalty, and a costly mistake is a key moment", async () => {
     const { recording } = sit(mission, { seed: 4, seats: [4], slips: thresholds.mistakePercent(id) })
-    const spanish = await missions[id]!.es()
-    const { moments, earned, bets } = runThrough(debriefSteps(spanish, recording, 4))
+    const spanish = await missionRegistry[id]!.es()
+    const { moments, earned, bets } = runToCompletion(debriefSteps(spanish, recording, 4))
     expect(moments.reduce((sum, { cost }) => sum + cost, 0)).toBe(earned.wrong * earned.wrongCosts)
-    expect(chiefMoments(moments).some(isDoubtful)).toBe(true)
-    expect(chiefMoments(moments).some(({ cost }) => cost > 0)).toBe(earned.wrong > 0)
-    expect(earned.course.at(-1)).toBe(earned.total)
+    expect(selectKeyMoments(moments).some(isUnsound)).toBe(true)
+    expect(selectKeyMoments(moments).some(({ cost }) => cost > 0)).toBe(earned.wrong > 0)
+    expect(earned.timeline.at(-1)).toBe(earned.total)
     expect(JSON.stringify([bets, moments.map(one => describeMoment(one, spanish))])).not.toMatch(/undefined|NaN/)
   })
 
@@ -186,7 +188,7 @@ describe.each(Object.entries(engineMissions))('%s', (id, mission) => {
       [[], [99, 2 ** 50, 0]].map(values => bet(15_000, { bet: name, values })),
     )
     const { bets } = revealed(mission, 50_000, fault(10_000, 'crash', { nodes: nodeIds(5) }), ...all)
-    expect(bets.map(({ outcome }) => outcome !== null && outcome.right !== '')).toEqual(all.map(() => true))
+    expect(bets.map(({ outcome }) => outcome !== null && outcome.correctAnswer !== '')).toEqual(all.map(() => true))
     expect(revealed(mission, 0).moments).toEqual([])
   })
 
@@ -199,7 +201,7 @@ describe.each(Object.entries(engineMissions))('%s', (id, mission) => {
       seats: [0],
       durationMs: 180_000,
       beliefs: { [NODE_IDS.indexOf(node)]: belief },
-      onFact: botLogs.take,
+      onFact: botLogs.onFact,
     })
     const clues = botLogs.entries.filter(({ isClue }) => isClue)
     expect(clues.length).toBeGreaterThanOrEqual(2)
@@ -217,7 +219,7 @@ test('generates no round if no misconception could show in it', () => {
 test('debriefs a round whose watermark is beyond its end', () => {
   const exact = recorded(election, 61_234)
   const ahead: Recording = { ...exact, entries: [{ t: 'watermark', toMs: 63_000 }, ...exact.entries] }
-  expect(runThrough(debriefSteps(election, ahead, 0))).toEqual(runThrough(debriefSteps(election, exact, 0)))
+  expect(runToCompletion(debriefSteps(election, ahead, 0))).toEqual(runToCompletion(debriefSteps(election, exact, 0)))
 })
 
 test('prefers the partition that the student experienced to a later one under a stand-in', () => {

@@ -1,6 +1,6 @@
-import { registry as faults } from '#shared/faults/index.ts'
+import { faultRegistry as faults } from '#shared/faults/index.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
-import { actionOf } from '#shared/seat/action.ts'
+import { parseAction } from '#shared/seat/action.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Level, Seed, Self, Settings, MissionTypes, SimMs } from '#shared/sim/model/types.ts'
@@ -9,11 +9,11 @@ import { RunningPlan } from '#shared/chaos/plan-runner.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
-import { headerOf, settingsFor } from '#shared/recording/header.ts'
+import { createHeader, createSettings } from '#shared/recording/header.ts'
 import { missionSteps } from '#shared/chaos/mission-plan.ts'
 import { nodeIds } from '#shared/sim/create.ts'
-import { openQuestions } from '#shared/analysis/decisions/open-questions.ts'
-import { runPlanned } from '#shared/chaos/run-plan.ts'
+import { pendingTasks } from '#shared/analysis/decisions/open-questions.ts'
+import { runPlanUntil } from '#shared/chaos/run-plan.ts'
 import { watchBets } from '#client/model/student/bets.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
 import { findPosition } from '#shared/sim/model/shown/position.ts'
@@ -90,7 +90,7 @@ export function sit(
 ): { recording: Recording; things: Thing[][] } {
   const nodes = findPosition(mission, position)?.nodes ?? 5
   const settings = {
-    ...settingsFor(
+    ...createSettings(
       mission,
       seed,
       nodes,
@@ -124,7 +124,7 @@ export function sit(
   const put = (input: Input): void => {
     inputs.push(input)
     sim.submit(input)
-    plan.took(input)
+    plan.markApplied(input)
   }
   let draws = 0
   const pick = (count: number): number => drawBetween(seed, 'student', draws++, 0, 0, Math.max(0, count - 1))
@@ -146,24 +146,24 @@ export function sit(
         answer: pick(mission.bets![prompt.bet]!.answers.length),
         agoMs: atMs - prompt.aboutMs,
       })
-    const open = openQuestions(mission, level, self).filter(({ action }) => action !== null)
+    const open = pendingTasks(mission, level, self).filter(({ action }) => action !== null)
     student.dueMs = new Map(
       open.map(({ key }) => [key, student.dueMs.get(key) ?? atMs + 1_000 * (soonS + pick(lateS - soonS + 1))]),
     )
     const keys = pick(100) < slips ? anyKeys(mission, self, pick) : []
     const action = keys[pick(keys.length)] ?? open.find(({ key }) => student.dueMs.get(key)! <= atMs)?.action ?? null
-    const read = action === null ? null : actionOf({ mission, sim }, seat, action as never)
+    const read = action === null ? null : parseAction({ mission, sim }, seat, action as never)
     if (read?.ok === true) put({ kind: 'act', atMs, seat, action: read.action })
   }
   for (let atMs = 1_000; atMs < durationMs; atMs += 1_000) {
-    runPlanned(sim, leaders, plan, atMs + 1, put)
+    runPlanUntil(sim, leaders, plan, atMs + 1, put)
     sim.runUntil(atMs)
     for (const student of students) turn(student, atMs)
   }
   put({ kind: 'end', atMs: durationMs })
   return {
     recording: {
-      header: headerOf(mission, seed, settings, 'Test', 1),
+      header: createHeader(mission, seed, settings, 'Test', 1),
       entries: inputs.map(input => ({ t: 'input', input })),
     },
     things: students.map(({ things }) => things),

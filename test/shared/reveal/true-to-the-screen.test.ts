@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { inputsOf } from '#shared/recording/format.ts'
-import { runThrough } from '#shared/recording/run-steps.ts'
+import { runToCompletion } from '#shared/recording/run-steps.ts'
 import { debriefSteps } from '#shared/reveal/reveal.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { sit } from './students.ts'
@@ -42,9 +42,9 @@ test("a follower suspects only the leader, and a leader's timer never shows an e
 test('the debrief uses on-screen button labels, including those of choices', () => {
   const clocks = scenarios['logical-clocks']!
   const keys = [1, 2, 3].flatMap(seed =>
-    runThrough(debriefSteps(clocks, sit(clocks, { seed, seats: [0], slips: 'idle' }).recording, 0)).moments.flatMap(
-      moment => (moment.kind === 'passed' ? moment.key : []),
-    ),
+    runToCompletion(
+      debriefSteps(clocks, sit(clocks, { seed, seats: [0], slips: 'idle' }).recording, 0),
+    ).moments.flatMap(moment => (moment.kind === 'passed' ? moment.buttonLabel : [])),
   )
   expect(keys).not.toContain('Answer')
   expect(keys.join()).toMatch(/[A-E]\d+/)

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { applyPatch } from 'fast-json-patch'
 import { expect, test } from 'vitest'
-import { patchBetween } from '#shared/seat/json-patch.ts'
+import { diffJson } from '#shared/seat/json-patch.ts'
 import { snapshotDisk } from '#shared/sim/engine/disk.ts'
 import type { Disk } from '#shared/sim/engine/disk.ts'
 import { cloneJson } from '#shared/sim/model/json.ts'
@@ -23,7 +23,7 @@ test('an independent JSON Patch library turns `before` into `after` with the pat
       const held = cloneJson(before)
       const expected = JSON.parse(JSON.stringify(after)) as object
       for (const is of [after, snapshotDisk(after as Disk, before as Disk)])
-        expect(applyPatch(cloneJson(before), cloneJson(patchBetween<object>(before, is)), true).newDocument).toEqual(
+        expect(applyPatch(cloneJson(before), cloneJson(diffJson<object>(before, is)), true).newDocument).toEqual(
           expected,
         )
       expect(before).toEqual(held)
@@ -34,10 +34,10 @@ test('an independent JSON Patch library turns `before` into `after` with the pat
 
 test('omits unchanged values, and treats undefined as absent', () => {
   const before = { list: [{ n: 1 }, { n: 2 }], gone: 1, same: { deep: [1] } }
-  expect(patchBetween(before, { ...before, list: [{ n: 1 }, { n: 3 }] })).toEqual([
+  expect(diffJson(before, { ...before, list: [{ n: 1 }, { n: 3 }] })).toEqual([
     { op: 'replace', path: '/list/1/n', value: 3 },
   ])
-  expect(patchBetween<object>(before, { ...before, gone: undefined, more: undefined })).toEqual([
+  expect(diffJson<object>(before, { ...before, gone: undefined, more: undefined })).toEqual([
     { op: 'remove', path: '/gone' },
   ])
 })

@@ -44,7 +44,7 @@ class Seat implements SeatPage {
   turn(): void {
     this.isOpen = !this.isOpen
     if (this.isOpen) this.view.sendSnapshot(this)
-    else this.view.forget()
+    else this.view.disconnect()
   }
 }
 
@@ -66,7 +66,7 @@ for (const [id, mission] of Object.entries(engineMissions)) {
           mission: mission,
           faults,
           sink: fact => {
-            for (const { view } of seats) view.take(fact)
+            for (const { view } of seats) view.observe(fact)
           },
         },
         seed,
@@ -78,7 +78,7 @@ for (const [id, mission] of Object.entries(engineMissions)) {
           if (chance(0, 3) > 0) seat.view.flush(seat.isOpen ? seat : null)
           if (chance(0, 40) === 0) seat.turn()
           const node = sim.world.nodes[at]!
-          if (!seat.isOpen || seat.view.hasNews || !node.isUp) continue
+          if (!seat.isOpen || seat.view.hasUpdates || !node.isUp) continue
           // A paused node's page learns of changed cluster-wide parameters only when the node resumes.
           const { timings } = node.pausedAtMs === null ? node.self : seat.self!
           // There are thousands of comparisons, and `expect` would take three times as long.

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
-import { settingsFor } from '#shared/recording/header.ts'
+import { createSettings } from '#shared/recording/header.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { clockAt, createClock } from '#shared/sim/engine/clock.ts'
 import type { Fact, FactKind } from '#shared/sim/model/facts.ts'
@@ -9,7 +9,7 @@ import type { Mission } from '#shared/sim/model/scenario.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { NodeId, Settings } from '#shared/sim/model/types.ts'
 import { visibleTo } from '#shared/seat/visibility.ts'
-import type { Seen } from '#shared/seat/visibility.ts'
+import type { VisibleFact } from '#shared/seat/visibility.ts'
 import { playWild } from '../sim/wild.ts'
 import { possible } from '../missions/kinds.ts'
 import { draws } from '../../draws.ts'
@@ -52,12 +52,12 @@ const allowed: { readonly [K in FactKind]: readonly string[] | null } = {
 }
 
 const clock = createClock(1_234)
-const seenBy = (fact: Fact, node: NodeId): Seen | null => visibleTo(fact, { kind: 'student', node, clock })
+const seenBy = (fact: Fact, node: NodeId): VisibleFact | null => visibleTo(fact, { kind: 'student', node, clock })
 
 const SEEDS = draws({ test: 30, soak: 300 })
 
 /** Returns an error if what the student at `node` receives of a fact differs from what is allowed, otherwise null. */
-function wronglySeen(fact: Fact, node: NodeId, seen: Seen | null): string | null {
+function wronglySeen(fact: Fact, node: NodeId, seen: VisibleFact | null): string | null {
   const fields = allowed[fact.kind]
   const may = fact.node !== node || fields === null ? null : ['atMs', 'kind', ...fields].toSorted().join()
   const shown = seen === null ? null : Object.keys(seen).toSorted().join()
@@ -233,7 +233,7 @@ test('events elsewhere change nothing for a student until their effects reach th
   let compared = 0
   let differed = 0
   for (let seed = 1; seed <= 40; seed++) {
-    const settings = settingsFor(mission, seed, 3, 120_000, 'L2', ['student', 'bot', 'bot'])
+    const settings = createSettings(mission, seed, 3, 120_000, 'L2', ['student', 'bot', 'bot'])
     const atMs = 20_000 + 500 * (seed % 40)
     const extra = elsewhere[seed % elsewhere.length]
     if (extra === undefined) throw new Error('nothing to do elsewhere')
@@ -268,7 +268,7 @@ test('a clock offset shifts all times that a student sees, so true time stays hi
   ]
   const shown = (offsetMs: number): unknown[] => {
     const settings = {
-      ...settingsFor(mission, 3, 3, 60_000, 'L2', ['student', 'student', 'student']),
+      ...createSettings(mission, 3, 3, 60_000, 'L2', ['student', 'student', 'student']),
       clockOffsetsMs: [offsetMs, 0, 0],
     }
     const all: unknown[] = []

@@ -1,13 +1,13 @@
 import { faults } from '#shared/faults/index.ts'
-import { shownIn } from '#shared/shrink/failure.ts'
-import type { Failure, Round } from '#shared/shrink/failure.ts'
+import { findFailure } from '#shared/shrink/failure.ts'
+import type { Failure, RunSpec } from '#shared/shrink/failure.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
-import { wrongWith } from '#shared/shrink/shrink.ts'
-import type { Shrunk } from '#shared/shrink/shrink.ts'
+import { verifyReproduction } from '#shared/shrink/shrink.ts'
+import type { ShrinkResult } from '#shared/shrink/shrink.ts'
 
 /** Returns the failures that a misconception declares: violated invariants or a missed objective. */
 export function failuresOf(mission: Mission, rules: string): Failure[] {
@@ -19,7 +19,7 @@ export function failuresOf(mission: Mission, rules: string): Failure[] {
 }
 
 /** Returns a run with random faults for this seed. */
-export function monkeyRound(mission: Mission, rules: string, seed: Seed, nodes = mission.nodes.defaultCount): Round {
+export function monkeyRound(mission: Mission, rules: string, seed: Seed, nodes = mission.nodes.defaultCount): RunSpec {
   const { settings, inputs } = playRound(
     mission,
     { seed, nodes, durationMs: 300_000, rules, chaos: 'monkey' },
@@ -29,16 +29,22 @@ export function monkeyRound(mission: Mission, rules: string, seed: Seed, nodes =
 }
 
 /** Returns the first run, from seed `from` on, that shows the failure. */
-export function firstFailing(mission: Mission, rules: string, failure: Failure, from: Seed = 1, nodes?: number): Round {
+export function firstFailing(
+  mission: Mission,
+  rules: string,
+  failure: Failure,
+  from: Seed = 1,
+  nodes?: number,
+): RunSpec {
   for (let seed = from; seed < from + 1_000; seed++) {
     const round = monkeyRound(mission, rules, seed, nodes)
-    if (shownIn(mission, round, failure) !== null) return round
+    if (findFailure(mission, round, failure) !== null) return round
   }
   throw new Error(`no seed from ${from} on shows ${failure.id} with ${rules}`)
 }
 
 /** Measures a run's fact count and end time, independently of the shrinker. */
-function lengthOf(mission: Mission, { seed, settings, inputs }: Round): { facts: number; ms: number } {
+function lengthOf(mission: Mission, { seed, settings, inputs }: RunSpec): { facts: number; ms: number } {
   let facts = 0
   const sim = startSimulation(
     {
@@ -74,11 +80,11 @@ function faultTotals(inputs: readonly Input[]): { durationMs: number; named: num
  */
 export function wrongsOf(
   mission: Mission,
-  from: Round,
+  from: RunSpec,
   failure: Failure,
-  { round, text, before, after }: Pick<Shrunk, 'round' | 'text' | 'before' | 'after'>,
+  { round, text, before, after }: Pick<ShrinkResult, 'round' | 'text' | 'before' | 'after'>,
 ): string[] {
-  const unshown = wrongWith(mission, text, failure)
+  const unshown = verifyReproduction(mission, text, failure)
   const [was, is] = [
     { ...lengthOf(mission, from), ...faultTotals(from.inputs) },
     { ...lengthOf(mission, round), ...faultTotals(round.inputs) },
@@ -93,7 +99,7 @@ export function wrongsOf(
   ]
   return [
     ...(unshown === null ? [] : [`its recording ${unshown}`]),
-    ...(shownIn(mission, round, failure) === null ? ['it does not fail so'] : []),
+    ...(findFailure(mission, round, failure) === null ? ['it does not fail so'] : []),
     ...sizes.flatMap(([what, max, value]) => (value <= max ? [] : [`${value} ${what}, more than ${max}`])),
     ...(before.inputs === from.inputs.length &&
     before.nodes === from.settings.nodes &&

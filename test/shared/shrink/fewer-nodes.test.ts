@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { withoutSeats } from '#shared/shrink/fewer-nodes.ts'
-import type { Round } from '#shared/shrink/failure.ts'
-import { settingsFor } from '#shared/recording/header.ts'
+import type { RunSpec } from '#shared/shrink/failure.ts'
+import { createSettings } from '#shared/recording/header.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
@@ -23,10 +23,13 @@ const act = (seat: number, messageId: string): Input => ({
 })
 
 const settings = {
-  ...settingsFor(election, 7, 5, 60_000, 'L2', ['bot', 'student', 'bot', 'student', 'bot'], { 1: 'eager', 3: 'deaf' }),
+  ...createSettings(election, 7, 5, 60_000, 'L2', ['bot', 'student', 'bot', 'student', 'bot'], {
+    1: 'eager',
+    3: 'deaf',
+  }),
   clockOffsetsMs: [10, 20, 30, 40, 50],
 }
-const without = (inputs: Input[], ...dropped: number[]): Round =>
+const without = (inputs: Input[], ...dropped: number[]): RunSpec =>
   withoutSeats(election, { seed: 7, settings, inputs }, dropped)
 
 test('renumbers the remaining seats with their clock offset, player and misconception', () => {

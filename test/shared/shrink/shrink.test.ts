@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest'
-import { cutAt, shownIn } from '#shared/shrink/failure.ts'
-import type { Failure, Round } from '#shared/shrink/failure.ts'
+import { truncateAt, findFailure } from '#shared/shrink/failure.ts'
+import type { Failure, RunSpec } from '#shared/shrink/failure.ts'
 import { recordInputs } from '#shared/recording/play-headless.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { validateSettings } from '#shared/sim/create.ts'
 import { DURATION_MS_MIN } from '#shared/sim/model/limits.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { shrink, SHRINK_RUNS_MAX, wrongWith } from '#shared/shrink/shrink.ts'
-import type { Shrunk } from '#shared/shrink/shrink.ts'
-import { shorter, simplicityOf } from '#shared/shrink/simpler-faults.ts'
+import { shrink, SHRINK_RUNS_MAX, verifyReproduction } from '#shared/shrink/shrink.ts'
+import type { ShrinkResult } from '#shared/shrink/shrink.ts'
+import { shorterVariants, faultComplexity } from '#shared/shrink/simpler-faults.ts'
 import { playWild } from '../sim/wild.ts'
 import { failuresOf, firstFailing, monkeyRound, wrongsOf } from './failing.ts'
 import { draws, firstOf, seedsTo } from '../../draws.ts'
@@ -17,7 +17,7 @@ import { draws, firstOf, seedsTo } from '../../draws.ts'
 const election = scenarios['election'] as Mission
 const all = { runsMax: SHRINK_RUNS_MAX }
 
-function shrunkOf(round: Round, failure: Failure, options: Parameters<typeof shrink>[3] = all): Shrunk {
+function shrunkOf(round: RunSpec, failure: Failure, options: Parameters<typeof shrink>[3] = all): ShrinkResult {
   const shrunk = shrink(election, round, failure, options)
   if (shrunk === null) throw new Error(`seed ${round.seed} does not show ${failure.id}`)
   return shrunk
@@ -39,11 +39,11 @@ describe.each(cases)('a run with random faults that exposes %s', (rules, failure
   })
 
   test('shrinks to a minimal run: every input is needed, and shrinking again changes nothing', () => {
-    expect(shrunk.smallest).toBe(true)
+    expect(shrunk.isMinimal).toBe(true)
     const { inputs } = shrunk.round
     for (const [at, input] of inputs.entries()) {
       if (input.kind === 'end') continue
-      const without = shownIn(election, { ...shrunk.round, inputs: inputs.toSpliced(at, 1) }, failure)
+      const without = findFailure(election, { ...shrunk.round, inputs: inputs.toSpliced(at, 1) }, failure)
       expect(
         without === null || without.atMs > shrunk.before.ms || without.facts > shrunk.before.facts,
         `input ${at}`,
@@ -58,22 +58,22 @@ describe.each(cases)('a run with random faults that exposes %s', (rules, failure
     for (const runsMax of firstOf([1, 12, 3, 2, 7, 20], 3)) {
       const some = shrunkOf(round, failure, { runsMax })
       expect(some.runs).toBeLessThanOrEqual(Math.max(runsMax, failure.kind === 'claim' ? 1 : 2))
-      expect(some.smallest || some.runs > runsMax - 2).toBe(true)
+      expect(some.isMinimal || some.runs > runsMax - 2).toBe(true)
       expect(wrongsOf(election, round, failure, some)).toEqual([])
     }
   })
 
   test('stops when `shouldStop` returns true', () => {
     let calls = 0
-    const some = shrunkOf(round, failure, { ...all, enough: () => ++calls > 2 })
-    expect(some.smallest).toBe(false)
+    const some = shrunkOf(round, failure, { ...all, shouldStop: () => ++calls > 2 })
+    expect(some.isMinimal).toBe(false)
     expect(some.runs).toBeLessThan(shrunk.runs)
     expect(wrongsOf(election, round, failure, some)).toEqual([])
   })
 
   test('the checks detect a result that loses the failure, grows or misreports its size', () => {
     const { inputs, settings } = shrunk.round
-    const remade = (changed: Round): Shrunk => ({
+    const remade = (changed: RunSpec): ShrinkResult => ({
       ...shrunk,
       round: changed,
       text: encodeRecording(recordInputs(election, changed.seed, changed.settings, changed.inputs)),
@@ -118,7 +118,7 @@ test('shrinks runs of every cluster size and many seeds correctly', () => {
     for (let nodes = election.nodes.min; nodes <= election.nodes.max; nodes++) {
       for (let seed = 100 * nodes; seed < 100 * nodes + draws({ test: 1, soak: 4 }); seed++) {
         const round = monkeyRound(election, rules, seed, nodes)
-        if (shownIn(election, round, failure) === null) continue
+        if (findFailure(election, round, failure) === null) continue
         expect(
           wrongsOf(election, round, failure, shrunkOf(round, failure)),
           `${rules}, ${nodes} nodes, seed ${seed}`,
@@ -145,11 +145,13 @@ test('shrinks runs with random student actions, seat changes and level changes',
     })
     const broken = new Set(facts.flatMap(fact => (fact.kind === 'breached' ? [fact.claim] : [])))
     for (const id of broken) {
-      const round: Round = { seed, settings, inputs }
+      const round: RunSpec = { seed, settings, inputs }
       // Skip rounds with fuzzed inputs that recording validation would reject.
       if (
-        wrongWith(election, encodeRecording(recordInputs(election, seed, settings, inputs)), { kind: 'claim', id }) !==
-        null
+        verifyReproduction(election, encodeRecording(recordInputs(election, seed, settings, inputs)), {
+          kind: 'claim',
+          id,
+        }) !== null
       )
         continue
       const shrunk = shrunkOf(round, { kind: 'claim', id }, { runsMax: 150 })
@@ -170,10 +172,12 @@ test('returns null if the run does not show the failure', () => {
 test('truncates a run exactly at its failure: one millisecond earlier, it does not fail', () => {
   const failure: Failure = { kind: 'claim', id: 'quorum-to-lead' }
   const round = firstFailing(election, 'eager', failure)
-  const shown = shownIn(election, round, failure)
+  const shown = findFailure(election, round, failure)
   if (shown === null) throw new Error('it fails')
-  expect(shownIn(election, cutAt(round, shown, DURATION_MS_MIN), failure)).toEqual(shown)
-  expect(shownIn(election, cutAt(round, { ...shown, atMs: shown.atMs - 1 }, DURATION_MS_MIN), failure)).toBeNull()
+  expect(findFailure(election, truncateAt(round, shown, DURATION_MS_MIN), failure)).toEqual(shown)
+  expect(
+    findFailure(election, truncateAt(round, { ...shown, atMs: shown.atMs - 1 }, DURATION_MS_MIN), failure),
+  ).toBeNull()
 })
 
 test('giving one of two endless faults an end reduces the total duration', () => {
@@ -185,9 +189,9 @@ test('giving one of two endless faults an end reduces the total duration', () =>
     params: { side: ['A'] },
     durationMs: null,
   } as const
-  const [ended] = shorter(endless, 9_000)
+  const [ended] = shorterVariants(endless, 9_000)
   expect(ended).toMatchObject({ durationMs: 8_000 })
   if (ended === undefined) throw new Error('an endless fault can be shorter')
-  const [one, other] = [simplicityOf(endless).durationMs, simplicityOf(ended).durationMs]
+  const [one, other] = [faultComplexity(endless).durationMs, faultComplexity(ended).durationMs]
   expect(one + other).toBeLessThan(one + one)
 })

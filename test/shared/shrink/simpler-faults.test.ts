@@ -1,12 +1,12 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { registry } from '#shared/faults/index.ts'
+import { faultRegistry } from '#shared/faults/index.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { FaultField } from '#shared/sim/model/fault.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import { validateFaultParams } from '#shared/sim/fault-check.ts'
 import type { Json } from '#shared/sim/model/types.ts'
-import { simpler, simplicityOf } from '#shared/shrink/simpler-faults.ts'
+import { simplerVariants, faultComplexity } from '#shared/shrink/simpler-faults.ts'
 import { runs } from '../../draws.ts'
 
 type FaultInput = Extract<Input, { kind: 'fault' }>
@@ -25,13 +25,15 @@ function valueOf(field: FaultField): fc.Arbitrary<Json> {
   }
 }
 
-const inputs: fc.Arbitrary<FaultInput> = fc.constantFrom(...Object.keys(registry)).chain(type =>
+const inputs: fc.Arbitrary<FaultInput> = fc.constantFrom(...Object.keys(faultRegistry)).chain(type =>
   fc
     .record(
-      Object.fromEntries(Object.entries(registry[type]?.fields ?? {}).map(([name, field]) => [name, valueOf(field)])),
+      Object.fromEntries(
+        Object.entries(faultRegistry[type]?.fields ?? {}).map(([name, field]) => [name, valueOf(field)]),
+      ),
     )
     .filter(params => {
-      const fault = registry[type]
+      const fault = faultRegistry[type]
       return fault !== undefined && validateFaultParams(fault, params, ids) === null
     })
     .map(params => ({ kind: 'fault', atMs: 0, id: 'x', type, params, durationMs: 1_000 })),
@@ -39,18 +41,20 @@ const inputs: fc.Arbitrary<FaultInput> = fc.constantFrom(...Object.keys(registry
 
 /** Returns the fault after all possible simplifications. */
 function simplest(input: FaultInput): FaultInput {
-  const [next] = simpler(input, ids)
+  const [next] = simplerVariants(input, ids)
   return next === undefined ? input : simplest(next)
 }
 
 test('every variant is valid and simpler in exactly one respect', () => {
   fc.assert(
     fc.property(inputs, input => {
-      const was = simplicityOf(input)
-      for (const choice of simpler(input, ids)) {
-        expect(validateFaultParams(registry[input.type]!, choice.params, ids)).toBeNull()
-        const is = simplicityOf(choice)
-        expect([was.named - is.named, was.byChance - is.byChance].toSorted((a, b) => a - b)).toEqual([0, 1])
+      const was = faultComplexity(input)
+      for (const choice of simplerVariants(input, ids)) {
+        expect(validateFaultParams(faultRegistry[input.type]!, choice.params, ids)).toBeNull()
+        const is = faultComplexity(choice)
+        expect(
+          [was.nodeCount - is.nodeCount, was.randomParamCount - is.randomParamCount].toSorted((a, b) => a - b),
+        ).toEqual([0, 1])
       }
     }),
     runs({ test: 500, soak: 5_000 }),

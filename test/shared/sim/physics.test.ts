@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
 import { botSettings, playRound } from '#shared/recording/play-headless.ts'
-import type { RoundPlan } from '#shared/recording/play-headless.ts'
+import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { createWorld } from '#shared/sim/create.ts'
 import type { Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
@@ -10,7 +10,7 @@ import { physics } from './physics.ts'
 
 /** Tests the history checker: a real round that was tampered with in one place must be rejected. */
 const mission = scenarios['election'] as Mission
-const plan: RoundPlan = { seed: 6, nodes: 5, durationMs: 400_000, rules: 'good', chaos: 'monkey' }
+const plan: HeadlessOptions = { seed: 6, nodes: 5, durationMs: 400_000, rules: 'good', chaos: 'monkey' }
 const settings = botSettings(mission, plan)
 const facts: Fact[] = []
 const { sim } = playRound(mission, plan, fact => facts.push(fact))

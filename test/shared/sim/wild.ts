@@ -12,7 +12,7 @@ import type { Simulation } from '#shared/sim/simulation.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import type { NodeWorld } from '#shared/sim/model/world.ts'
 import { faults } from '#shared/faults/index.ts'
-import { settingsFor } from '#shared/recording/header.ts'
+import { createSettings } from '#shared/recording/header.ts'
 
 /** A seeded generator of integers from `min` to `max`. */
 export type Chance = (min: number, max: number) => number
@@ -165,7 +165,7 @@ function wildSettings(mission: Mission, seed: Seed, options: WildOptions): Setti
   const chance = chanceOf(seed, 'settings')
   const playedBy = Array.from({ length: options.nodes }, (): PlayedBy => (chance(0, 2) === 0 ? 'bot' : 'student'))
   return {
-    ...settingsFor(mission, seed, options.nodes, options.durationMs, options.level, playedBy),
+    ...createSettings(mission, seed, options.nodes, options.durationMs, options.level, playedBy),
     syncMs: one(chance, [0, 1, 30, 400, 3_000]),
   }
 }

@@ -1,4 +1,4 @@
-import { RIGHT_OPTIONS } from '#shared/lesson/survey/key.ts'
+import { CORRECT_OPTIONS } from '#shared/lesson/survey/key.ts'
 import { done, joinAt, openAt } from '../../server/harness/classroom.ts'
 import type { TestPage } from '../../server/harness/classroom.ts'
 import type { Walk } from '../tour-class.ts'
@@ -57,7 +57,7 @@ export async function tourQuestions({ url, look, visit }: Walk): Promise<void> {
   await allSend('answer', at => ({ question: 4, option: at % 2, confidence: 75 }))
   await instructorView.getByText('Explain it again.').waitFor()
   await look('asking-card-host', instructorView)
-  await done(instructor.command({ kind: 'close-question', shows: 'answer' }))
+  await done(instructor.command({ kind: 'close-question', disclosure: 'answer' }))
   await projector.getByText('Right answer').waitFor()
   await look('asking-card-answer-wall', projector, true)
   await done(instructor.command({ kind: 'dismiss' }))
@@ -66,7 +66,7 @@ export async function tourQuestions({ url, look, visit }: Walk): Promise<void> {
   await press('Ask')
   await instructorView.getByRole('radio', { name: 'Before and after' }).click()
   await press('Open')
-  for (const [at] of RIGHT_OPTIONS.entries()) {
+  for (const [at] of CORRECT_OPTIONS.entries()) {
     await student.locator('h3:focus', { hasText: `Question ${at + 1} of 8` }).waitFor()
     await student.keyboard.press('5')
     await student.getByText('your answer').waitFor()
@@ -74,7 +74,7 @@ export async function tourQuestions({ url, look, visit }: Walk): Promise<void> {
     await student.keyboard.press('Enter')
   }
   await student.getByText('Your answers are counted.').waitFor()
-  await allSend('survey', at => ({ time: 'before', choices: RIGHT_OPTIONS.map((_, n) => (at * n + n) % 4) }))
+  await allSend('survey', at => ({ time: 'before', choices: CORRECT_OPTIONS.map((_, n) => (at * n + n) % 4) }))
   await instructorView.getByText('Answers so far: 10.').waitFor()
   await look('asking-survey-host', instructorView)
   await press('Close it')
@@ -88,7 +88,7 @@ export async function tourQuestions({ url, look, visit }: Walk): Promise<void> {
   await done(instructor.command({ kind: 'show', slide: null }))
   await allSend(
     'survey',
-    at => ({ time: 'after', choices: RIGHT_OPTIONS.map((right, n) => (at % 2 === 0 && n % 3 === 1 ? 0 : right)) }),
+    at => ({ time: 'after', choices: CORRECT_OPTIONS.map((right, n) => (at % 2 === 0 && n % 3 === 1 ? 0 : right)) }),
     others.slice(1),
   )
   await press('Close it')

@@ -1,4 +1,4 @@
-import { beginWork } from '#shared/lesson/sheets/sheet-work.ts'
+import { createSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import { sheetOf } from '#shared/lesson/sheets/registry.ts'
 import { httpRequest, playedClass } from '../../server/harness/shared-class.ts'
 import type { Walk } from '../tour-class.ts'
@@ -19,7 +19,7 @@ export async function marks({ url, look, visit }: Walk): Promise<void> {
   await look('marks-none', page)
   const sheet = sheetOf('partition-table')
   const content = {
-    ...beginWork(sheet.id),
+    ...createSheetWork(sheet.id),
     from: { mission: 'election', recording: recordings[0], cluster: 'Heron', round: 1, node: 'C' },
     answers: (await sheet.text.en()).text.example,
   }

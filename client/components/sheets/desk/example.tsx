@@ -11,7 +11,7 @@ import { FilledSheet } from '../filled-sheet.tsx'
 const exampleOf = (sheet: SheetId): SheetWork => ({
   sheet,
   from: null,
-  given: sheetOf(sheet).exampleGiven,
+  given: sheetOf(sheet).examplePrefill,
   answers: getSheetText(sheet).example,
 })
 

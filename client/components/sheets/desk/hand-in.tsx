@@ -1,7 +1,7 @@
 import { useLayoutEffect, useState } from 'preact/hooks'
-import { countsOf, isBlank, levelWithinReach } from '#shared/lesson/sheets/sheet-work.ts'
+import { criteriaOf, isBlank, highestAttainableLevel } from '#shared/lesson/sheets/sheet-work.ts'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
-import type { OwnHead } from '#shared/wire/work.ts'
+import type { OwnPieceSummary } from '#shared/wire/work.ts'
 import type { SheetKeeper } from '../../../model/sheets/keeper.ts'
 import { language } from '../../../texts/language.ts'
 import { texts } from '../../../texts/sheet.ts'
@@ -10,7 +10,7 @@ import { KeyButton } from '../../controls.tsx'
 const t = texts.handIn
 
 /** Describes when a worksheet was submitted and whether it has changed since. Returns '' if it was never submitted. */
-export function describeSubmission({ handed, hasDraft }: OwnHead, isAhead = false): string {
+export function describeSubmission({ handed, hasDraft }: OwnPieceSummary, isAhead = false): string {
   if (handed === null) return ''
   const time = new Date(handed.atMs).toLocaleString(language, {
     day: 'numeric',
@@ -32,13 +32,13 @@ function refusalOf({ work, rival, handIn }: SheetKeeper): string | null {
  * The submit button. Ctrl+Enter or Cmd+Enter triggers it, even in a text field. If the worksheet misses the rubric's
  * minimum, the first press warns and the second submits.
  */
-export function HandIn({ keeper, head }: { keeper: SheetKeeper; head: OwnHead }) {
+export function HandIn({ keeper, head }: { keeper: SheetKeeper; head: OwnPieceSummary }) {
   const [warnedOf, setWarnedOf] = useState<SheetWork | null>(null)
   const work = keeper.work.value
   const isDone = head.handed !== null && !head.hasDraft && !keeper.isAhead.value
   const refusal = isDone ? t.done : refusalOf(keeper)
   const isWarned = warnedOf === work
-  const reach = levelWithinReach(countsOf(work))
+  const reach = highestAttainableLevel(criteriaOf(work))
   const press = (): void => {
     if (refusal !== null) return
     if (reach === null && !isWarned) return setWarnedOf(work)

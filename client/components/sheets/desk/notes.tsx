@@ -1,11 +1,11 @@
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
-import type { OwnHead } from '#shared/wire/work.ts'
+import type { OwnPieceSummary } from '#shared/wire/work.ts'
 import { texts } from '../../../texts/sheet.ts'
 import { Button } from '../../controls.tsx'
 import { FilledSheet } from '../filled-sheet.tsx'
 
 /** Shows the student's grade and the instructor's comment. */
-export function OwnMark({ head: { mark, handed } }: { head: OwnHead }) {
+export function OwnMark({ head: { mark, handed } }: { head: OwnPieceSummary }) {
   if (mark === null) return null
   return (
     <p class="ws-mark">

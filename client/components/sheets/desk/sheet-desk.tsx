@@ -62,7 +62,7 @@ export function SheetDesk({ keeper, fresh, children }: SheetDeskProps) {
           <p class="quiet">{getSheetText(work.sheet).task}</p>
           {work.from === null && (
             <small>
-              <NotYours /> {getSheetText(work.sheet).takes} {texts.noneFound}
+              <NotYours /> {getSheetText(work.sheet).prefillDescription} {texts.noneFound}
             </small>
           )}
         </div>

@@ -1,12 +1,12 @@
 import { createContext } from 'preact'
 import { useContext } from 'preact/hooks'
-import { clockText } from '#shared/i18n/format.ts'
-import type { Origin } from '#shared/lesson/sheets/sheet-work.ts'
+import { formatClock } from '#shared/i18n/format.ts'
+import type { SheetOrigin } from '#shared/lesson/sheets/sheet-work.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 import { texts } from '../../../texts/sheet.ts'
 
 /** The round that the enclosing worksheet is about. Null for example data. */
-export const OriginContext = createContext<Origin | null>(null)
+export const OriginContext = createContext<SheetOrigin | null>(null)
 
 /** Returns the student's node in that round, or null for example data. */
 export const useOwnNode = (): string | null => useContext(OriginContext)?.node ?? null
@@ -21,7 +21,7 @@ export function SeeIt({ atMs }: { atMs: number }) {
       href={pathTo(`/replay/${recording}#t=${atMs}`)}
       target="_blank"
       rel="noreferrer"
-      aria-label={texts.seeItAt(clockText(atMs, 'm:ss'))}
+      aria-label={texts.seeItAt(formatClock(atMs, 'm:ss'))}
     >
       {texts.seeIt}
     </a>

@@ -1,6 +1,6 @@
 import type { ExplainText } from '#shared/lesson/sheets/explain/en.ts'
 import { PRODUCT_CHARS_MAX, TEXT_CHARS_MAX } from '#shared/lesson/sheets/explain/shape.ts'
-import type { Given } from '#shared/lesson/sheets/explain/shape.ts'
+import type { Prefill } from '#shared/lesson/sheets/explain/shape.ts'
 import { explain } from '#shared/lesson/sheets/explain/sheet.ts'
 import { NODE_IDS } from '#shared/sim/model/types.ts'
 import { NodeGlyph } from '../../stage/glyphs.tsx'
@@ -8,7 +8,7 @@ import { Halves, Lines, TextField } from '../parts/fields.tsx'
 import { SeeIt, useOwnNode } from '../parts/origin.tsx'
 import { viewOf } from '../parts/view.ts'
 
-function RoundMetrics({ given, t }: { given: Given; t: ExplainText }) {
+function RoundMetrics({ given, t }: { given: Prefill; t: ExplainText }) {
   if (given.kind === 'shards') {
     const [first] = given.unserved.toSorted((a, b) => a.atMs - b.atMs)
     return (
@@ -20,22 +20,22 @@ function RoundMetrics({ given, t }: { given: Given; t: ExplainText }) {
       </>
     )
   }
-  const { nodes, readMs, writeMs, cut } = given
+  const { nodes, readMs, writeMs, partition: cut } = given
   return (
     <>
-      <p>{t.copies(nodes)}</p>
+      <p>{t.replicas(nodes)}</p>
       {readMs !== null && <p>{t.read(readMs)}</p>}
       {writeMs !== null && <p>{t.write(writeMs)}</p>}
       {cut !== null && (
         <p>
-          {t.cut(cut.outOfReach, nodes)} <SeeIt atMs={cut.atMs} />
+          {t.partition(cut.outOfReach, nodes)} <SeeIt atMs={cut.atMs} />
         </p>
       )}
     </>
   )
 }
 
-function Round(props: { given: Given; t: ExplainText }) {
+function Round(props: { given: Prefill; t: ExplainText }) {
   const own = useOwnNode()
   return (
     <>

@@ -1,22 +1,22 @@
-import { clockText } from '#shared/i18n/format.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 import type { PartitionText } from '#shared/lesson/sheets/partition-table/en.ts'
-import type { Given, State } from '#shared/lesson/sheets/partition-table/shape.ts'
+import type { Prefill, ReplicaState } from '#shared/lesson/sheets/partition-table/shape.ts'
 import { NodeGlyph } from '../../stage/glyphs.tsx'
 import { Rift } from '../../stage/rift.tsx'
 import { NotYours, SeeIt, useOwnNode } from '../parts/origin.tsx'
 
 /** One state of the partition table: its time, the replicas on each side of the partition, and what had happened. */
-export function GivenState({ state, t }: { state: State; t: PartitionText }) {
+export function GivenState({ state, t }: { state: ReplicaState; t: PartitionText }) {
   const node = useOwnNode()
   const own = state.isExample ? null : node
   const isNewest = (value: string | null): boolean => value !== null && value === state.newest
-  const side = (copies: State['far']) =>
+  const side = (copies: ReplicaState['far']) =>
     copies.map(copy => (
       <span
         key={copy.node}
         class="pt-copy"
         role="img"
-        aria-label={t.copy(copy.node, copy.value) + (isNewest(copy.value) ? `, ${t.newest}` : '')}
+        aria-label={t.replica(copy.node, copy.value) + (isNewest(copy.value) ? `, ${t.newest}` : '')}
       >
         <NodeGlyph letter={copy.node} own={copy.node === own} sizePx={58} />
         <span class={isNewest(copy.value) ? 'mono is-newest' : 'mono'}>{copy.value ?? '–'}</span>
@@ -26,16 +26,16 @@ export function GivenState({ state, t }: { state: State; t: PartitionText }) {
     <div class="pt-state">
       <div class="pt-picture">
         <p class="pt-when">
-          <small class="mono">{clockText(state.atMs, 'm:ss')}</small>
+          <small class="mono">{formatClock(state.atMs, 'm:ss')}</small>
           <small>
             {t.valuesOf} <b class="mono">{state.key}</b>
           </small>
-          <small>{`R ${state.read}, W ${state.write}`}</small>
+          <small>{`R ${state.readQuorum}, W ${state.writeQuorum}`}</small>
           {state.isExample ? node !== null && <NotYours /> : <SeeIt atMs={state.atMs} />}
         </p>
         <div class="pt-copies">
           {side(state.far)}
-          {state.kind === 'healed' ? <span class="pt-seam" /> : <Rift heightPx={60} label={t.cut} />}
+          {state.kind === 'healed' ? <span class="pt-seam" /> : <Rift heightPx={60} label={t.partition} />}
           {side(state.near)}
         </div>
       </div>
@@ -50,7 +50,7 @@ export function GivenState({ state, t }: { state: State; t: PartitionText }) {
 }
 
 /** Explains how to read the pictures, and why some rows of a student's worksheet are examples. */
-export function Legend({ given: { states }, t }: { given: Given; t: PartitionText }) {
+export function Legend({ given: { states }, t }: { given: Prefill; t: PartitionText }) {
   const own = states.filter(({ isExample }) => !isExample).length
   return (
     <small class="pt-legend">

@@ -3,15 +3,15 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import type { PartitionText } from '#shared/lesson/sheets/partition-table/en.ts'
 import {
   EMPTY_ROW,
-  HOW_CHARS_MAX,
-  MARKS,
+  EXPLANATION_CHARS_MAX,
+  VERDICTS,
   ROWS_ADDED_MAX,
-  ROWS_GIVEN,
+  PREFILLED_ROWS,
   STATE_CHARS_MAX,
 } from '#shared/lesson/sheets/partition-table/shape.ts'
-import type { Answers, Given, Row } from '#shared/lesson/sheets/partition-table/shape.ts'
+import type { Answers, Prefill, Row } from '#shared/lesson/sheets/partition-table/shape.ts'
 import { partitionTable } from '#shared/lesson/sheets/partition-table/sheet.ts'
-import { isWritten } from '#shared/lesson/sheets/prose.ts'
+import { hasContent } from '#shared/lesson/sheets/prose.ts'
 import { setTabItem, getTabItem } from '../../../link/storage/tab.ts'
 import { useKeys } from '../../hooks/use-keys.ts'
 import { Icon } from '../../icon.tsx'
@@ -20,7 +20,7 @@ import { viewOf } from '../parts/view.ts'
 import type { FormProps, PaperProps } from '../parts/view.ts'
 import { GivenState, Legend } from './partition-state.tsx'
 
-const isDone = ({ mark, how }: Row): boolean => mark !== null && isWritten(how)
+const isDone = ({ verdict: mark, explanation: how }: Row): boolean => mark !== null && hasContent(how)
 
 /** Returns a CSS selector for a row, or for a part of it. */
 const inRow = (at: number, part: string): string => `[data-row="${at}"]${part}`
@@ -29,28 +29,28 @@ const FIELD = ' .pt-answer textarea'
 /** Returns the row in which a reload interrupted typing, or null. */
 function brokenOffIn(rows: readonly Row[]): number | null {
   const at = Number(getTabItem('typing-row') ?? -1)
-  return isWritten(rows[at]?.how ?? '') ? at : null
+  return hasContent(rows[at]?.explanation ?? '') ? at : null
 }
 
 interface AnswerProps {
   row: Row
   isHot: boolean
   t: PartitionText
-  onMark: (mark: Row['mark']) => void
+  onMark: (mark: Row['verdict']) => void
   onHow: (how: string) => void
   onOpen: () => void
 }
 
 /** The right half of a row. A finished, inactive row is shown as plain text. */
 function Answer({ row, isHot, t, onMark, onHow, onOpen }: AnswerProps) {
-  if (!isHot && row.mark !== null && isDone(row))
+  if (!isHot && row.verdict !== null && isDone(row))
     return (
       <div class="pt-answer is-done">
         <p>
           <b>
-            <Icon name={row.mark === 'safe' ? 'check' : 'again'} /> {t.marks[row.mark]}.
+            <Icon name={row.verdict === 'safe' ? 'check' : 'again'} /> {t.verdicts[row.verdict]}.
           </b>
-          <bdi>{row.how}</bdi>
+          <bdi>{row.explanation}</bdi>
         </p>
         <button type="button" class="link" onClick={onOpen}>
           {t.change}
@@ -60,19 +60,19 @@ function Answer({ row, isHot, t, onMark, onHow, onOpen }: AnswerProps) {
   return (
     <div class="pt-answer">
       <div class="pt-marks">
-        {MARKS.map((mark, at) => (
+        {VERDICTS.map((mark, at) => (
           <button
             key={mark}
             type="button"
             class={isHot ? 'key key-hot' : 'key'}
-            aria-pressed={row.mark === mark}
+            aria-pressed={row.verdict === mark}
             aria-keyshortcuts={isHot ? String(at + 1) : undefined}
             onClick={() => onMark(mark)}
           >
             <span class="key-cap" aria-hidden="true">
-              {row.mark === mark ? <Icon name="check" /> : isHot && at + 1}
+              {row.verdict === mark ? <Icon name="check" /> : isHot && at + 1}
             </span>
-            {t.marks[mark]}
+            {t.verdicts[mark]}
           </button>
         ))}
       </div>
@@ -80,8 +80,8 @@ function Answer({ row, isHot, t, onMark, onHow, onOpen }: AnswerProps) {
         label={t.how}
         isLabelHidden
         hint={t.howHint}
-        value={row.how}
-        charsMax={HOW_CHARS_MAX}
+        value={row.explanation}
+        charsMax={EXPLANATION_CHARS_MAX}
         rows={3}
         onInput={onHow}
       />
@@ -92,7 +92,7 @@ function Answer({ row, isHot, t, onMark, onHow, onOpen }: AnswerProps) {
 /**
  * One row is active. The keys 1 and 2 answer it and focus its text field, and Enter moves to the next unfinished row.
  */
-function Form({ given, answers: { rows }, text, onChange }: FormProps<Given, Answers, PartitionText>) {
+function Form({ given, answers: { rows }, text, onChange }: FormProps<Prefill, Answers, PartitionText>) {
   const [brokenOff] = useState(() => brokenOffIn(rows))
   const [hot, setHot] = useState(brokenOff ?? rows.findIndex(row => !isDone(row)))
   /** The element to focus after the next render. */
@@ -108,12 +108,12 @@ function Form({ given, answers: { rows }, text, onChange }: FormProps<Given, Ans
     setHot(at)
     setFocus({ on: at < 0 ? '.pt-row:last-of-type' : inRow(at, part) })
   }
-  const markRow = (at: number, mark: Row['mark']): void => {
-    set(at, { mark })
+  const markRow = (at: number, mark: Row['verdict']): void => {
+    set(at, { verdict: mark })
     go(at, FIELD)
   }
   useKeys(event => {
-    const mark = MARKS[Number(event.key) - 1]
+    const mark = VERDICTS[Number(event.key) - 1]
     if (mark === undefined || rows[hot] === undefined) return
     event.preventDefault()
     markRow(hot, mark)
@@ -123,7 +123,7 @@ function Form({ given, answers: { rows }, text, onChange }: FormProps<Given, Ans
     if (event.key !== 'Enter' || !isPlain || !(event.target instanceof HTMLTextAreaElement)) return
     event.preventDefault()
     const open = rows.flatMap((row, n) => (isDone(row) ? [] : [n]))
-    go(rows[at]?.mark === null ? at : (open.find(n => n > at) ?? open[0] ?? -1), '')
+    go(rows[at]?.verdict === null ? at : (open.find(n => n > at) ?? open[0] ?? -1), '')
   }
   return (
     <div class="pt-table" ref={table}>
@@ -172,14 +172,14 @@ function Form({ given, answers: { rows }, text, onChange }: FormProps<Given, Ans
               onMark={mark => markRow(at, mark)}
               onHow={how => {
                 setTabItem('typing-row', String(at))
-                set(at, { how })
+                set(at, { explanation: how })
               }}
               onOpen={() => go(at, FIELD)}
             />
           </section>
         )
       })}
-      {rows.length < ROWS_GIVEN + ROWS_ADDED_MAX && rows.every(({ mark }) => mark !== null) && (
+      {rows.length < PREFILLED_ROWS + ROWS_ADDED_MAX && rows.every(({ verdict: mark }) => mark !== null) && (
         <button
           type="button"
           class="link"
@@ -200,7 +200,7 @@ function Paper({
   answers,
   text,
   isMarking,
-}: PaperProps<Given, Answers, PartitionText> & { isMarking: boolean }) {
+}: PaperProps<Prefill, Answers, PartitionText> & { isMarking: boolean }) {
   return (
     <div>
       <Legend given={given} t={text} />
@@ -212,16 +212,16 @@ function Paper({
             {state === undefined ? <Lines text={row.state} lines={3} /> : <GivenState state={state} t={text} />}
             <div>
               <div class="pt-ticks">
-                {MARKS.map(mark => (
-                  <Tick key={mark} isTicked={row.mark === mark}>
-                    {text.marks[mark]}
+                {VERDICTS.map(mark => (
+                  <Tick key={mark} isTicked={row.verdict === mark}>
+                    {text.verdicts[mark]}
                   </Tick>
                 ))}
               </div>
-              <Lines label={text.how} text={row.how} lines={4} />
+              <Lines label={text.how} text={row.explanation} lines={4} />
               {isMarking && state !== undefined && (
                 <small class="pt-model">
-                  <b>{text.modelTitle}</b> {text.model[state.kind]}
+                  <b>{text.modelTitle}</b> {text.modelAnswers[state.kind]}
                 </small>
               )}
             </div>

@@ -1,9 +1,9 @@
 import './reflection.css'
 import { useId } from 'preact/hooks'
-import { clockText } from '#shared/i18n/format.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 import type { ReflectionText } from '#shared/lesson/sheets/reflection/en.ts'
-import { QUESTIONS, TEXT_CHARS_MAX } from '#shared/lesson/sheets/reflection/shape.ts'
-import type { Given } from '#shared/lesson/sheets/reflection/shape.ts'
+import { REFLECTION_QUESTIONS, TEXT_CHARS_MAX } from '#shared/lesson/sheets/reflection/shape.ts'
+import type { Prefill } from '#shared/lesson/sheets/reflection/shape.ts'
 import { reflection } from '#shared/lesson/sheets/reflection/sheet.ts'
 import { missionNow } from '../../../localized/missions.ts'
 import { NodeGlyph } from '../../stage/glyphs.tsx'
@@ -11,11 +11,17 @@ import { Halves, Lines, TextField, Tick } from '../parts/fields.tsx'
 import { SeeIt } from '../parts/origin.tsx'
 import { viewOf } from '../parts/view.ts'
 
-function Moment({ given: { atMs, what, node, was, heard }, t }: { given: Given; t: ReflectionText }) {
+function Moment({
+  given: { atMs, incident: what, node, nodeState: was, lastHeard: heard },
+  t,
+}: {
+  given: Prefill
+  t: ReflectionText
+}) {
   return (
     <>
       <p>
-        <b>{t.moment}</b> <span class="mono quiet">{clockText(atMs, 'm:ss')}</span> <SeeIt atMs={atMs} />
+        <b>{t.moment}</b> <span class="mono quiet">{formatClock(atMs, 'm:ss')}</span> <SeeIt atMs={atMs} />
       </p>
       {what.kind === 'left' ? (
         <p>{t.left(what.at)}</p>
@@ -44,7 +50,7 @@ export const reflectionView = viewOf(reflection, {
       <Halves given={<Moment given={given} t={text} />}>
         <fieldset class="ws-questions">
           <legend>{text.question}</legend>
-          {QUESTIONS.map((question, at) => (
+          {REFLECTION_QUESTIONS.map((question, at) => (
             <label key={question}>
               <input
                 type="radio"
@@ -71,7 +77,7 @@ export const reflectionView = viewOf(reflection, {
   },
   Paper: ({ given, answers, text }) => (
     <Halves given={<Moment given={given} t={text} />}>
-      {QUESTIONS.map(
+      {REFLECTION_QUESTIONS.map(
         (question, at) =>
           (answers.question ?? question) === question && (
             <Tick key={question} isTicked={answers.question === question}>

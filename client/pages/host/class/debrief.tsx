@@ -1,4 +1,4 @@
-import { firstCause, worthShowing } from '#shared/analysis/worst-first.ts'
+import { findFirstCause, pickReplay } from '#shared/analysis/worst-first.ts'
 import type { Par } from '#shared/report/par.ts'
 import { ViolationItem, Button, Icon, Verdict } from '../../../components/index.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
@@ -16,7 +16,7 @@ import { followFacts } from '../state/session.ts'
 import type { Session } from '../state/session.ts'
 import { Setup } from '../setup/setup.tsx'
 import { texts as instructorTexts } from '../../../texts/host.ts'
-import { clockText, secondsText } from '#shared/i18n/format.ts'
+import { formatClock, formatSecondsWithUnit } from '#shared/i18n/format.ts'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { usePars } from '../../../components/hooks/use-pars.ts'
@@ -189,7 +189,7 @@ function Broken({ session, replayOf }: Omit<ResultProps, 'pars'>) {
               <ViolationItem
                 invariant={item.invariant}
                 severity={texts.judge.severities[item.severity]}
-                time={`${item.clusterName} ${clockText(item.atMs)}`}
+                time={`${item.clusterName} ${formatClock(item.atMs)}`}
                 sentence={item.sentence}
               />
               <p class="quiet">
@@ -213,7 +213,7 @@ function WatchThis({ session, replayOf, pars }: ResultProps) {
   const seen = session.classView.value
   const nowMs = (one: ClusterSeen): number => one.clock.at(performance.now())
   const isAtPosition = session.recordings.value?.position !== undefined
-  const found = worthShowing(
+  const found = pickReplay(
     (seen?.clusters ?? []).map(one => {
       const par = pars.get(replayOf(one.cluster) ?? '')
       const leaderless = one.leaderless(nowMs(one))
@@ -229,7 +229,7 @@ function WatchThis({ session, replayOf, pars }: ResultProps) {
   const cluster = seen?.clusters.find(one => one.cluster === found?.cluster)
   const id = found === null ? null : replayOf(found.cluster)
   if (found === null || cluster === undefined || id === null) return null
-  const cause = isAtPosition ? firstCause(cluster.above.violations, n => cluster.fact(n)) : null
+  const cause = isAtPosition ? findFirstCause(cluster.above.violations, n => cluster.fact(n)) : null
   const { atMs } = cause ?? found
   const violation =
     cause?.violation ?? (found.why === 'breach' ? cluster.above.violations.find(({ n }) => n === found.n) : undefined)
@@ -237,7 +237,7 @@ function WatchThis({ session, replayOf, pars }: ResultProps) {
     found.why === 'breach'
       ? (session.mission()?.invariants[violation?.invariant ?? '']?.sentence(violation?.values ?? {}) ?? '')
       : found.why === 'leaderless'
-        ? t.noLeader(secondsText(found.forMs, 'running'))
+        ? t.noLeader(formatSecondsWithUnit(found.forMs, 'running'))
         : t.offPar(found.overPar)
   return (
     <p class="debrief-show">
@@ -247,7 +247,7 @@ function WatchThis({ session, replayOf, pars }: ResultProps) {
         target="_blank"
         rel="noreferrer"
       >
-        <Icon name="play" /> <span>{t.show(cluster.name, clockText(atMs, 'm:ss'))}</span>
+        <Icon name="play" /> <span>{t.show(cluster.name, formatClock(atMs, 'm:ss'))}</span>
       </a>{' '}
       {why}
     </p>
@@ -294,8 +294,8 @@ function MetricsTable({ session, replayOf, pars }: ResultProps) {
               <td>{safetyText(score.safety)}</td>
               {hasRequests && (
                 <>
-                  <td>{score.inTime === null ? t.none : `${score.inTime}%`}</td>
-                  <td>{score.p99Ms === null ? t.none : secondsText(score.p99Ms, 'tenths')}</td>
+                  <td>{score.onTimePercent === null ? t.none : `${score.onTimePercent}%`}</td>
+                  <td>{score.p99Ms === null ? t.none : formatSecondsWithUnit(score.p99Ms, 'tenths')}</td>
                 </>
               )}
               {cluster.missionMetrics(cluster.clock.at(performance.now())).map(metric => (

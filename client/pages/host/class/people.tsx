@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { NOTICE_LENGTH_MAX } from '#shared/wire/messages.ts'
-import { STAND_IN_S } from '#shared/classroom/limits.ts'
+import { STAND_IN_OPTIONS_S } from '#shared/classroom/limits.ts'
 import { NAME_UNITS_MAX } from '#shared/classroom/names.ts'
 import { Button, NodeGlyph, Segmented, Sheet } from '../../../components/index.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
@@ -57,7 +57,7 @@ export function PeopleSheet({
               onChange={seconds => {
                 void session.command({ kind: 'stand-in', afterS: Number(seconds) })
               }}
-              options={STAND_IN_S.map(seconds => ({ value: String(seconds), label: t.standIn.after(seconds) }))}
+              options={STAND_IN_OPTIONS_S.map(seconds => ({ value: String(seconds), label: t.standIn.after(seconds) }))}
             />
           </div>
           <div class="people-choice">

@@ -157,7 +157,7 @@ export function RemoveAlike({ session, student, onDone }: { session: Session; st
         void press()
       }}
     >
-      {counted === null ? t.removeAlike : t.reallyRemoveAlike(counted.names, counted.here)}
+      {counted === null ? t.removeAlike : t.reallyRemoveAlike(counted.names, counted.connectedCount)}
     </Button>
   )
 }

@@ -40,7 +40,7 @@ export function ShareSheet({ session, lobby }: { session: Session; lobby: LobbyV
               <span>{t.openProjector}</span>
             </a>
           </CopyLink>
-          <CopyLink label={t.co} url={`${origin}/host#${code}.${keys.co}`} />
+          <CopyLink label={t.co} url={`${origin}/host#${code}.${keys.coInstructor}`} />
           {own ? (
             <div class="share-row">
               <CopyLink label={t.own} url={`${origin}/host#${code}.${session.secret}`} />

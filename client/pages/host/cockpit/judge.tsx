@@ -8,7 +8,7 @@ import { Runbook } from '../lesson/runbook-panel.tsx'
 import { followFacts, followTime } from '../state/session.ts'
 import type { InRound, Session } from '../state/session.ts'
 import { Witness, witnessOf } from './witness.tsx'
-import { clockText } from '#shared/i18n/format.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 
 const texts = all.judge
 /** Maximum number of violations shown at once. The heading has the total, and the debrief lists more. */
@@ -61,7 +61,7 @@ export function Judge({ session, lobby, cluster }: InRound & { cluster: ClusterS
                 <ViolationItem
                   invariant={item.invariant}
                   severity={texts.severities[item.severity]}
-                  time={`${item.clusterName} ${clockText(item.atMs)}`}
+                  time={`${item.clusterName} ${formatClock(item.atMs)}`}
                   sentence={item.sentence}
                   {...(facts === 0 ? {} : { witnessLabel: texts.witness(facts), onWitness: () => open(item) })}
                 />

@@ -45,7 +45,7 @@ function Numbers({ session, cluster }: { session: Session; cluster: ClusterSeen 
       : [
           {
             label: texts.inTime,
-            value: score.inTime === null ? all.none : `${score.inTime}%`,
+            value: score.onTimePercent === null ? all.none : `${score.onTimePercent}%`,
             note: texts.of(score.served, score.served + score.missed),
           },
         ]),

@@ -23,7 +23,7 @@ import { followTime } from '../state/session.ts'
 import type { InRound, Session } from '../state/session.ts'
 import { theme } from '../state/theme.ts'
 import type { IdleSeat } from '#shared/wire/messages.ts'
-import { clockText } from '#shared/i18n/format.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 
 /** Stage height below which only one line of text fits under a node. */
 const stageHeightShort = 440
@@ -279,7 +279,7 @@ function Clock({ cluster, eyes }: { cluster: ClusterSeen; eyes: Eyes | null }) {
       const nowMs = cluster.clock.at(performance.now())
       const known = eyes === null ? null : knownTo(eyes)
       if (place.current)
-        place.current.textContent = clockText(
+        place.current.textContent = formatClock(
           eyes !== null && known !== null ? clockOf(cluster, eyes, known, nowMs) : nowMs,
         )
     }

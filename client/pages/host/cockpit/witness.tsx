@@ -6,7 +6,7 @@ import { placeOf } from '../../../model/replay/fact-place.ts'
 import { texts as all } from '../../../texts/cockpit.ts'
 import { aim } from '../faults/fault-commands.ts'
 import type { Session } from '../state/session.ts'
-import { clockText } from '#shared/i18n/format.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 
 const texts = all.judge
 
@@ -75,7 +75,7 @@ export function Witness({ session, item, onClose }: { session: Session; item: Fe
                     texts.letGo
                   ) : (
                     <>
-                      <time class="mono">{clockText(fact.atMs)}</time>
+                      <time class="mono">{formatClock(fact.atMs)}</time>
                       <span>{describeFact(fact, mission, violation?.kind === 'breached' ? violation : undefined)}</span>
                     </>
                   )}

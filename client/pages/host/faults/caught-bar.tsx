@@ -47,7 +47,7 @@ const send = (
   { message }: FactOf<'sent'>,
   copy: number,
   how: InterceptMode,
-): Promise<boolean> => session.command({ kind: 'catch', cluster, message, copy, how })
+): Promise<boolean> => session.command({ kind: 'catch', cluster, message, duplicateIndex: copy, how })
 
 /**
  * Offers to drop, deliver or duplicate the intercepted message. If the instructor does nothing, the message continues

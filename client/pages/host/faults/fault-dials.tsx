@@ -24,7 +24,7 @@ import type { Session } from '../state/session.ts'
 import { signal } from '@preact/signals'
 import type { PlannedFault } from '#shared/sim/model/plan.ts'
 import { planFault } from './plan-draft.ts'
-import { lengthText } from '#shared/i18n/format.ts'
+import { formatDuration } from '#shared/i18n/format.ts'
 
 /** Selectable start delays. A delayed fault is added to the plan and appears on the timeline. */
 const startsInMs: readonly number[] = [0, 15_000, 30_000, 60_000, 120_000, 300_000]
@@ -137,7 +137,9 @@ export function FaultForm({ session, type, fault, cluster, onDone }: FaultFormPr
                 onPointerLeave={() => setPointed(null)}
               >
                 <b>{one.title}</b>
-                {one.durationMs !== undefined && one.durationMs !== null && <small>{lengthText(one.durationMs)}</small>}
+                {one.durationMs !== undefined && one.durationMs !== null && (
+                  <small>{formatDuration(one.durationMs)}</small>
+                )}
               </button>
             )
           })}
@@ -185,7 +187,7 @@ export function FaultForm({ session, type, fault, cluster, onDone }: FaultFormPr
         >
           {startsInMs.map(ms => (
             <option key={ms} value={String(ms)}>
-              {ms === 0 ? texts.faults.now : texts.faults.inTime(lengthText(ms))}
+              {ms === 0 ? texts.faults.now : texts.faults.inTime(formatDuration(ms))}
             </option>
           ))}
         </select>

@@ -6,7 +6,7 @@ import { texts as common } from '../../../texts/common.ts'
 import { texts } from '../../../texts/host.ts'
 import { canUndo, chosenStep, comingIn, forgetUndo, moveStep, removeStep, undoPlan } from './plan-draft.ts'
 import type { Session } from '../state/session.ts'
-import { clockText } from '#shared/i18n/format.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 
 const t = texts.plans.edit
 
@@ -39,7 +39,7 @@ export function PlanBar({
         ) : (
           <>
             <b>
-              {t.at(one.step.do === 'halt' ? texts.plans.halt : nameOf(one.step.type), clockText(one.atMs, 'm:ss'))}
+              {t.at(one.step.do === 'halt' ? texts.plans.halt : nameOf(one.step.type), formatClock(one.atMs, 'm:ss'))}
             </b>{' '}
             <span class="quiet">{t.description}</span>
           </>

@@ -4,7 +4,7 @@ import type { ClusterSeen } from '../../../model/cluster/cockpit.ts'
 import { comingOf, moved, notBegun, restOf, stillToCome, withAdded, without } from '../../../model/faults/plan-edit.ts'
 import type { Coming } from '../../../model/faults/plan-edit.ts'
 import type { PlannedFault } from '#shared/sim/model/plan.ts'
-import type { PlanBegun } from '#shared/wire/messages.ts'
+import type { ActivePlan } from '#shared/wire/messages.ts'
 import { texts } from '../../../texts/host.ts'
 import { everywhere } from './fault-commands.ts'
 import type { Session } from '../state/session.ts'
@@ -23,7 +23,7 @@ interface Draft {
   /** Round time of the change. */
   atMs: number
   /** The server's plans when the draft was made or acknowledged. A settled draft is ignored once they change. */
-  over: readonly PlanBegun[]
+  over: readonly ActivePlan[]
   /** Whether the draft is unsent or unacknowledged. Updates caused by earlier edits do not replace a pending draft. */
   onItsWay: boolean
 }
@@ -68,7 +68,7 @@ function change(session: Session, lobby: LobbyView, cluster: ClusterSeen, next: 
       nowOf(cluster),
     )
     void session
-      .command({ kind: 'run-plan', cluster: everywhere.value ? null : cluster.cluster, plan, instead: true })
+      .command({ kind: 'run-plan', cluster: everywhere.value ? null : cluster.cluster, plan, replace: true })
       .then(done => {
         if (draft.value === own) draft.value = done ? { ...own, over: cluster.plans, onItsWay: false } : null
       })

@@ -1,8 +1,8 @@
 import { signal } from '@preact/signals'
-import { monkeyLap } from '#shared/chaos/repeat-plan.ts'
-import type { PlanUse } from '#shared/chaos/validate-plan.ts'
+import { randomStepsForLap } from '#shared/chaos/repeat-plan.ts'
+import type { PlanTarget } from '#shared/chaos/validate-plan.ts'
 import { encodePlan, PLAN_FORMAT } from '#shared/chaos/plan.ts'
-import type { ChaosPlan } from '#shared/chaos/plan.ts'
+import type { FaultPlan } from '#shared/chaos/plan.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { fileName } from '../../../model/faults/plan-script.ts'
 import { texts } from '../../../texts/host.ts'
@@ -36,7 +36,7 @@ export function setPlanRuns(runs: boolean): void {
 }
 
 /** A plan read from a file or link and not yet used, or the error from reading it. */
-export type Loaded = { plan: ChaosPlan; error: null } | { plan: null; error: string }
+export type Loaded = { plan: FaultPlan; error: null } | { plan: null; error: string }
 export const loaded = signal<Loaded | null>(null)
 
 /** Moves a fault plan from the URL fragment, if there is one, into `loadedPlan`. */
@@ -50,19 +50,19 @@ export async function takePlan(): Promise<void> {
 }
 
 const monkeyTitle = (seed: number | null): string => texts.plans.monkeyTitle(seed ?? 0)
-export const isMonkey = (plan: ChaosPlan): boolean => plan.title === monkeyTitle(plan.seed)
+export const isMonkey = (plan: FaultPlan): boolean => plan.title === monkeyTitle(plan.seed)
 
 /**
  * Returns a new random plan within the mission's limits. In a long round, the server extends it using the same seed.
  */
-export function monkey(mission: Mission, clusterSize: number): ChaosPlan {
+export function monkey(mission: Mission, clusterSize: number): FaultPlan {
   const seed = 1 + Math.floor(Math.random() * SEED_MAX)
   return {
     format: PLAN_FORMAT,
     title: monkeyTitle(seed),
     scenario: mission.id,
     seed,
-    steps: monkeyLap(mission, seed, clusterSize),
+    steps: randomStepsForLap(mission, seed, clusterSize),
   }
 }
 
@@ -70,15 +70,15 @@ export function monkey(mission: Mission, clusterSize: number): ChaosPlan {
 export const planChecks = () => import('#shared/chaos/validate-plan.ts')
 
 /** Reads and validates a plan from a local file. A validation error includes the path of the field. */
-export async function readFile(file: File, use: PlanUse): Promise<Loaded> {
+export async function readFile(file: File, use: PlanTarget): Promise<Loaded> {
   const text = await file.text().catch(() => null)
   if (text === null) return { plan: null, error: texts.plans.unreadable(file.name) }
-  const read = (await planChecks()).readPlan(text, use)
+  const read = (await planChecks()).parsePlan(text, use)
   return read.ok
     ? { plan: read.plan, error: null }
     : { plan: null, error: `${file.name}: ${describePlanError(read.error)}` }
 }
 
-export function download(plan: ChaosPlan): void {
+export function download(plan: FaultPlan): void {
   saveFile(fileName(plan.title), [encodePlan(plan)], 'application/json')
 }

@@ -1,5 +1,5 @@
 import { useRef, useState } from 'preact/hooks'
-import type { ChaosPlan } from '#shared/chaos/plan.ts'
+import type { FaultPlan } from '#shared/chaos/plan.ts'
 import type { PlanCondition, PlanStep } from '#shared/sim/model/plan.ts'
 import { Button, CopyLink, FilePick, Sheet, Timeline } from '../../../components/index.ts'
 import type { BandEdit } from '../../../components/timeline/timeline-band.tsx'
@@ -20,7 +20,7 @@ import { ownAddress } from '../../../link/api/origins.ts'
 import { planFragment } from '../../../link/storage/plan-link.ts'
 import { PlanBar } from './plan-bar.tsx'
 import { canUndo, chosenStep, comingIn, moveStep, removeStep } from './plan-draft.ts'
-import { clockText, inSeconds, lengthText } from '#shared/i18n/format.ts'
+import { formatClock, formatSeconds, formatDuration } from '#shared/i18n/format.ts'
 
 /** Returns the spacing of the axis ticks: one minute, or ten in a long round. */
 const tickEveryMs = (durationMs: number): number => (durationMs > 1_200_000 ? 600_000 : 60_000)
@@ -50,7 +50,7 @@ export function Script({ session, lobby, cluster }: ScriptProps) {
   const mission = session.mission()
   const place = useRef<HTMLElement>(null)
   const [link, setLink] = useState<string | null>(null)
-  const scriptNow = (): ChaosPlan =>
+  const scriptNow = (): FaultPlan =>
     scriptOf(
       texts.plans.savedTitle(lobby.title, lobby.round, cluster.name),
       lobby.missionId,
@@ -65,7 +65,7 @@ export function Script({ session, lobby, cluster }: ScriptProps) {
       loaded.value = { plan: null, error: texts.plans.nothing }
       return
     }
-    const wrong = (await planChecks()).wrongPlan(plan)
+    const wrong = (await planChecks()).validatePlan(plan)
     if (wrong === null) download(plan)
     else loaded.value = { plan: null, error: describePlanError(wrong) }
   }
@@ -161,7 +161,8 @@ export function Script({ session, lobby, cluster }: ScriptProps) {
               file.error
             ) : (
               <>
-                <b>{file.plan.title}</b> {texts.plans.length(file.plan.steps.length, lengthText(lengthMs(file.plan)))}
+                <b>{file.plan.title}</b>{' '}
+                {texts.plans.length(file.plan.steps.length, formatDuration(lengthMs(file.plan)))}
               </>
             )}
           </p>
@@ -206,12 +207,12 @@ export function Script({ session, lobby, cluster }: ScriptProps) {
         violations={cluster.above.violations.slice(-VIOLATIONS_MAX).map(one => ({
           key: `${one.n}`,
           atMs: one.atMs,
-          label: texts.plans.broke(one.invariant, clockText(one.atMs)),
+          label: texts.plans.broke(one.invariant, formatClock(one.atMs)),
         }))}
         marks={cluster.marks.map((atMs, at) => ({
           key: `mark ${at}`,
           atMs,
-          label: texts.plans.marked(clockText(atMs)),
+          label: texts.plans.marked(formatClock(atMs)),
           icon: 'flag',
         }))}
         ticks={Array.from({ length: Math.floor(lobby.durationMs / everyMs) + 1 }, (_, n) => ({
@@ -254,13 +255,13 @@ export function waitsFor(when: PlanCondition): string {
   const { waits } = texts.plans
   switch (when.kind) {
     case 'leader':
-      return waits.leader(inSeconds(when.forMs))
+      return waits.leader(formatSeconds(when.forMs))
     case 'no-leader':
-      return waits.noLeader(inSeconds(when.forMs))
+      return waits.noLeader(formatSeconds(when.forMs))
     case 'holder-at-work':
       return waits.holderAtWork
     case 'after':
-      return waits.after(inSeconds(when.ms), when.fault)
+      return waits.after(formatSeconds(when.ms), when.fault)
     case 'reached':
       return waits.reached(when.milestone)
     case 'breach':

@@ -14,7 +14,7 @@ import { planRuns } from '../faults/plans.ts'
 import { RoundGuide } from '../session/dock.tsx'
 import { followTime, selectedCluster } from '../state/session.ts'
 import type { Session } from '../state/session.ts'
-import { clockText } from '#shared/i18n/format.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 import { findPosition } from '#shared/sim/model/shown/position.ts'
 
 /** If a session plan replaces the mission's faults, drops the runbook entries about faults that will not occur. */
@@ -50,7 +50,7 @@ export function runbookNow(session: Session, lobby: LobbyView, cluster = selecte
 }
 
 const describeCause = ({ how, atMs, when }: Already): string =>
-  texts.already[how](when === undefined ? clockText(atMs, 'm:ss') : waitsFor(when))
+  texts.already[how](when === undefined ? formatClock(atMs, 'm:ss') : waitsFor(when))
 
 /**
  * Shows what to say and ask at this point in the round, with a button to poll the class. Notes faults that the plan
@@ -80,7 +80,7 @@ export function Runbook({
             ? texts.nothingMore
             : next.atMs === null
               ? texts.waiting
-              : texts.nextAt(clockText(next.atMs, 'm:ss'))}
+              : texts.nextAt(formatClock(next.atMs, 'm:ss'))}
         </span>
       </h2>
       {entry !== null && (
@@ -126,7 +126,7 @@ export function RunbookList({ session }: { session: Session }) {
             const by = already(runbook, entry, [], coming, 0)
             return (
               <li key={entry.atMs}>
-                <time class="mono">{clockText(entry.atMs, 'm:ss')}</time>
+                <time class="mono">{formatClock(entry.atMs, 'm:ss')}</time>
                 <div>
                   <p>
                     {entry.cue}{' '}

@@ -12,7 +12,7 @@ export function startCardPoll(session: Session, id: string): void {
   if (!isCardId(id)) return
   const { question, answer, vote } = deck[id]
   if (vote === null) return running === null ? undefined : markVoted(running)
-  const right = vote.right === null ? {} : { right: { option: vote.right, why: answer } }
+  const right = vote.correctOption === null ? {} : { right: { option: vote.correctOption, why: answer } }
   void session.command({ kind: 'ask', text: question, options: vote.options, ...right })
 }
 

@@ -1,6 +1,6 @@
 import type { RunningSession } from '#shared/classroom/session/plan.ts'
-import { cueAt, placesFrom } from '#shared/lesson/sessions/cues.ts'
-import { readyPlans } from '#shared/lesson/sessions/ready.ts'
+import { cueAt, cuePositionsFrom } from '#shared/lesson/sessions/cues.ts'
+import { presetPlans } from '#shared/lesson/sessions/ready.ts'
 import { Button } from '../../../components/index.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 import { texts } from '../../../texts/session.ts'
@@ -57,7 +57,7 @@ function Offer({ session }: { session: Session }) {
   return (
     <footer class="session-offer">
       <p>{texts.choose.offer}</p>
-      {Object.values(readyPlans).map(plan => (
+      {Object.values(presetPlans).map(plan => (
         <Button key={plan.ready} icon="play" onClick={() => void session.command({ kind: 'session', plan })}>
           {planNameAndLength(plan)}
         </Button>
@@ -101,7 +101,7 @@ export function RoundGuide({ session }: { session: Session }) {
   const running = session.running.value
   if (running === null) return null
   const { talkingPoints } = currentGuidance(running)
-  const [next] = placesFrom(running, running.at, 1)
+  const [next] = cuePositionsFrom(running, running.at, 1)
   const cue = next && cueAt(running.plan, next)
   return (
     <>

@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals'
-import type { CueAt, RunningSession } from '#shared/classroom/session/plan.ts'
-import { cueAt, placesFrom, wasPlayed } from '#shared/lesson/sessions/cues.ts'
+import type { CuePosition, RunningSession } from '#shared/classroom/session/plan.ts'
+import { cueAt, cuePositionsFrom, wasPlayed } from '#shared/lesson/sessions/cues.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import type { QuestionView } from '#shared/wire/question.ts'
 import { marksPath } from '../../../components/class/marks-link.tsx'
@@ -40,18 +40,18 @@ const commanding = (session: Session, label: string, command: InstructorCommand)
 })
 
 /** Goes to a cue, first dismissing any poll that would cover it. */
-export async function goTo(session: Session, at: CueAt): Promise<void> {
+export async function goTo(session: Session, at: CuePosition): Promise<void> {
   if (session.question.peek() !== null) await session.command({ kind: 'dismiss' })
   await session.command({ kind: 'session-go', ...at })
 }
 
 /** Returns the next step of a poll: a second vote if advised, then the votes, the answer, and dismissal. */
 function afterQuestion(session: Session, question: QuestionView): Move {
-  const { shows, right } = question
+  const { disclosure: shows, correctAnswer: right } = question
   if (adviceNow(question)?.next === 'talk') return commanding(session, voteTexts.again, { kind: 'vote-again' })
   if (shows === 'nothing') return commanding(session, texts.next.votes, { kind: 'close-question' })
   return shows === 'votes' && right !== null
-    ? commanding(session, texts.next.answer, { kind: 'close-question', shows: 'answer' })
+    ? commanding(session, texts.next.answer, { kind: 'close-question', disclosure: 'answer' })
     : commanding(session, texts.next.dismiss, { kind: 'dismiss' })
 }
 
@@ -88,7 +88,7 @@ export function skipVoteMove(props: InRound): Move | null {
 /** Returns the action that goes to the next cue or, after the last cue, opens the grades. */
 function onwards(session: Session, running: RunningSession): Move {
   const { plan, at } = running
-  const [next] = placesFrom(running, at, 1)
+  const [next] = cuePositionsFrom(running, at, 1)
   const cue = next && cueAt(plan, next)
   if (next !== undefined && cue !== undefined) return { label: cueName(plan, cue), run: () => void goTo(session, next) }
   // The grades page has student names, which must not be projected.
@@ -102,7 +102,7 @@ function onwards(session: Session, running: RunningSession): Move {
 /** Returns the action bound to the left arrow. Null at the first cue and during a round. */
 export function backMove({ session, lobby }: InRound): Move | null {
   const running = session.running.value
-  const before = running === null || lobby.phase === 'round' ? undefined : placesFrom(running, running.at, -1)[0]
+  const before = running === null || lobby.phase === 'round' ? undefined : cuePositionsFrom(running, running.at, -1)[0]
   return before === undefined ? null : { label: texts.next.back, run: () => void goTo(session, before) }
 }
 

@@ -1,10 +1,10 @@
 import type { Cue, RunningSession, SessionPlan, SessionStep } from '#shared/classroom/session/plan.ts'
 import { isCardId } from '#shared/lesson/cards/ids.ts'
-import { cardPlaces } from '#shared/lesson/cards/registry.ts'
-import { minutesOf } from '#shared/lesson/sessions/clock.ts'
+import { cardRegistry } from '#shared/lesson/cards/registry.ts'
+import { plannedMinutes } from '#shared/lesson/sessions/clock.ts'
 import { firstCue, shortMinutes } from '#shared/lesson/sessions/cues.ts'
 import { classNumberOf } from '#shared/lesson/sessions/ready.ts'
-import { holdsAt } from '#shared/lesson/sessions/script-cues.ts'
+import { appliesAtCue } from '#shared/lesson/sessions/script-cues.ts'
 import { isSheetId, sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import { findPosition } from '#shared/sim/model/shown/position.ts'
 import { stopOf, getCourseEntryText } from '../../../localized/course.ts'
@@ -14,7 +14,7 @@ import { texts } from '../../../texts/session.ts'
 
 /** Localised names for the parts of a session plan. */
 
-export const cardName = (id: string): string => (isCardId(id) ? cardPlaces[id][language].title : id)
+export const cardName = (id: string): string => (isCardId(id) ? cardRegistry[id][language].title : id)
 export const sheetName = (id: string): string => (isSheetId(id) ? sheetTitle(id, language) : id)
 
 export function missionName(missionId: string): string {
@@ -33,7 +33,7 @@ export function planName(plan: SessionPlan): string {
   return plan.ready === 'lesson' ? texts.titles.lesson : texts.titles.game
 }
 
-export const planNameAndLength = (plan: SessionPlan): string => texts.titles.long(planName(plan), minutesOf(plan))
+export const planNameAndLength = (plan: SessionPlan): string => texts.titles.long(planName(plan), plannedMinutes(plan))
 
 /** Returns a step's name, numbered if the plan has several steps of that kind. */
 export function stepName({ steps }: SessionPlan, index: number): string {
@@ -68,7 +68,7 @@ export function currentGuidance(running: RunningSession): { students: string; ta
   const { plan, at } = running
   const step = plan.steps[at.step]
   const now = (line: 'students' | 'say'): string =>
-    step !== undefined && holdsAt(step, line, at.cue, firstCue(running, at.step)) ? stepGuidance(step)[line] : ''
+    step !== undefined && appliesAtCue(step, line, at.cue, firstCue(running, at.step)) ? stepGuidance(step)[line] : ''
   return { students: now('students'), talkingPoints: now('say') }
 }
 

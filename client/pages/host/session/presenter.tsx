@@ -1,5 +1,5 @@
 import { useEffect, useMemo } from 'preact/hooks'
-import type { Shown } from '#shared/classroom/session/shown.ts'
+import type { ActiveSlide } from '#shared/classroom/session/shown.ts'
 import { isCardId } from '#shared/lesson/cards/ids.ts'
 import { CardNotes } from '../../../components/cards/card-notes.tsx'
 import { MarksLink } from '../../../components/class/marks-link.tsx'
@@ -23,7 +23,7 @@ import './presenter.css'
 const t = texts.presenter
 
 interface PresenterProps extends InRound {
-  shown: Shown
+  shown: ActiveSlide
   slide: SlideViewProps['slide']
 }
 
@@ -109,7 +109,7 @@ function PresenterBar({ session, lobby }: InRound) {
 function useHandedIn({ code, secret }: Session, isWanted: boolean): number | null {
   const link = useMemo(() => (isWanted ? connectProjector({ code, key: secret }) : null), [isWanted])
   useEffect(() => () => link?.close(), [link])
-  return link?.view.value?.shown?.handedIn ?? null
+  return link?.view.value?.activeSlide?.submissionCount ?? null
 }
 
 /** Shows the votes of the running poll, if there is one. */
@@ -120,7 +120,7 @@ function Vote({ session }: { session: Session }) {
     <div class="presenter-vote">
       <VoteState question={question} />
       <div class="host-row">
-        {question.first === null && question.shows !== 'answer' && (
+        {question.firstVote === null && question.disclosure !== 'answer' && (
           <Button icon="again" onClick={() => void session.command({ kind: 'vote-again' })}>
             {voteTexts.again}
           </Button>

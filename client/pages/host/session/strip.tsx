@@ -1,6 +1,13 @@
 import type { RunningSession } from '#shared/classroom/session/plan.ts'
-import { lengthText } from '#shared/i18n/format.ts'
-import { behindMs, LATE_MS, minutesOf, stepLeftMs, stepMinutes, stepToShorten } from '#shared/lesson/sessions/clock.ts'
+import { formatDuration } from '#shared/i18n/format.ts'
+import {
+  behindMs,
+  LATE_THRESHOLD_MS,
+  plannedMinutes,
+  stepLeftMs,
+  stepMinutes,
+  stepToShorten,
+} from '#shared/lesson/sessions/clock.ts'
 import { firstCue } from '#shared/lesson/sessions/cues.ts'
 import { Button } from '../../../components/index.ts'
 import { texts } from '../../../texts/session.ts'
@@ -17,7 +24,7 @@ export interface Led extends InRound {
 export function formatStepTimeLeft(session: Session, running: RunningSession): string {
   followTime(session)
   const leftMs = stepLeftMs(running, session.serverMs())
-  return leftMs >= 0 ? texts.left(lengthText(leftMs)) : texts.over(lengthText(-leftMs))
+  return leftMs >= 0 ? texts.left(formatDuration(leftMs)) : texts.over(formatDuration(-leftMs))
 }
 
 export function SessionKey({ session }: { session: Session }) {
@@ -51,7 +58,7 @@ export function SessionStrip({ session, lobby }: InRound) {
             <small>
               {texts.soFar(
                 Math.max(0, Math.floor((session.serverMs() - running.beganMs) / 60_000)),
-                minutesOf(running.plan),
+                plannedMinutes(running.plan),
               )}
             </small>
           </span>
@@ -95,7 +102,7 @@ export function WhenLate({ session, running }: Led) {
   followTime(session)
   const { plan, at, shortened } = running
   const lateMs = behindMs(running, session.serverMs())
-  const isLate = lateMs >= LATE_MS
+  const isLate = lateMs >= LATE_THRESHOLD_MS
   const step = stepToShorten(running)
   const undone = shortened.findLast(one => one >= at.step)
   const shorten = (which: number, on: boolean): void =>

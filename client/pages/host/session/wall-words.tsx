@@ -1,5 +1,5 @@
 import type { ResultPart } from '#shared/classroom/session/shown.ts'
-import { clockText } from '#shared/i18n/format.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 import { highlightSteps } from '#shared/reveal/highlight.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { useRecordings } from '../../../components/hooks/use-recordings.ts'
@@ -25,7 +25,7 @@ export function ProjectorCaption({ mission, ids, part }: ProjectorCaptionProps) 
     <dl class="session-moment">
       <dt>{texts.presenter.now}</dt>
       <dd>
-        {title}, {debrief.projector.at(clockText(highlight.map.atMs, 'm:ss'))}. {promise}
+        {title}, {debrief.projector.at(formatClock(highlight.map.atMs, 'm:ss'))}. {promise}
       </dd>
       <dt>{texts.moment.asks}</dt>
       <dd>

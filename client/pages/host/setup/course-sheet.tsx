@@ -7,7 +7,7 @@ import { follow, followed } from '../../../components/course/followed.ts'
 import { ReadyCourses } from '../../../components/course/ready-courses.tsx'
 import { Button, Sheet } from '../../../components/index.ts'
 import { fetchRounds } from '../../../link/api/rounds.ts'
-import { stopOf, stops } from '../../../localized/course.ts'
+import { stopOf, courseStops } from '../../../localized/course.ts'
 import { classMinutes, nextStop } from '../../../model/course/ready-courses.ts'
 import { texts } from '../../../texts/course.ts'
 import { texts as directTexts } from '../../../texts/direct.ts'
@@ -35,7 +35,7 @@ export function CourseSheet({ session, current, onTake, onClose }: CourseSheetPr
     )
   }, [session])
   const progress = { course: followed.value, played: new Set(played === 'unknown' ? [] : played) }
-  const chosen = stopOf(picked ?? nextStop(stops, progress)?.id ?? current)
+  const chosen = stopOf(picked ?? nextStop(courseStops, progress)?.id ?? current)
   if (chosen === undefined) return null
   const plan = coursePlans.find(({ mission }) => mission.scenario === chosen.id)
   const run = (wanted: SessionPlan): void => {
@@ -65,7 +65,7 @@ export function CourseSheet({ session, current, onTake, onClose }: CourseSheetPr
             {texts.plans[chosen.plan](classMinutes(chosen))} {texts.anyTime}{' '}
             {plan !== undefined && (
               <button type="button" class="link" onClick={() => run(plan)}>
-                {sessionTexts.choose.ofStop(stops.indexOf(chosen) + 1)}
+                {sessionTexts.choose.ofStop(courseStops.indexOf(chosen) + 1)}
               </button>
             )}
           </p>
@@ -74,7 +74,7 @@ export function CourseSheet({ session, current, onTake, onClose }: CourseSheetPr
         <p class="course-count" role="status">
           {played === 'unknown'
             ? texts.unknown
-            : texts.playedOf(stops.filter(({ id }) => progress.played.has(id)).length, stops.length)}
+            : texts.playedOf(courseStops.filter(({ id }) => progress.played.has(id)).length, courseStops.length)}
         </p>
         <Button kind="primary" type="submit" iconAfter="right">
           {texts.take}

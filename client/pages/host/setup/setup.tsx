@@ -1,7 +1,7 @@
 import { useRef, useState } from 'preact/hooks'
 import { missionNow } from '../../../localized/missions.ts'
-import type { ChaosPlan } from '#shared/chaos/plan.ts'
-import { chosenSteps } from '#shared/chaos/repeat-plan.ts'
+import type { FaultPlan } from '#shared/chaos/plan.ts'
+import { expandChosenPlan } from '#shared/chaos/repeat-plan.ts'
 import { ROUND_MINUTES_DEFAULT, maxRoundMinutes, simulatedMs } from '#shared/classroom/round-length.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import type { Level } from '#shared/sim/model/types.ts'
@@ -15,7 +15,7 @@ import { download, isMonkey, loaded, monkey, planRuns, readFile, setPlanRuns } f
 import { Choices } from './choices.tsx'
 import { MissionField } from './mission-field.tsx'
 import type { Session } from '../state/session.ts'
-import { fittedSteps } from '#shared/chaos/mission-plan.ts'
+import { fitStepsToRound } from '#shared/chaos/mission-plan.ts'
 import { findPosition } from '#shared/sim/model/shown/position.ts'
 import { PositionField } from '../../../components/position/position-field.tsx'
 
@@ -180,7 +180,7 @@ function whoOf(session: Session): Who {
 function Breaker({ session, lobby }: { session: Session; lobby: LobbyView }) {
   const [error, setError] = useState<string | null>(null)
   const mission = session.mission()
-  const use = async (plan: ChaosPlan | null): Promise<void> => {
+  const use = async (plan: FaultPlan | null): Promise<void> => {
     if (await session.command({ kind: 'plan', plan })) setPlanRuns(true)
   }
   const choose = (who: Who): void => {
@@ -283,8 +283,8 @@ export function describeFaultPlan(session: Session, lobby: LobbyView): string {
     mission === null
       ? []
       : plan === null
-        ? fittedSteps(mission, durationMs, lobby.position)
-        : chosenSteps(plan, mission, lobby.clusterSize, durationMs)
+        ? fitStepsToRound(mission, durationMs, lobby.position)
+        : expandChosenPlan(plan, mission, lobby.clusterSize, durationMs)
   const count = steps.filter(step => step.do === 'fault' && step.atMs < durationMs).length
   const faults = t.faults(count)
   // The fault plan of a session plan has an id as its title.

@@ -1,7 +1,7 @@
 import { effect, signal } from '@preact/signals'
 import type { ReadonlySignal, Signal } from '@preact/signals'
 import { missionNow, missionToCome } from '../../../localized/missions.ts'
-import type { ChaosPlan } from '#shared/chaos/plan.ts'
+import type { FaultPlan } from '#shared/chaos/plan.ts'
 import type { RunningSession } from '#shared/classroom/session/plan.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { InstructorCommand, IdleSeat, ToClient } from '#shared/wire/messages.ts'
@@ -16,7 +16,7 @@ import type { ClusterSeen, InstructorModel } from '../../../model/cluster/cockpi
 import { faults } from '../../../localized/faults.ts'
 import { describePlanError } from '../../../localized/plan-errors.ts'
 import { describeFaultRefusal } from '../../../localized/refusals.ts'
-import type { Refused } from '#shared/wire/refused.ts'
+import type { Rejection } from '#shared/wire/refused.ts'
 import { texts } from '../../../texts/host.ts'
 import { translateServerText } from '../../../texts/said.ts'
 import { putAway } from './class-key.ts'
@@ -35,7 +35,7 @@ export interface Session {
   readonly classView: ReadonlySignal<InstructorModel | null>
   readonly recordings: ReadonlySignal<ToClient['recordings'] | null>
   /** The fault plan of the next rounds, or null for the mission's own. */
-  readonly plan: ReadonlySignal<ChaosPlan | null>
+  readonly plan: ReadonlySignal<FaultPlan | null>
   /** The current poll with its tally, or null. */
   readonly question: ReadonlySignal<QuestionView | null>
   /** State of the pre- and post-course surveys. */
@@ -73,7 +73,7 @@ export interface Session {
 export function openSession(code: string, secret: string): Session {
   const shown = signal<InstructorModel | null>(null)
   const recordings = signal<ToClient['recordings'] | null>(null)
-  const plan = signal<ChaosPlan | null>(null)
+  const plan = signal<FaultPlan | null>(null)
   const selected = signal(0)
   const tick = signal(0)
   const notice = signal<string | null>(null)
@@ -220,7 +220,7 @@ export function openSession(code: string, secret: string): Session {
 }
 
 /** Returns the localised reason why a command was refused. */
-function formatRefusal(refused: string | Refused): string {
+function formatRefusal(refused: string | Rejection): string {
   if (typeof refused === 'string') return refused
   return refused.code === 'unfit-plan'
     ? texts.plans.unfit(describePlanError(refused.error))

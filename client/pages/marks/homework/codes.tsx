@@ -121,7 +121,7 @@ function ImportOutcome({ entry, filed, tray }: { entry: Entry; filed: Filed; tra
             put(access, parcel, student, pieces),
           )}
           {owner.is === 'namesake' &&
-            choice(texts.somebodyElse, access => file(access, { ...parcel, name: owner.free }))}
+            choice(texts.somebodyElse, access => file(access, { ...parcel, name: owner.freeName }))}
         </>
       )
     }

@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks'
-import type { Task } from '#shared/lesson/homework/code/solution.ts'
-import { exercisePath, isPieceOf } from '#shared/wire/homework.ts'
+import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
+import { exercisePath, belongsToExercise } from '#shared/wire/homework.ts'
 import { CopyLink } from '../../../components/class/copy-link.tsx'
 import { QrCode } from '../../../components/class/qr-code.tsx'
 import { Button } from '../../../components/controls.tsx'
@@ -18,7 +18,7 @@ import { dayOf, endOfDay, LastDay } from './last-day.tsx'
 import { Results } from './results.tsx'
 
 /** Shows one exercise: its settings, its link, and the students' submissions. */
-export function ExerciseView({ task, ...props }: TabProps & { task: Task }) {
+export function ExerciseView({ task, ...props }: TabProps & { task: HomeworkTask }) {
   const { access, work, refresh } = props
   const { exercise, mission } = task
   const url = ownAddress() + exercisePath(access.code, exercise)
@@ -59,7 +59,7 @@ export function ExerciseView({ task, ...props }: TabProps & { task: Task }) {
                 {texts.moveDay}
               </Button>
             )}
-            {!work.pieces.some(({ item }) => isPieceOf(exercise, item)) && (
+            {!work.pieces.some(({ item }) => belongsToExercise(exercise, item)) && (
               <Button kind="quiet" icon="cross" onClick={() => setWithdrawing(true)}>
                 {texts.withdraw.button}
               </Button>

@@ -1,15 +1,15 @@
 import { cleanName } from '#shared/classroom/names.ts'
-import { checkSteps } from '#shared/lesson/homework/check.ts'
-import type { CodeRefusal } from '#shared/lesson/homework/check.ts'
-import { readSolution, roundCodeOf } from '#shared/lesson/homework/code/solution.ts'
-import type { Task } from '#shared/lesson/homework/code/solution.ts'
-import { ownerOf } from '#shared/lesson/homework/owner.ts'
-import type { Listed, Owner } from '#shared/lesson/homework/owner.ts'
+import { checkCodeSteps } from '#shared/lesson/homework/check.ts'
+import type { CodeRejection } from '#shared/lesson/homework/check.ts'
+import { decodeSolution, encodeAttempt } from '#shared/lesson/homework/code/solution.ts'
+import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
+import { findCodeOwner } from '#shared/lesson/homework/owner.ts'
+import type { RosterEntry, CodeOwner } from '#shared/lesson/homework/owner.ts'
 import { blankSheetSteps, withAnswers } from '#shared/lesson/homework/sheets.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import { roundItemOf, sheetItemOf } from '#shared/wire/homework.ts'
 import { itemKey } from '#shared/wire/work.ts'
-import type { ClassWork, Item, PutIn } from '#shared/wire/work.ts'
+import type { ClassWork, WorkItem, WorkImport } from '#shared/wire/work.ts'
 import { fetchPasses } from '../../../link/api/homework.ts'
 import { fetchClassWork, fetchSubmission, insist, putIn } from '../../../link/api/work.ts'
 import type { Access } from '../../../link/api/access.ts'
@@ -17,13 +17,13 @@ import type { Access } from '../../../link/api/access.ts'
 /** Imports a homework code into the class's submissions. Existing work is replaced only if the instructor confirms. */
 
 interface Piece {
-  item: Item
+  item: WorkItem
   content: Json
 }
 
 /** A code that has been verified by replay, as pieces of work. The round comes first. */
 export interface Parcel {
-  task: Task
+  task: HomeworkTask
   name: string
   pass: number | null
   earned: number
@@ -36,18 +36,24 @@ export interface Parcel {
  * server failed.
  */
 export type Filed =
-  | { is: 'refused'; refusal: CodeRefusal; name: string | null }
+  | { is: 'refused'; refusal: CodeRejection; name: string | null }
   | { is: 'filed'; parcel: Parcel; name: string; isNew: boolean }
   | { is: 'known'; parcel: Parcel; name: string }
-  | { is: 'asks'; parcel: Parcel; owner: Exclude<Owner, { is: 'new' }>; pieces: readonly Piece[]; replaces: boolean }
+  | {
+      is: 'asks'
+      parcel: Parcel
+      owner: Exclude<CodeOwner, { is: 'new' }>
+      pieces: readonly Piece[]
+      replaces: boolean
+    }
   | { is: 'failed'; parcel: Parcel; reason: string }
 
 /**
  * Replays a code and enters its answers into the worksheets generated from that round. Returns a refusal if the code is
  * invalid.
  */
-export function* parcelSteps(code: string, tasks: readonly Task[]): Generator<unknown, Parcel | Filed, void> {
-  const checked = yield* checkSteps(code, tasks)
+export function* parcelSteps(code: string, tasks: readonly HomeworkTask[]): Generator<unknown, Parcel | Filed, void> {
+  const checked = yield* checkCodeSteps(code, tasks)
   if (!checked.ok) {
     const claimedName = cleanName(checked.name ?? '')
     return { is: 'refused', refusal: checked.refusal, name: claimedName.ok ? claimedName.name : null }
@@ -55,7 +61,7 @@ export function* parcelSteps(code: string, tasks: readonly Task[]): Generator<un
   const { task, solution, outcome } = checked
   const named = cleanName(solution.name)
   const pieces: Piece[] = [
-    { item: roundItemOf(task.exercise), content: roundCodeOf(task, solution, solution.madeAtMs) },
+    { item: roundItemOf(task.exercise), content: encodeAttempt(task, solution, solution.createdAtMs) },
   ]
   if (!named.ok) return { is: 'refused', refusal: { code: 'unreadable' }, name: null }
   for (const [place, blank] of (yield* blankSheetSteps(task, outcome)).entries()) {
@@ -68,9 +74,9 @@ export function* parcelSteps(code: string, tasks: readonly Task[]): Generator<un
 }
 
 /** Returns a string that is equal for identical work. A code's creation time is ignored. */
-function essenceOf(task: Task, content: Json): string {
-  const read = typeof content === 'string' ? readSolution(content, [task]) : null
-  return read?.ok === true ? roundCodeOf(task, read.solution) : JSON.stringify(content)
+function essenceOf(task: HomeworkTask, content: Json): string {
+  const read = typeof content === 'string' ? decodeSolution(content, [task]) : null
+  return read?.ok === true ? encodeAttempt(task, read.solution) : JSON.stringify(content)
 }
 
 /**
@@ -80,7 +86,7 @@ function essenceOf(task: Task, content: Json): string {
 async function newFor(
   access: Access,
   { task, pieces }: Parcel,
-  student: Listed,
+  student: RosterEntry,
   held: ReadonlySet<string>,
 ): Promise<Piece[]> {
   const differing: Piece[] = []
@@ -94,13 +100,18 @@ async function newFor(
   return differing
 }
 
-const heldBy = ({ pieces }: ClassWork, { id }: Listed): Set<string> =>
+const heldBy = ({ pieces }: ClassWork, { id }: RosterEntry): Set<string> =>
   new Set(pieces.filter(({ student }) => student === id).map(({ item }) => itemKey(item)))
 
 /** Saves pieces for a student on the roster, or for a new name. */
-export async function put(access: Access, parcel: Parcel, to: Listed | string, pieces = parcel.pieces): Promise<Filed> {
+export async function put(
+  access: Access,
+  parcel: Parcel,
+  to: RosterEntry | string,
+  pieces = parcel.pieces,
+): Promise<Filed> {
   const isNew = typeof to === 'string'
-  let who: PutIn['who'] = isNew ? { name: to } : { student: to.id }
+  let who: WorkImport['who'] = isNew ? { name: to } : { student: to.id }
   for (const { item, content } of pieces) {
     const response = await putIn(access, item, { who, content })
     if (!response.ok) return { is: 'failed', parcel, reason: response.reason }
@@ -122,8 +133,8 @@ export async function file(access: Access, parcel: Parcel): Promise<Filed> {
   ])
   if (!work.ok) return { is: 'failed', parcel, reason: work.reason }
   if (!passes.ok) return { is: 'failed', parcel, reason: passes.reason }
-  const owner = ownerOf(parcel, work.value.students, passes.value)
-  if (owner.is === 'new') return put(access, parcel, owner.free)
+  const owner = findCodeOwner(parcel, work.value.students, passes.value)
+  if (owner.is === 'new') return put(access, parcel, owner.freeName)
   const held = heldBy(work.value, owner.student)
   const pieces = await newFor(access, parcel, owner.student, held)
   const replaces = pieces.some(({ item }) => held.has(itemKey(item)))

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks'
-import type { Task } from '#shared/lesson/homework/code/solution.ts'
+import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
 import { exerciseParSteps } from '#shared/lesson/homework/par.ts'
-import { isPieceOf, roundItemOf } from '#shared/wire/homework.ts'
+import { belongsToExercise, roundItemOf } from '#shared/wire/homework.ts'
 import { itemKey } from '#shared/wire/work.ts'
 import { Button } from '../../../components/controls.tsx'
 import { exerciseTitle, momentText } from '../../../components/homework/exercise-words.ts'
@@ -22,7 +22,7 @@ import './homework-tab.css'
 type Shown = 'form' | 'codes' | { exercise: string }
 
 /** Computes and stores the bots' reference score for each exercise that lacks one, one exercise at a time. */
-function useMissingPar({ access, refresh }: TabProps, tasks: readonly Task[]): void {
+function useMissingPar({ access, refresh }: TabProps, tasks: readonly HomeworkTask[]): void {
   const task = tasks.find(({ exercise }) => exercise.par === null)
   const par = useSteps(
     () => (task === undefined ? null : exerciseParSteps(task.mission, task.exercise)),
@@ -36,12 +36,12 @@ function useMissingPar({ access, refresh }: TabProps, tasks: readonly Task[]): v
 /** The homework tab: assigns exercises, shows their results and imports codes. */
 export function HomeworkTab(props: TabProps) {
   const { work } = props
-  const tasks = work.exercises.toReversed().flatMap((exercise): Task[] => {
+  const tasks = work.exercises.toReversed().flatMap((exercise): HomeworkTask[] => {
     const mission = allMissions[exercise.mission]
     return mission === undefined ? [] : [{ exercise, mission }]
   })
   const named = pieceInAddress(work.pieces)
-  const first = tasks.find(({ exercise }) => named !== undefined && isPieceOf(exercise, named.item)) ?? tasks[0]
+  const first = tasks.find(({ exercise }) => named !== undefined && belongsToExercise(exercise, named.item)) ?? tasks[0]
   const [shown, setShown] = useState<Shown>(first === undefined ? 'form' : { exercise: first.exercise.id })
   const task = typeof shown === 'string' ? undefined : tasks.find(({ exercise }) => exercise.id === shown.exercise)
   const tray = useTray(props, tasks)

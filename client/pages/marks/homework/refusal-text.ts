@@ -1,20 +1,20 @@
-import { clockText } from '#shared/i18n/format.ts'
-import type { CodeRefusal } from '#shared/lesson/homework/check.ts'
+import { formatClock } from '#shared/i18n/format.ts'
+import type { CodeRejection } from '#shared/lesson/homework/check.ts'
 import { unreachable } from '#shared/sim/model/assert.ts'
 import { texts } from '../../../texts/homework-tab.ts'
 
 const t = texts.refusals
 
 /** Returns a sentence that tells the instructor why a code was rejected. */
-export function refusalText(refusal: CodeRefusal): string {
+export function refusalText(refusal: CodeRejection): string {
   switch (refusal.code) {
     case 'cut-off':
       return t.cutOff[refusal.at]
     case 'impossible': {
-      const why = refusal.why?.code ?? 'over'
+      const why = refusal.reason?.code ?? 'over'
       const reason =
         why === 'over' || why === 'crashed' || why === 'letter-gone' || why === 'request-gone' ? why : 'value'
-      return `${t.impossible(refusal.move, clockText(refusal.atMs, 'm:ss'))} ${t.why[reason]}`
+      return `${t.impossible(refusal.move, formatClock(refusal.atMs, 'm:ss'))} ${t.why[reason]}`
     }
     case 'does-not-follow':
       return refusal.claimed === refusal.earned ? t.otherRound : t.otherResult(refusal.claimed, refusal.earned)

@@ -1,14 +1,14 @@
 import { useMemo, useState } from 'preact/hooks'
-import { qualityShare } from '#shared/analysis/decisions/decision-quality.ts'
-import type { Accepted, Checked } from '#shared/lesson/homework/check.ts'
-import type { Task } from '#shared/lesson/homework/code/solution.ts'
-import { copiesAmong } from '#shared/lesson/homework/copies.ts'
-import { resultOf } from '#shared/lesson/homework/result.ts'
+import { qualityPercent } from '#shared/analysis/decisions/decision-quality.ts'
+import type { AcceptedCode, CodeCheckResult } from '#shared/lesson/homework/check.ts'
+import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
+import { findSimilarAttempts } from '#shared/lesson/homework/copies.ts'
+import { homeworkResultOf } from '#shared/lesson/homework/result.ts'
 import type { HomeworkResult } from '#shared/lesson/homework/result.ts'
 import { encodeRecording, inputsOf } from '#shared/recording/format.ts'
 import { recordInputs } from '#shared/recording/play-headless.ts'
-import { isPieceOf } from '#shared/wire/homework.ts'
-import type { Handed } from '#shared/wire/work.ts'
+import { belongsToExercise } from '#shared/wire/homework.ts'
+import type { Submission } from '#shared/wire/work.ts'
 import { momentText } from '../../../components/homework/exercise-words.ts'
 import { Icon } from '../../../components/icon.tsx'
 import { Notice } from '../../../components/slips.tsx'
@@ -22,30 +22,30 @@ import { useReplayed } from './use-replayed.ts'
 const texts = tabTexts.results
 const HOUR_MS = 3_600_000
 
-function textOf({ task, outcome: { recording } }: Accepted): string {
+function textOf({ task, outcome: { recording } }: AcceptedCode): string {
   const { seed, settings, cluster } = recording.header
   return encodeRecording(recordInputs(task.mission, seed, settings, inputsOf(recording), cluster))
 }
 
 /** Lists the students who submitted an exercise, with the result of replaying their round, and those who did not. */
-export function Results({ access, work, task }: TabProps & { task: Task }) {
+export function Results({ access, work, task }: TabProps & { task: HomeworkTask }) {
   const { exercise } = task
   const { par } = exercise
-  const pieces = work.pieces.filter(({ item }) => isPieceOf(exercise, item))
+  const pieces = work.pieces.filter(({ item }) => belongsToExercise(exercise, item))
   const rounds = pieces.filter(({ item }) => item.kind === 'round')
   const replayed = useReplayed(access, task, rounds)
   const [trouble, setTrouble] = useState<string | null>(null)
   const students = work.students.toSorted((a, b) => a.name.localeCompare(b.name, language))
   const rows = students.flatMap(student => {
     const piece = rounds.find(one => one.student === student.id)
-    return piece === undefined ? [] : [{ student, handed: piece.handed, checked: replayed(piece) }]
+    return piece === undefined ? [] : [{ student, handed: piece.submission, checked: replayed(piece) }]
   })
   const missing = students.filter(student => !rows.some(row => row.student === student))
   const tries = rows.flatMap(({ student, checked }) =>
     checked?.ok === true ? [[student.name, checked.solution.moves] as const] : [],
   )
-  const copies = useMemo(() => copiesAmong(new Map(tries)), [work, tries.length])
-  const watch = async (accepted: Accepted): Promise<void> => {
+  const copies = useMemo(() => findSimilarAttempts(new Map(tries)), [work, tries.length])
+  const watch = async (accepted: AcceptedCode): Promise<void> => {
     const failed = await openReplay(textOf(accepted), '#above')
     setTrouble(failed === null ? null : texts[failed])
   }
@@ -64,11 +64,11 @@ export function Results({ access, work, task }: TabProps & { task: Task }) {
           </thead>
           <tbody>
             {rows.map(({ student, handed, checked }) => {
-              const result = resultOf(exercise, handed)
+              const result = homeworkResultOf(exercise, handed)
               const same = copies.get(student.name) ?? []
               const sheets = pieces.filter(one => one.student === student.id && one.item.kind === 'sheet')
               const lateSheets = sheets.filter(
-                one => result.lateness.is === 'in-time' && one.handed.atMs > exercise.dueAtMs,
+                one => result.lateness.is === 'in-time' && one.submission.atMs > exercise.dueAtMs,
               )
               return (
                 <tr key={student.id}>
@@ -106,7 +106,7 @@ const Flag = ({ text }: { text: string }) => (
 
 function ScoreCells({ result }: { result: HomeworkResult }) {
   const { earned, par, agreed, offered } = result
-  const share = qualityShare(result)
+  const share = qualityPercent(result)
   return (
     <>
       <td>
@@ -126,7 +126,7 @@ function ScoreCells({ result }: { result: HomeworkResult }) {
   )
 }
 
-function Came({ result: { lateness, madeAtMs }, handed }: { result: HomeworkResult; handed: Handed }) {
+function Came({ result: { lateness, madeAtMs }, handed }: { result: HomeworkResult; handed: Submission }) {
   return (
     <td>
       {(handed.by === 'student' ? texts.online : texts.putIn)(momentText(handed.atMs))}
@@ -147,8 +147,8 @@ function Came({ result: { lateness, madeAtMs }, handed }: { result: HomeworkResu
 
 interface ReplayProps {
   name: string
-  checked: Checked | undefined
-  onWatch: (accepted: Accepted) => void
+  checked: CodeCheckResult | undefined
+  onWatch: (accepted: AcceptedCode) => void
 }
 
 function Replay({ name, checked, onWatch }: ReplayProps) {

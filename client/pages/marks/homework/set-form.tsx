@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks'
 import { EXERCISE_MINUTES, EXERCISE_SHEETS_MAX } from '#shared/classroom/exercises.ts'
-import type { WantedExercise } from '#shared/classroom/exercises.ts'
-import { sheetsAfter, sheetTitle } from '#shared/lesson/sheets/ids.ts'
+import type { ExerciseSpec } from '#shared/classroom/exercises.ts'
+import { sheetsForMission, sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import { fail } from '#shared/sim/model/assert.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
@@ -9,7 +9,7 @@ import { Button, Segmented } from '../../../components/controls.tsx'
 import { Notice } from '../../../components/slips.tsx'
 import { setExercise } from '../../../link/api/homework.ts'
 import { allMissions } from '../../../localized/all-missions.ts'
-import { stops, getCourseEntryText } from '../../../localized/course.ts'
+import { courseStops, getCourseEntryText } from '../../../localized/course.ts'
 import { freshSeed, isSeed } from '../../../solo/choice-address.ts'
 import { texts as common } from '../../../texts/common.ts'
 import { texts as tabTexts } from '../../../texts/homework-tab.ts'
@@ -23,7 +23,7 @@ import { dayOf, endOfDay, LastDay } from './last-day.tsx'
 const texts = tabTexts.form
 const WEEK_MS = 7 * 86_400_000
 
-type Choice = Pick<WantedExercise, 'level' | 'sheets' | 'role'> & { mission: Mission }
+type Choice = Pick<ExerciseSpec, 'level' | 'sheets' | 'role'> & { mission: Mission }
 
 /** Returns a mission's default settings, with the first worksheet that the class has not submitted before. */
 function defaultChoice(id: string, done: ReadonlySet<string>): Choice {
@@ -31,7 +31,7 @@ function defaultChoice(id: string, done: ReadonlySet<string>): Choice {
   return {
     mission,
     level: mission.defaultLevel ?? 'L2',
-    sheets: sheetsAfter(id)
+    sheets: sheetsForMission(id)
       .filter(sheet => !done.has(sheet))
       .slice(0, 1),
   }
@@ -40,7 +40,7 @@ function defaultChoice(id: string, done: ReadonlySet<string>): Choice {
 /** Form that assigns an exercise. Calls `onAssigned` with its id after the class's work has been refreshed. */
 export function SetForm({ access, work, refresh, onSet }: TabProps & { onSet: (id: string) => void }) {
   const done = new Set(work.pieces.flatMap(({ item }) => (item.kind === 'sheet' ? [item.name] : [])))
-  const [choice, setChoice] = useState(() => defaultChoice(stops[0]?.id ?? '', done))
+  const [choice, setChoice] = useState(() => defaultChoice(courseStops[0]?.id ?? '', done))
   const [minutes, setMinutes] = useState(3)
   const [seedText, setSeedText] = useState(() => String(freshSeed()))
   const [day, setDay] = useState(() => dayOf(Date.now() + WEEK_MS))
@@ -48,7 +48,7 @@ export function SetForm({ access, work, refresh, onSet }: TabProps & { onSet: (i
   const [refused, setRefused] = useState<string | null>(null)
   const { mission, level, sheets } = choice
   const seed = Number(seedText)
-  const offered = sheetsAfter(mission.id)
+  const offered = sheetsForMission(mission.id)
   const toggle = (id: string): void =>
     setChoice({ ...choice, sheets: offered.filter(one => sheets.includes(one) !== (one === id)) })
   const set = async (): Promise<void> => {
@@ -87,7 +87,7 @@ export function SetForm({ access, work, refresh, onSet }: TabProps & { onSet: (i
             value={mission.id}
             onChange={event => setChoice(defaultChoice(event.currentTarget.value, done))}
           >
-            {stops.map(stop => (
+            {courseStops.map(stop => (
               <option value={stop.id}>
                 {getCourseEntryText(stop).name}: {getCourseEntryText(stop).question}
               </option>

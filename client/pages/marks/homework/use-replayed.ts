@@ -1,15 +1,15 @@
 import { useEffect, useState } from 'preact/hooks'
-import { checkSteps } from '#shared/lesson/homework/check.ts'
-import type { Checked } from '#shared/lesson/homework/check.ts'
-import type { Task } from '#shared/lesson/homework/code/solution.ts'
-import type { HandedPiece } from '#shared/wire/work.ts'
+import { checkCodeSteps } from '#shared/lesson/homework/check.ts'
+import type { CodeCheckResult } from '#shared/lesson/homework/check.ts'
+import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
+import type { SubmittedPiece } from '#shared/wire/work.ts'
 import { fetchSubmission } from '../../../link/api/work.ts'
 import type { Access } from '../../../link/api/access.ts'
 import { inSlices } from '../../../model/what-if/in-slices.ts'
 
 const RETRY_DELAY_MS = 3_000
 
-const keyOf = ({ student, handed }: HandedPiece): string => `${student} ${handed.n}`
+const keyOf = ({ student, submission: handed }: SubmittedPiece): string => `${student} ${handed.n}`
 
 /**
  * Fetches and replays the submitted rounds one at a time. The returned lookup gives undefined for a round that is not
@@ -17,10 +17,10 @@ const keyOf = ({ student, handed }: HandedPiece): string => `${student} ${handed
  */
 export function useReplayed(
   access: Access,
-  task: Task,
-  pieces: readonly HandedPiece[],
-): (piece: HandedPiece) => Checked | undefined {
-  const [done, setDone] = useState<ReadonlyMap<string, Checked>>(new Map())
+  task: HomeworkTask,
+  pieces: readonly SubmittedPiece[],
+): (piece: SubmittedPiece) => CodeCheckResult | undefined {
+  const [done, setDone] = useState<ReadonlyMap<string, CodeCheckResult>>(new Map())
   const next = pieces.find(piece => !done.has(keyOf(piece)))
   useEffect(() => {
     if (next === undefined) return
@@ -31,7 +31,7 @@ export function useReplayed(
       if (!response.ok) return void setTimeout(begin, RETRY_DELAY_MS)
       const { content } = response.value
       const checked = await inSlices(
-        checkSteps(typeof content === 'string' ? content : '', [task]),
+        checkCodeSteps(typeof content === 'string' ? content : '', [task]),
         mine.signal,
         () => undefined,
       )

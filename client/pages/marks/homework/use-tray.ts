@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks'
-import { codesIn } from '#shared/lesson/homework/code/letters.ts'
-import type { Task } from '#shared/lesson/homework/code/solution.ts'
+import { findCodes } from '#shared/lesson/homework/code/letters.ts'
+import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
 import type { Access } from '../../../link/api/access.ts'
 import { inSlices } from '../../../model/what-if/in-slices.ts'
 import { texts } from '../../../texts/homework-tab.ts'
@@ -32,7 +32,7 @@ export interface Tray {
   settle(entry: Entry, doing: (access: Access) => Promise<Filed>): Promise<void>
 }
 
-export function useTray({ access, refresh }: TabProps, tasks: readonly Task[]): Tray {
+export function useTray({ access, refresh }: TabProps, tasks: readonly HomeworkTask[]): Tray {
   const [entries, setEntries] = useState<readonly Entry[]>([])
   const [troubles, setTroubles] = useState<readonly string[]>([])
   const next = entries.find(({ filed }) => filed === null)
@@ -60,7 +60,7 @@ export function useTray({ access, refresh }: TabProps, tasks: readonly Task[]): 
 
   /** Queues the codes in a text. Returns an error message, or null on success. */
   function take(text: string | null, from: string): string | null {
-    const codes = text === null || text.length > TEXT_LENGTH_MAX ? null : codesIn(text)
+    const codes = text === null || text.length > TEXT_LENGTH_MAX ? null : findCodes(text)
     if (codes === null || codes.length > CODES_MAX) return texts.codes.tooMuch(CODES_MAX)
     if (codes.length === 0) return texts.codes.none
     setEntries(all => [...all, ...codes.map((code, at) => ({ n: all.length + at + 1, code, from, filed: null }))])

@@ -1,6 +1,6 @@
 import type { SheetId } from '#shared/lesson/sheets/ids.ts'
-import { LINE_LENGTH_MAX, MARK_LEVELS } from '#shared/wire/work.ts'
-import type { MarkLevel } from '#shared/wire/work.ts'
+import { FEEDBACK_LENGTH_MAX, GRADE_LEVELS } from '#shared/wire/work.ts'
+import type { GradeLevel } from '#shared/wire/work.ts'
 import { KeyButton } from '../../../components/index.ts'
 import { getSheetText } from '../../../localized/sheets.ts'
 import { texts as all } from '../../../texts/marks.ts'
@@ -11,13 +11,13 @@ export const LINE_ID = 'marking-line'
 interface MarkKeysProps {
   sheet: SheetId
   /** The grade of this version of the worksheet, if any. */
-  given: MarkLevel | null
+  given: GradeLevel | null
   /** False until the latest version of the worksheet is displayed. */
   canMark: boolean
   line: string
   onLine: (text: string) => void
   onLineDone: () => void
-  onMark: (level: MarkLevel) => void
+  onMark: (level: GradeLevel) => void
   onTakeBack: () => void
 }
 
@@ -26,7 +26,7 @@ export function MarkKeys({ sheet, given, canMark, line, onLine, onLineDone, onMa
   const rubric = { 'not-yet': texts.belowMinimum, ...getSheetText(sheet).rubric }
   return (
     <div class="marking-keys">
-      {MARK_LEVELS.map((level, at) => (
+      {GRADE_LEVELS.map((level, at) => (
         <KeyButton
           key={level}
           number={at + 1}
@@ -50,7 +50,7 @@ export function MarkKeys({ sheet, given, canMark, line, onLine, onLineDone, onMa
           aria-keyshortcuts="L"
           placeholder={texts.line}
           autocomplete="off"
-          maxLength={LINE_LENGTH_MAX}
+          maxLength={FEEDBACK_LENGTH_MAX}
           value={line}
           onInput={event => onLine(event.currentTarget.value)}
           onBlur={onLineDone}

@@ -1,6 +1,6 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
-import { MARK_LEVELS, standingOf } from '#shared/wire/work.ts'
-import type { ClassWork, HandedPiece, MarkLevel, WantedMark } from '#shared/wire/work.ts'
+import { GRADE_LEVELS, gradingStatusOf } from '#shared/wire/work.ts'
+import type { ClassWork, SubmittedPiece, GradeLevel, GradeRequest } from '#shared/wire/work.ts'
 import { useKeys } from '../../../components/hooks/use-keys.ts'
 import { Button, Notice } from '../../../components/index.ts'
 import { Example } from '../../../components/sheets/desk/example.tsx'
@@ -28,7 +28,7 @@ interface MarkingProps {
   access: Access
   pile: Pile
   students: ClassWork['students']
-  give: (piece: HandedPiece, wanted: WantedMark) => void
+  give: (piece: SubmittedPiece, wanted: GradeRequest) => void
 }
 
 /** Grades the submissions of one worksheet: the list of students, the open submission, and the grade buttons. */
@@ -42,9 +42,9 @@ export function Marking({ access, pile: { pieces, sheet: sheetId }, students, gi
   const piece = pieces[at]
   const next = nextWaiting(pieces, opened?.student ?? null)
   const { sheet, trouble, again } = useSheet(access, opened, next)
-  const nameOf = ({ student }: HandedPiece): string => students.find(({ id }) => id === student)?.name ?? ''
-  const isCurrent = sheet !== null && sheet.n === piece?.handed.n
-  const line = lines.get(piece?.student ?? '') ?? piece?.mark?.line ?? ''
+  const nameOf = ({ student }: SubmittedPiece): string => students.find(({ id }) => id === student)?.name ?? ''
+  const isCurrent = sheet !== null && sheet.n === piece?.submission.n
+  const line = lines.get(piece?.student ?? '') ?? piece?.grade?.line ?? ''
   const before = pieces.find(({ student }) => student === trail.at(-1)) ?? pieces[at - 1]
 
   // Focus the worksheet so that keys scroll it, unless a list or the tab bar is using the arrow keys.
@@ -53,7 +53,7 @@ export function Marking({ access, pile: { pieces, sheet: sheetId }, students, gi
     if (!hasArrows(document.activeElement)) paper.current?.focus({ preventScroll: true })
   }, [opened])
 
-  const open = (other: HandedPiece | null | undefined): void => {
+  const open = (other: SubmittedPiece | null | undefined): void => {
     if (other === null || other === undefined) return
     if (piece !== undefined && other !== piece) setTrail([...trail, piece.student])
     setOpened(other)
@@ -63,19 +63,19 @@ export function Marking({ access, pile: { pieces, sheet: sheetId }, students, gi
     setTrail(trail.slice(0, -1))
     setOpened(before)
   }
-  const save = (level: MarkLevel | null): void => {
+  const save = (level: GradeLevel | null): void => {
     if (piece === undefined || !isCurrent) return
     give(piece, { of: sheet.n, level, line: line.trim() })
     setStatusText(texts.justNow(nameOf(piece), level === null ? texts.unmarked : texts.levels[level]))
   }
-  const mark = (level: MarkLevel): void => {
+  const mark = (level: GradeLevel): void => {
     if (!isCurrent) return
     save(level)
     open(next)
   }
   useKeys(event => {
     const { key, target } = event
-    const level = MARK_LEVELS[Number(key) - 1]
+    const level = GRADE_LEVELS[Number(key) - 1]
     if (level !== undefined) mark(level)
     else if (key.toLowerCase() === 'l') document.getElementById(LINE_ID)?.focus()
     else if (key === 'ArrowLeft' && !hasArrows(target)) back()
@@ -86,7 +86,7 @@ export function Marking({ access, pile: { pieces, sheet: sheetId }, students, gi
 
   const list = <PileList pieces={pieces} students={students} open={piece?.student ?? null} onOpen={open} />
   if (piece === undefined) return list
-  const isMarked = standingOf(piece) === 'marked'
+  const isMarked = gradingStatusOf(piece) === 'marked'
   return (
     <>
       {list}
@@ -96,7 +96,7 @@ export function Marking({ access, pile: { pieces, sheet: sheetId }, students, gi
             <bdi>{nameOf(piece)}</bdi>
           </h2>
           <span class="quiet">
-            {formatGradingStatus(piece)} · {texts.handedAt(timeOf.format(piece.handed.atMs))}
+            {formatGradingStatus(piece)} · {texts.handedAt(timeOf.format(piece.submission.atMs))}
           </span>
           <span class="marking-turn">
             <Button
@@ -117,11 +117,11 @@ export function Marking({ access, pile: { pieces, sheet: sheetId }, students, gi
             </Button>
           </span>
         </header>
-        {sheet !== null && piece.handed.n > sheet.n && (
+        {sheet !== null && piece.submission.n > sheet.n && (
           <Notice action={<Button onClick={() => setOpened(piece)}>{texts.readNew}</Button>}>{texts.again}</Notice>
         )}
-        {isCurrent && piece.mark !== null && !isMarked && (
-          <Notice>{texts.changedSince(texts.levels[piece.mark.level])}</Notice>
+        {isCurrent && piece.grade !== null && !isMarked && (
+          <Notice>{texts.changedSince(texts.levels[piece.grade.level])}</Notice>
         )}
         {trouble !== null && (
           <Notice kind="error" action={<Button onClick={again}>{texts.tryAgain}</Button>}>
@@ -134,12 +134,12 @@ export function Marking({ access, pile: { pieces, sheet: sheetId }, students, gi
       <aside class="marking-side" aria-label={texts.side}>
         <MarkKeys
           sheet={sheetId}
-          given={isMarked ? (piece.mark?.level ?? null) : null}
+          given={isMarked ? (piece.grade?.level ?? null) : null}
           canMark={isCurrent}
           line={line}
           onLine={text => setLines(new Map(lines).set(piece.student, text))}
           onLineDone={() => {
-            if (isMarked && piece.mark !== null && piece.mark.line !== line.trim()) save(piece.mark.level)
+            if (isMarked && piece.grade !== null && piece.grade.line !== line.trim()) save(piece.grade.level)
           }}
           onMark={mark}
           onTakeBack={() => save(null)}

@@ -1,23 +1,23 @@
 import { useEffect, useRef } from 'preact/hooks'
-import { standingOf } from '#shared/wire/work.ts'
-import type { ClassWork, HandedPiece } from '#shared/wire/work.ts'
+import { gradingStatusOf } from '#shared/wire/work.ts'
+import type { ClassWork, SubmittedPiece } from '#shared/wire/work.ts'
 import { waits } from '../../../model/marks/piles.ts'
 import { language } from '../../../texts/language.ts'
 import { texts as all } from '../../../texts/marks.ts'
 
 const texts = all.sheets
 
-export function formatGradingStatus(piece: HandedPiece): string {
-  if (piece.mark === null) return texts.unmarked
-  return standingOf(piece) === 'changed' ? texts.changed : texts.levels[piece.mark.level]
+export function formatGradingStatus(piece: SubmittedPiece): string {
+  if (piece.grade === null) return texts.unmarked
+  return gradingStatusOf(piece) === 'changed' ? texts.changed : texts.levels[piece.grade.level]
 }
 
 interface PileListProps {
-  pieces: readonly HandedPiece[]
+  pieces: readonly SubmittedPiece[]
   students: ClassWork['students']
   /** Id of the student whose worksheet is shown. */
   open: string | null
-  onOpen: (piece: HandedPiece) => void
+  onOpen: (piece: SubmittedPiece) => void
 }
 
 /**

@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks'
 import { sheetTitle } from '#shared/lesson/sheets/ids.ts'
-import { readOccasion } from '#shared/wire/work.ts'
+import { parseOccasion } from '#shared/wire/work.ts'
 import { Notice } from '../../../components/index.ts'
 import { markPiece } from '../../../link/api/work.ts'
 import { Outbox, pieceKey } from '../../../model/marks/outbox.ts'
@@ -24,12 +24,12 @@ addEventListener('beforeunload', event => {
 })
 
 function formatPileLabel({ item, sheet, pieces }: Pile): string {
-  const occasion = readOccasion(item.occasion)
+  const occasion = parseOccasion(item.occasion)
   const when =
     occasion === null ? item.occasion : 'round' in occasion ? texts.afterRound(occasion.round) : texts.homework
   return [
     sheetTitle(sheet, language),
-    `${when}, ${dayOf.format(pieces[0]?.handed.firstAtMs)}`,
+    `${when}, ${dayOf.format(pieces[0]?.submission.firstAtMs)}`,
     texts.toMark(pieces.filter(waits).length),
   ].join(' · ')
 }

@@ -1,4 +1,4 @@
-import type { Origin } from '#shared/lesson/sheets/sheet-work.ts'
+import type { SheetOrigin } from '#shared/lesson/sheets/sheet-work.ts'
 import type { Report } from '#shared/report/report.ts'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
 import { pathTo } from '../../../link/page/paths.ts'
@@ -31,7 +31,7 @@ function reportOf(recording: string): Promise<Report | null> {
 }
 
 /** Summarises the round that a worksheet refers to, with a link to its replay. */
-export function TheirRound({ from }: { from: Origin | null }) {
+export function TheirRound({ from }: { from: SheetOrigin | null }) {
   const recording = from?.recording ?? null
   const report = useLoaded(() => (recording === null ? undefined : reportOf(recording)), [recording])
   if (from === null) return <p class="marking-round quiet">{texts.none}</p>
@@ -60,7 +60,7 @@ function Summary({ report: { seats, metrics, violations }, node }: { report: Rep
     <>
       <p>
         {texts.earned(metrics.earned.total, node, metrics.earned.seats[seat?.seat ?? -1] ?? 0)}{' '}
-        {quality !== null && quality.offered > 0 && texts.decided(quality.agreed, quality.offered)}
+        {quality !== null && quality.decisionCount > 0 && texts.decided(quality.soundCount, quality.decisionCount)}
       </p>
       <p class="quiet">
         {worst === undefined ? texts.noViolation : `${texts.violations(violations.length)} ${worst.sentence}`}

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks'
-import { readWork } from '#shared/lesson/sheets/sheet-work.ts'
-import type { ReadWork } from '#shared/lesson/sheets/sheet-work.ts'
-import type { HandedPiece } from '#shared/wire/work.ts'
+import { parseSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
+import type { SheetWorkParseResult } from '#shared/lesson/sheets/sheet-work.ts'
+import type { SubmittedPiece } from '#shared/wire/work.ts'
 import { fetchSubmission } from '../../../link/api/work.ts'
 import type { Access } from '../../../link/api/access.ts'
 import { pieceKey } from '../../../model/marks/outbox.ts'
@@ -9,10 +9,11 @@ import { pieceKey } from '../../../model/marks/outbox.ts'
 /** A worksheet's content and its submission number, which may be later than the one requested. */
 interface Sheet {
   n: number
-  read: ReadWork
+  read: SheetWorkParseResult
 }
 
-const keyOf = (piece: HandedPiece | null): string => (piece === null ? '' : `${pieceKey(piece)} ${piece.handed.n}`)
+const keyOf = (piece: SubmittedPiece | null): string =>
+  piece === null ? '' : `${pieceKey(piece)} ${piece.submission.n}`
 
 /**
  * Fetches the open piece and prefetches the next. `sheet` is null until it has loaded, and `errorText` is set if the
@@ -20,14 +21,16 @@ const keyOf = (piece: HandedPiece | null): string => (piece === null ? '' : `${p
  */
 export function useSheet(
   access: Access,
-  open: HandedPiece | null,
-  ahead: HandedPiece | null,
+  open: SubmittedPiece | null,
+  ahead: SubmittedPiece | null,
 ): { sheet: Sheet | null; trouble: string | null; again: () => void } {
   const [come, setCome] = useState<ReadonlyMap<string, Sheet | string>>(new Map())
-  const fetchSheet = async (piece: HandedPiece | null): Promise<void> => {
+  const fetchSheet = async (piece: SubmittedPiece | null): Promise<void> => {
     if (piece === null || typeof come.get(keyOf(piece)) === 'object') return
     const response = await fetchSubmission(access, piece)
-    const sheet = response.ok ? { n: response.value.handed.n, read: readWork(response.value.content) } : response.reason
+    const sheet = response.ok
+      ? { n: response.value.submission.n, read: parseSheetWork(response.value.content) }
+      : response.reason
     setCome(before =>
       typeof before.get(keyOf(piece)) === 'object' ? before : new Map(before).set(keyOf(piece), sheet),
     )

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks'
-import type { GivenSeat } from '#shared/wire/work.ts'
+import type { StudentCredentials } from '#shared/wire/work.ts'
 import { Button, CopyLink, Notice, QrCode, Sheet } from '../../../components/index.ts'
 import { followOrigins, joinUrl } from '../../../link/api/origins.ts'
 import { renewSeat } from '../../../link/api/work.ts'
@@ -12,7 +12,7 @@ import { TakeOff } from './take-off.tsx'
 import './students.css'
 
 const texts = all.students
-type Student = GivenSeat['student']
+type Student = StudentCredentials['student']
 
 /** The roster tab: issues a new link to a student whose browser has lost their credentials, and removes students. */
 export function StudentsTab({ access, work, refresh }: TabProps) {

@@ -1,5 +1,5 @@
 import { SURVEY_TIMES } from '#shared/classroom/asking/sittings.ts'
-import { resultsOf } from '#shared/lesson/survey/results.ts'
+import { computeSurveyResults } from '#shared/lesson/survey/results.ts'
 import type { SurveyResults } from '#shared/lesson/survey/results.ts'
 import { usePolled } from '../../../components/hooks/use-polled.ts'
 import { Notice } from '../../../components/index.ts'
@@ -18,13 +18,13 @@ const POLL_INTERVAL_MS = 3_000
 export function SurveyTab({ access }: TabProps) {
   const { value: surveys, trouble } = usePolled(fetchSurveySummaries, access, POLL_INTERVAL_MS)
   if (surveys === null) return trouble === null ? null : <Notice kind="error">{trouble}</Notice>
-  const results = resultsOf(surveys)
+  const results = computeSurveyResults(surveys)
   const { before, after } = surveys
   return (
     <div class="marks-plain marks-survey">
       <div class="survey-figures">
         {SURVEY_TIMES.map(time => {
-          const right = results?.right[time] ?? null
+          const right = results?.correct[time] ?? null
           return (
             <section key={time}>
               <h2>{all.times[time]}</h2>
@@ -35,8 +35,8 @@ export function SurveyTab({ access }: TabProps) {
         })}
         <Gain results={results} />
       </div>
-      {before?.sums && after?.sums && before.answered !== after.answered && (
-        <p>{texts.others(before.answered, after.answered)}</p>
+      {before?.counts && after?.counts && before.responseCount !== after.responseCount && (
+        <p>{texts.others(before.responseCount, after.responseCount)}</p>
       )}
       {after?.open !== false && <p>{texts.start}</p>}
       {results === null ? (
@@ -53,7 +53,7 @@ export function SurveyTab({ access }: TabProps) {
 
 function Gain({ results }: { results: SurveyResults | null }) {
   const gain = results?.gain ?? null
-  const hasBoth = results !== null && results.right.before !== null && results.right.after !== null
+  const hasBoth = results !== null && results.correct.before !== null && results.correct.after !== null
   return (
     <section>
       <h2>{texts.gain}</h2>

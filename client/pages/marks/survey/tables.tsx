@@ -1,23 +1,23 @@
 import type { ComponentChildren } from 'preact'
 import { SURVEY_TIMES } from '#shared/classroom/asking/sittings.ts'
-import { cardPlaces } from '#shared/lesson/cards/registry.ts'
-import { RIGHT_OPTIONS } from '#shared/lesson/survey/key.ts'
+import { cardRegistry } from '#shared/lesson/cards/registry.ts'
+import { CORRECT_OPTIONS } from '#shared/lesson/survey/key.ts'
 import { fractionOf, HELD_ONE_IN } from '#shared/lesson/survey/results.ts'
 import type { Share, SurveyResults } from '#shared/lesson/survey/results.ts'
-import { ideas as english } from '#shared/lesson/survey/words/ideas-en.ts'
+import { misconceptionText as english } from '#shared/lesson/survey/words/ideas-en.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 import { surveyText } from '../../../localized/survey.ts'
 import { language } from '../../../texts/language.ts'
 import { texts as all } from '../../../texts/survey.ts'
 
 const texts = all.results
-const ideas = language === 'en' ? english : (await import('#shared/lesson/survey/words/ideas-es.ts')).ideas
+const ideas = language === 'en' ? english : (await import('#shared/lesson/survey/words/ideas-es.ts')).misconceptionText
 
 export const percentOf = (share: Share): number => Math.round(100 * fractionOf(share))
 
 /** Lists each misconception with the share of students who chose it, most pressing first. */
 export function Misconceptions({ results: { misconceptions } }: { results: SurveyResults }) {
-  const hasFates = misconceptions.some(({ fate }) => fate !== null)
+  const hasFates = misconceptions.some(({ trend: fate }) => fate !== null)
   return (
     <section>
       <h2>{texts.misconceptions}</h2>
@@ -33,7 +33,7 @@ export function Misconceptions({ results: { misconceptions } }: { results: Surve
           </tr>
         </thead>
         <tbody>
-          {misconceptions.map(({ idea, question, option, card, chosen, fate }) => (
+          {misconceptions.map(({ misconceptionId: idea, question, option, card, chosen, trend: fate }) => (
             <tr key={idea}>
               <th scope="row">
                 <b>{ideas[idea]}</b>
@@ -47,7 +47,7 @@ export function Misconceptions({ results: { misconceptions } }: { results: Surve
               {fate !== null && <td class={`fate-${fate}`}>{texts.fates[fate]}</td>}
               <td>
                 <a class="link" href={pathTo(`/cards#${card}`)} target="_blank" rel="noopener">
-                  {cardPlaces[card][language].title}
+                  {cardRegistry[card][language].title}
                 </a>
               </td>
             </tr>
@@ -72,10 +72,10 @@ export function RightAnswers({ results: { questions } }: { results: SurveyResult
           </tr>
         </thead>
         <tbody>
-          {questions.map(({ id, right, unknown }, at) => (
+          {questions.map(({ id, correct: right, unknown }, at) => (
             <tr key={id}>
               <th scope="row">
-                {surveyText[id].question} <b>{surveyText[id].options[RIGHT_OPTIONS[at] ?? -1]}</b>
+                {surveyText[id].question} <b>{surveyText[id].options[CORRECT_OPTIONS[at] ?? -1]}</b>
               </th>
               {SURVEY_TIMES.map(time => (
                 <ShareCell key={time} share={right[time]}>
@@ -94,7 +94,7 @@ function ShareCell({ share, children }: { share: Share | null; children?: Compon
   if (share === null) return <td class="survey-share quiet">{texts.hidden}</td>
   return (
     <td class="survey-share">
-      <b>{texts.percent(percentOf(share))}</b> <span class="quiet">{texts.share(share.count, share.of)}</span>
+      <b>{texts.percent(percentOf(share))}</b> <span class="quiet">{texts.share(share.count, share.total)}</span>
       <span class="survey-bar" aria-hidden="true">
         <i style={{ width: `${percentOf(share)}%` }} />
       </span>

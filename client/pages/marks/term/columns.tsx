@@ -1,11 +1,11 @@
 import type { ComponentChildren } from 'preact'
 import { homeworkResult, itemTitle, latenessOf, missionTitle, occasionTitle } from '#shared/lesson/term/items.ts'
-import type { Naming } from '#shared/lesson/term/items.ts'
-import type { Points } from '#shared/lesson/term/points.ts'
-import { overPar, qualityIn, summaryOf } from '#shared/lesson/term/table.ts'
-import type { Played, StudentRow, Term } from '#shared/lesson/term/table.ts'
-import { itemKey, MARK_LEVELS, standingOf } from '#shared/wire/work.ts'
-import type { HandedPiece } from '#shared/wire/work.ts'
+import type { LabelContext } from '#shared/lesson/term/items.ts'
+import type { PointScale } from '#shared/lesson/term/points.ts'
+import { overPar, qualityPercentOf, summaryOf } from '#shared/lesson/term/table.ts'
+import type { PlayedParticipation, StudentRow, TermTableData } from '#shared/lesson/term/table.ts'
+import { itemKey, GRADE_LEVELS, gradingStatusOf } from '#shared/wire/work.ts'
+import type { SubmittedPiece } from '#shared/wire/work.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 import { language } from '../../../texts/language.ts'
 import { texts } from '../../../texts/term.ts'
@@ -36,7 +36,7 @@ const sign = (shown: string, label: string) => (
 )
 const pending = () => sign('…', t.parts.pending)
 
-export function summaryColumns({ rounds, items }: Term, points: Points): Column[] {
+export function summaryColumns({ rounds, items }: TermTableData, points: PointScale): Column[] {
   const column = (
     key: keyof typeof t.summary,
     text: (value: number, row: StudentRow) => string,
@@ -52,12 +52,16 @@ export function summaryColumns({ rounds, items }: Term, points: Points): Column[
         const one = value(row)
         if (one !== null) return text(one, row)
         if (!ofRounds) return sign('–', texts.gradebook.nothingMarked)
-        return row.parts.some(({ is }) => is === 'pending') ? pending() : sign('–', texts.noDecisions)
+        return row.participations.some(({ status: is }) => is === 'pending') ? pending() : sign('–', texts.noDecisions)
       },
     }
   }
   const ofRounds = [
-    column('rounds', (count, { parts }) => texts.of(count, parts.filter(({ is }) => is !== 'unknown').length), true),
+    column(
+      'rounds',
+      (count, { participations: parts }) => texts.of(count, parts.filter(({ status: is }) => is !== 'unknown').length),
+      true,
+    ),
     column('quality', share => `${share}%`, true),
   ]
   const ofWork = [
@@ -67,16 +71,16 @@ export function summaryColumns({ rounds, items }: Term, points: Points): Column[
   return [...(rounds.length > 0 ? ofRounds : []), ...(items.length > 0 ? ofWork : [])]
 }
 
-const earnedText = (earned: number, par: Played['par']): string =>
+const earnedText = (earned: number, par: PlayedParticipation['par']): string =>
   par === null || par === 'pending' ? String(earned) : texts.againstPar(earned, par.total)
 
-function pieceCell(piece: HandedPiece, naming: Naming) {
-  const { mark } = piece
+function pieceCell(piece: SubmittedPiece, naming: LabelContext) {
+  const { grade: mark } = piece
   const result = homeworkResult(piece, naming)
-  const quality = qualityIn(result)
+  const quality = qualityPercentOf(result)
   const notes = [
     ...(quality === null ? [] : [`${quality}%`]),
-    ...(standingOf(piece) === 'changed' ? [texts.changed] : []),
+    ...(gradingStatusOf(piece) === 'changed' ? [texts.changed] : []),
     ...(latenessOf(piece, naming) === 'late' ? [t.lateness.late] : []),
   ]
   return (
@@ -97,9 +101,9 @@ function pieceCell(piece: HandedPiece, naming: Naming) {
   )
 }
 
-export const workColumns = ({ items, rows }: Term, naming: Naming): Column[] =>
+export const workColumns = ({ items, rows }: TermTableData, naming: LabelContext): Column[] =>
   items.map((item, at) => {
-    const isMarked = rows.some(({ pieces }) => pieces[at]?.mark)
+    const isMarked = rows.some(({ pieces }) => pieces[at]?.grade)
     return {
       key: itemKey(item),
       kind: 'work',
@@ -109,22 +113,22 @@ export const workColumns = ({ items, rows }: Term, naming: Naming): Column[] =>
         const piece = pieces[at] ?? null
         if (piece === null) return null
         if (!isMarked) return homeworkResult(piece, naming)?.earned ?? 0
-        return piece.mark === null ? -1 : MARK_LEVELS.indexOf(piece.mark.level)
+        return piece.grade === null ? -1 : GRADE_LEVELS.indexOf(piece.grade.level)
       },
       cell({ pieces }) {
         const piece = pieces[at] ?? null
-        return piece === null ? sign('–', t.standings.none) : pieceCell(piece, naming)
+        return piece === null ? sign('–', t.statuses.none) : pieceCell(piece, naming)
       },
     }
   })
 
-const measured: { readonly [M in Measure]: (part: Played) => number | null } = {
-  quality: ({ decisions }) => qualityIn(decisions),
+const measured: { readonly [M in Measure]: (part: PlayedParticipation) => number | null } = {
+  quality: ({ decisions }) => qualityPercentOf(decisions),
   par: overPar,
   played: ({ played }) => played,
 }
 
-function measureShown(part: Played, measure: Measure): ComponentChildren {
+function measureShown(part: PlayedParticipation, measure: Measure): ComponentChildren {
   const value = measured[measure](part)
   const { par, earned, decisions } = part
   if (measure !== 'par') return value === null ? quiet(decisions ? texts.noDecisions : texts.notJudged) : `${value}%`
@@ -135,7 +139,7 @@ function measureShown(part: Played, measure: Measure): ComponentChildren {
 }
 
 /** Returns the tooltip with all details of a student's participation in a round. */
-const partTitle = ({ cluster, node, level, played, decisions, earned, par }: Played): string =>
+const partTitle = ({ cluster, node, level, played, decisions, earned, par }: PlayedParticipation): string =>
   [
     `${texts.seat(cluster, node)}, ${level}`,
     `${t.head.played}: ${played}%`,
@@ -144,19 +148,19 @@ const partTitle = ({ cluster, node, level, played, decisions, earned, par }: Pla
     texts.watch,
   ].join('\n')
 
-export const roundColumns = ({ rounds }: Term, measure: Measure, naming: Naming): Column[] =>
+export const roundColumns = ({ rounds }: TermTableData, measure: Measure, naming: LabelContext): Column[] =>
   rounds.map(({ round, mission }, at) => ({
     key: `round ${round}`,
     kind: 'round',
     title: t.round(round),
     about: missionTitle(mission, naming),
-    value({ parts }) {
+    value({ participations: parts }) {
       const part = parts[at]
-      return part?.is === 'played' ? measured[measure](part) : null
+      return part?.status === 'played' ? measured[measure](part) : null
     },
-    cell({ parts }) {
-      const part = parts[at] ?? { is: 'unknown' }
-      if (part.is !== 'played') return part.is === 'pending' ? pending() : quiet(t.parts[part.is])
+    cell({ participations: parts }) {
+      const part = parts[at] ?? { status: 'unknown' }
+      if (part.status !== 'played') return part.status === 'pending' ? pending() : quiet(t.parts[part.status])
       return (
         <a
           href={pathTo(`/replay/${part.recording}`)}

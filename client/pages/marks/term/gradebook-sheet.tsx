@@ -1,13 +1,13 @@
 import { useMemo, useState } from 'preact/hooks'
 import { gradebookCsv } from '#shared/lesson/term/gradebook/gradebook.ts'
-import { matchAll, personOf } from '#shared/lesson/term/gradebook/match.ts'
-import type { Choices } from '#shared/lesson/term/gradebook/match.ts'
+import { matchStudents, personOf } from '#shared/lesson/term/gradebook/match.ts'
+import type { ManualMatches } from '#shared/lesson/term/gradebook/match.ts'
 import type { PlatformId, Roster } from '#shared/lesson/term/gradebook/roster.ts'
 import { fullTitle } from '#shared/lesson/term/items.ts'
-import type { Naming } from '#shared/lesson/term/items.ts'
-import type { Points } from '#shared/lesson/term/points.ts'
-import type { Term } from '#shared/lesson/term/table.ts'
-import { MARK_LEVELS } from '#shared/wire/work.ts'
+import type { LabelContext } from '#shared/lesson/term/items.ts'
+import type { PointScale } from '#shared/lesson/term/points.ts'
+import type { TermTableData } from '#shared/lesson/term/table.ts'
+import { GRADE_LEVELS } from '#shared/wire/work.ts'
 import { Button, FilePick, Notice, Sheet } from '../../../components/index.ts'
 import { saveFile } from '../../../link/storage/save-file.ts'
 import { language } from '../../../texts/language.ts'
@@ -24,9 +24,9 @@ interface Grades {
   code: string
   /** Class title. It prefixes each column heading, so that two classes can export to one course. */
   title: string
-  term: Term
-  points: Points
-  naming: Naming
+  term: TermTableData
+  points: PointScale
+  naming: LabelContext
   /** Why the rounds cannot be counted yet, or null if they can. */
   waiting: string | null
 }
@@ -77,15 +77,15 @@ export function GradebookSheet({ listed: { roster, refusal }, onFile, onClose, .
 function Matching({ roster, code, title, term, points, naming, waiting }: Grades & { roster: Roster }) {
   const [choices, setChoices] = useState(() => loadStoredTerm(code).choices)
   const [withRounds, setWithRounds] = useState(false)
-  const matches = useMemo(() => matchAll(term.rows, roster.people, choices), [term, roster, choices])
-  const choose = (more: Choices): void => {
+  const matches = useMemo(() => matchStudents(term.rows, roster.people, choices), [term, roster, choices])
+  const choose = (more: ManualMatches): void => {
     setChoices({ ...choices, ...more })
     storeTerm(code, { choices: { ...choices, ...more } })
   }
   const matched = [...matches.values()].flatMap(match => personOf(match) ?? [])
   const guesses = [...matches].flatMap(([id, match]) => (match.is === 'guess' ? [[id, match.person.key] as const] : []))
   const without = roster.people.filter(person => !matched.includes(person)).map(({ name }) => name)
-  const isMarked = term.rows.some(({ pieces }) => pieces.some(piece => piece?.mark))
+  const isMarked = term.rows.some(({ pieces }) => pieces.some(piece => piece?.grade))
   const lacking = withRounds ? waiting : isMarked ? null : texts.nothingMarked
   const save = (): void => {
     const text = gradebookCsv(term, roster, matches, {
@@ -130,7 +130,9 @@ function Matching({ roster, code, title, term, points, naming, waiting }: Grades
         </Button>
         <small>
           {lacking ??
-            MARK_LEVELS.map(level => `${all.text.levels[level]}: ${points[level].toLocaleString(language)}`).join('; ')}
+            GRADE_LEVELS.map(level => `${all.text.levels[level]}: ${points[level].toLocaleString(language)}`).join(
+              '; ',
+            )}
         </small>
       </div>
       <small>{texts.importAt[roster.platform]}</small>

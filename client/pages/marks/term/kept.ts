@@ -1,20 +1,20 @@
 import { config, z } from 'zod'
 import type { RoundMetrics } from '#shared/lesson/term/figures.ts'
-import type { Choices } from '#shared/lesson/term/gradebook/match.ts'
+import type { ManualMatches } from '#shared/lesson/term/gradebook/match.ts'
 import { DEFAULT_THRESHOLDS } from '#shared/lesson/term/homework-levels.ts'
-import type { Thresholds } from '#shared/lesson/term/homework-levels.ts'
+import type { GradeThresholds } from '#shared/lesson/term/homework-levels.ts'
 import { POINTS_MAX, DEFAULT_POINTS } from '#shared/lesson/term/points.ts'
-import type { Points } from '#shared/lesson/term/points.ts'
-import type { Range } from '#shared/report/par.ts'
+import type { PointScale } from '#shared/lesson/term/points.ts'
+import type { ScoreRange } from '#shared/report/par.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
-import { MARK_LEVELS } from '#shared/wire/work.ts'
+import { GRADE_LEVELS } from '#shared/wire/work.ts'
 import { attempt } from '../../../link/storage/attempt.ts'
 import { termKey } from '../../../link/storage/held-classes.ts'
 
 /** Maps grades to points. If `thresholds` is null, homework rounds are not graded automatically. */
 export interface Scale {
-  points: Points
-  thresholds: Thresholds | null
+  points: PointScale
+  thresholds: GradeThresholds | null
 }
 
 /**
@@ -23,8 +23,8 @@ export interface Scale {
  */
 export interface StoredTerm extends Scale {
   figures: { readonly [recording: string]: RoundMetrics }
-  pars: { readonly [recording: string]: Range }
-  choices: Choices
+  pars: { readonly [recording: string]: ScoreRange }
+  choices: ManualMatches
 }
 
 // The Content-Security-Policy forbids zod from compiling validators at run time.
@@ -43,7 +43,7 @@ const shape = z.object({
     .record(z.string(), z.object({ level: z.enum(LEVELS), earned: z.number(), seats: z.array(seat) }))
     .catch({}),
   pars: z.record(z.string(), z.object({ total: z.number(), low: z.number(), high: z.number() })).catch({}),
-  points: z.record(z.enum(MARK_LEVELS), z.number().min(0).max(POINTS_MAX)).catch(DEFAULT_POINTS),
+  points: z.record(z.enum(GRADE_LEVELS), z.number().min(0).max(POINTS_MAX)).catch(DEFAULT_POINTS),
   thresholds: z
     .object({ minimum: z.number(), target: z.number(), excellent: z.number() })
     .nullable()

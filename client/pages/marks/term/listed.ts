@@ -1,10 +1,10 @@
-import { readRoster, ROSTER_BYTES_MAX } from '#shared/lesson/term/gradebook/roster.ts'
-import type { Roster, RosterRefusal } from '#shared/lesson/term/gradebook/roster.ts'
+import { parseRoster, ROSTER_BYTES_MAX } from '#shared/lesson/term/gradebook/roster.ts'
+import type { Roster, RosterError } from '#shared/lesson/term/gradebook/roster.ts'
 
 /** The last roster that was read successfully, and the error of any later file. */
 export interface Listed {
   roster: Roster | null
-  refusal: RosterRefusal | 'unreadable' | null
+  refusal: RosterError | 'unreadable' | null
 }
 
 /** Reads a roster file. If it is invalid, returns the previous roster with the error. Never rejects. */
@@ -14,6 +14,6 @@ export async function listedAfter(file: File, { roster }: Listed): Promise<Liste
     .arrayBuffer()
     .catch(() => null)
   if (bytes === null) return { roster, refusal: 'unreadable' }
-  const read = readRoster(new Uint8Array(bytes))
-  return read.ok ? { roster: read.roster, refusal: null } : { roster, refusal: read.why }
+  const read = parseRoster(new Uint8Array(bytes))
+  return read.ok ? { roster: read.roster, refusal: null } : { roster, refusal: read.reason }
 }

@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks'
 import { personOf } from '#shared/lesson/term/gradebook/match.ts'
-import type { Choices, Match } from '#shared/lesson/term/gradebook/match.ts'
+import type { ManualMatches, RosterMatch } from '#shared/lesson/term/gradebook/match.ts'
 import type { Person } from '#shared/lesson/term/gradebook/roster.ts'
 import type { StudentRow } from '#shared/lesson/term/table.ts'
 import { Button } from '../../../components/index.ts'
@@ -9,15 +9,15 @@ import { texts as all } from '../../../texts/term.ts'
 
 const texts = all.gradebook
 /** Matches that need the instructor's attention come first. */
-const ORDER: readonly Match['is'][] = ['open', 'guess', 'chosen', 'same']
+const ORDER: readonly RosterMatch['is'][] = ['open', 'guess', 'chosen', 'same']
 /** Value of a select with nothing chosen. No person has this key. */
 const OPEN = '?'
 
 interface MatchListProps {
   students: readonly StudentRow[]
   people: readonly Person[]
-  matches: ReadonlyMap<string, Match>
-  onChoose: (more: Choices) => void
+  matches: ReadonlyMap<string, RosterMatch>
+  onChoose: (more: ManualMatches) => void
 }
 
 /**
@@ -35,8 +35,8 @@ export function MatchList({ students, people, matches, onChoose }: MatchListProp
         {`${name} (${id})`}
       </option>
     ))
-  const row = ({ id, name }: StudentRow, match: Match) => {
-    const fitting = match.is === 'open' ? match.fitting : []
+  const row = ({ id, name }: StudentRow, match: RosterMatch) => {
+    const fitting = match.is === 'open' ? match.candidates : []
     const person = personOf(match)
     return (
       <tr key={id}>
@@ -85,7 +85,7 @@ export function MatchList({ students, people, matches, onChoose }: MatchListProp
       <tbody>
         {students
           .toSorted((a, b) => place(a) - place(b))
-          .map(student => row(student, matches.get(student.id) ?? { is: 'open', fitting: [] }))}
+          .map(student => row(student, matches.get(student.id) ?? { is: 'open', candidates: [] }))}
       </tbody>
     </table>
   )

@@ -1,8 +1,8 @@
 import { useState } from 'preact/hooks'
 import { DEFAULT_THRESHOLDS } from '#shared/lesson/term/homework-levels.ts'
-import { POINTS_MAX, readPoints, DEFAULT_POINTS } from '#shared/lesson/term/points.ts'
-import { MARK_LEVELS } from '#shared/wire/work.ts'
-import type { MarkLevel } from '#shared/wire/work.ts'
+import { POINTS_MAX, parsePoints, DEFAULT_POINTS } from '#shared/lesson/term/points.ts'
+import { GRADE_LEVELS } from '#shared/wire/work.ts'
+import type { GradeLevel } from '#shared/wire/work.ts'
 import { Button, Sheet } from '../../../components/index.ts'
 import { language } from '../../../texts/language.ts'
 import { texts as all } from '../../../texts/term.ts'
@@ -10,7 +10,7 @@ import type { Scale } from './kept.ts'
 
 const texts = all.points
 
-interface NumbersProps<L extends MarkLevel> {
+interface NumbersProps<L extends GradeLevel> {
   values: { readonly [level in L]: number }
   max: number
   labelOf: (level: string) => string
@@ -21,12 +21,12 @@ interface NumbersProps<L extends MarkLevel> {
  * Shows a number input for each grade level. Valid input takes effect immediately; invalid input stays in its field and
  * is flagged.
  */
-function Numbers<L extends MarkLevel>({ values, max, labelOf, onChange }: NumbersProps<L>) {
-  const [typed, setTyped] = useState<{ [level in MarkLevel]?: string }>({})
-  const levels = MARK_LEVELS.filter((level): level is L => level in values)
-  const isWrong = (level: L): boolean => readPoints(typed[level] ?? '0', max) === null
+function Numbers<L extends GradeLevel>({ values, max, labelOf, onChange }: NumbersProps<L>) {
+  const [typed, setTyped] = useState<{ [level in GradeLevel]?: string }>({})
+  const levels = GRADE_LEVELS.filter((level): level is L => level in values)
+  const isWrong = (level: L): boolean => parsePoints(typed[level] ?? '0', max) === null
   const type = (level: L, text: string): void => {
-    const read = readPoints(text, max)
+    const read = parsePoints(text, max)
     setTyped({ ...typed, [level]: text })
     if (read !== null) onChange({ ...values, [level]: read })
   }

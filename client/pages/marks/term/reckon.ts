@@ -3,7 +3,7 @@
 // another browser computes them again.
 
 import type { RoundMetrics } from '#shared/lesson/term/figures.ts'
-import type { Range } from '#shared/report/par.ts'
+import type { ScoreRange } from '#shared/report/par.ts'
 import { recordingText } from '../../../link/api/recording-text.ts'
 import { watchWorker } from '../../../link/page/updates.ts'
 import type { TermRequest, TermResponse } from '../../../workers/term-worker.ts'
@@ -16,7 +16,7 @@ const WORKERS_MAX = 4
 /** Results by recording id, filled in as they are computed. */
 export interface Reckoning {
   metrics: Map<string, RoundMetrics | null>
-  pars: Map<string, Range | null>
+  pars: Map<string, ScoreRange | null>
 }
 
 interface Job {

@@ -1,9 +1,9 @@
 import { useMemo, useState } from 'preact/hooks'
 import { TERM_TABLES, termCsv } from '#shared/lesson/term/csv.ts'
-import { withHomeworkLevels } from '#shared/lesson/term/homework-levels.ts'
-import type { Naming } from '#shared/lesson/term/items.ts'
-import { sortedBy, termOf } from '#shared/lesson/term/table.ts'
-import type { Reckoned, StudentRow } from '#shared/lesson/term/table.ts'
+import { withAutomaticGrades } from '#shared/lesson/term/homework-levels.ts'
+import type { LabelContext } from '#shared/lesson/term/items.ts'
+import { sortedBy, buildTermTable } from '#shared/lesson/term/table.ts'
+import type { ComputedRounds, StudentRow } from '#shared/lesson/term/table.ts'
 import type { SeatedRound } from '#shared/wire/rounds.ts'
 import { useFileDrop } from '../../../components/hooks/use-file-drop.ts'
 import { Button, Notice, Segmented } from '../../../components/index.ts'
@@ -42,7 +42,10 @@ export function TermTab({ access, work }: TabProps) {
 }
 
 /** Returns the current stage of the computation and its progress, or null when it has finished. */
-function progressOf(ids: readonly string[], reckoned: Reckoned): { of: keyof Reckoned; done: number } | null {
+function progressOf(
+  ids: readonly string[],
+  reckoned: ComputedRounds,
+): { of: keyof ComputedRounds; done: number } | null {
   for (const of of ['figures', 'pars'] as const) {
     const done = ids.filter(id => reckoned[of].has(id)).length
     if (done < ids.length) return { of, done }
@@ -65,10 +68,10 @@ function Table({ code, work, rounds }: Pick<TabProps, 'work'> & { code: string; 
   const ids = rounds.toReversed().flatMap(({ clusters }) => clusters.map(({ id }) => id))
   const reckoned = useReckoned(code, ids)
   const term = useMemo(
-    () => termOf(withHomeworkLevels(work, thresholds), rounds, reckoned),
+    () => buildTermTable(withAutomaticGrades(work, thresholds), rounds, reckoned),
     [work, thresholds, rounds, reckoned],
   )
-  const naming: Naming = { language, t: texts.text, exercises: work.exercises }
+  const naming: LabelContext = { language, t: texts.text, exercises: work.exercises }
   const [shown, setShown] = useState<(typeof SHOWN)[number]>('all')
   const [measure, setMeasure] = useState<Measure>('quality')
   const [order, setOrder] = useState<Order>({ key: BY_NAME, descending: false })

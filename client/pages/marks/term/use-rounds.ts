@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useState } from 'preact/hooks'
-import type { Reckoned } from '#shared/lesson/term/table.ts'
+import type { ComputedRounds } from '#shared/lesson/term/table.ts'
 import type { SeatedRound } from '#shared/wire/rounds.ts'
 import { usePolled } from '../../../components/hooks/use-polled.ts'
 import { fetchSeatings } from '../../../link/api/rounds.ts'
@@ -24,12 +24,12 @@ const known = <T>(all: ReadonlyMap<string, T | null>): { [id: string]: T } =>
   Object.fromEntries([...all].flatMap(([id, one]) => (one === null ? [] : [[id, one]])))
 
 /** Returns the results of these recordings: cached ones immediately, and the others as they are computed. */
-export function useReckoned(code: string, ids: readonly string[]): Reckoned {
+export function useReckoned(code: string, ids: readonly string[]): ComputedRounds {
   const reckoning = useMemo((): Reckoning => {
     const { figures: metrics, pars } = loadStoredTerm(code)
     return { metrics: new Map(Object.entries(metrics)), pars: new Map(Object.entries(pars)) }
   }, [code])
-  const copy = (): Reckoned => ({ figures: new Map(reckoning.metrics), pars: new Map(reckoning.pars) })
+  const copy = (): ComputedRounds => ({ figures: new Map(reckoning.metrics), pars: new Map(reckoning.pars) })
   const [shown, setShown] = useState(copy)
   useEffect(() => {
     const mine = new AbortController()

@@ -1,10 +1,10 @@
 import { faultTitle } from '../../../localized/fact-words.ts'
 import { texts } from '../../../texts/reveal.ts'
-import { COURSE_STEPS } from '#shared/analysis/earned.ts'
+import { TIMELINE_STEPS } from '#shared/analysis/earned.ts'
 import type { Moment } from '#shared/reveal/moments.ts'
 import type { Par } from '#shared/report/par.ts'
 import type { Debrief } from '#shared/reveal/reveal.ts'
-import { clockText } from '#shared/i18n/format.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 
 /** Minimum range of the y axis, in points, so that a single client request appears as a small step. */
 const SCORE_SPAN_MIN = 6
@@ -21,7 +21,7 @@ export function Course({
   par: Par | null
   moments: readonly Moment[]
 }) {
-  const over = [0, ...earned.course.map((total, step) => total - (par?.course[step] ?? total))]
+  const over = [0, ...earned.timeline.map((total, step) => total - (par?.timeline[step] ?? total))]
   const high = Math.max(SCORE_SPAN_MIN / 2, ...over)
   const low = Math.min(-SCORE_SPAN_MIN / 2, ...over)
   const xOf = (ms: number): number => Math.min(100, (100 * ms) / Math.max(1, endMs))
@@ -39,7 +39,7 @@ export function Course({
           {par !== null && (
             <path
               class="course-own"
-              d={`M0 ${yOf(0)}${over.map((points, step) => `H${(100 * Math.max(0, step - 0.5)) / COURSE_STEPS}V${yOf(points)}`).join('')}H100`}
+              d={`M0 ${yOf(0)}${over.map((points, step) => `H${(100 * Math.max(0, step - 0.5)) / TIMELINE_STEPS}V${yOf(points)}`).join('')}H100`}
             />
           )}
         </svg>
@@ -47,7 +47,7 @@ export function Course({
         {moments.map(({ atMs }, at) => (
           <b
             class="moment-number"
-            style={{ left: `${placeOf(at)}%`, top: `${yOf(over[Math.ceil((xOf(atMs) * COURSE_STEPS) / 100)])}%` }}
+            style={{ left: `${placeOf(at)}%`, top: `${yOf(over[Math.ceil((xOf(atMs) * TIMELINE_STEPS) / 100)])}%` }}
           >
             {at + 1}
           </b>
@@ -63,7 +63,7 @@ export function Course({
         ))}
         {Array.from({ length: Math.floor(endMs / tickMs) + 1 }, (_, n) => (
           <time class="mono" style={{ left: `${xOf(n * tickMs)}%` }}>
-            {clockText(n * tickMs, 'm:ss')}
+            {formatClock(n * tickMs, 'm:ss')}
           </time>
         ))}
       </div>

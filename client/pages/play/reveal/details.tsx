@@ -3,8 +3,8 @@ import { Icon } from '../../../components/icon.tsx'
 import { MomentList } from './moment-list.tsx'
 import type { Debrief } from '#shared/reveal/reveal.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { clockText } from '#shared/i18n/format.ts'
-import { isDoubtful } from '#shared/reveal/moments.ts'
+import { formatClock } from '#shared/i18n/format.ts'
+import { isUnsound } from '#shared/reveal/moments.ts'
 
 const DOUBTFUL_SHOWN = 12
 
@@ -18,7 +18,7 @@ export function Details({
   mission: Mission
   onReplay: (hash: string) => void
 }) {
-  const doubtful = moments.filter(isDoubtful)
+  const doubtful = moments.filter(isUnsound)
   const t = texts.bets
   return (
     <>
@@ -30,11 +30,11 @@ export function Details({
               <li key={at}>
                 <Icon name={outcome === null ? 'help' : outcome.isWon ? 'check' : 'cross'} />
                 <span>
-                  <time class="mono">{clockText(promptedAtMs, 'm:ss')}</time> {question}{' '}
+                  <time class="mono">{formatClock(promptedAtMs, 'm:ss')}</time> {question}{' '}
                   <b>
                     {outcome === null
                       ? t.open
-                      : `${outcome.isWon ? t.right(answer) : t.wrong(answer, outcome.right)} ${outcome.was}`}
+                      : `${outcome.isWon ? t.right(answer) : t.wrong(answer, outcome.correctAnswer)} ${outcome.explanation}`}
                   </b>
                 </span>
               </li>

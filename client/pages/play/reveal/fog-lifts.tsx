@@ -16,15 +16,15 @@ import type { Debrief } from '#shared/reveal/reveal.ts'
 import { STEADY_MS } from '../../../model/student/selection.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
-import { chiefMoments } from '#shared/reveal/chief-moments.ts'
-import { clockText } from '#shared/i18n/format.ts'
+import { selectKeyMoments } from '#shared/reveal/chief-moments.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 import { digitOf } from '../../../model/student/digit-key.ts'
-import { futuresOf } from '#shared/fork/futures.ts'
-import { originOf } from '#shared/fork/run.ts'
+import { createFutureRunner } from '#shared/fork/futures.ts'
+import { forkOriginOf } from '#shared/fork/run.ts'
 import { debriefSteps } from '#shared/reveal/reveal.ts'
 import { useSteps } from '../../../components/hooks/use-steps.ts'
-import { isDoubtful } from '#shared/reveal/moments.ts'
-import { slumps } from '#shared/reveal/slump.ts'
+import { isUnsound } from '#shared/reveal/moments.ts'
+import { findSlumps } from '#shared/reveal/slump.ts'
 import { FUTURES } from '../../../model/what-if/what-if.ts'
 import { findPosition } from '#shared/sim/model/shown/position.ts'
 import { OwnClosing } from '../../../components/position/closing.tsx'
@@ -39,7 +39,7 @@ const DEBRIEF_SLICE_MS = 250
 
 /** Counts the futures forked at `atMs` that violate an invariant, in the same way as the replay's "what if". */
 function* brokenFutures(mission: Mission, recording: Recording, atMs: SimMs): Generator<unknown, number, void> {
-  const future = futuresOf(originOf(mission, yield* replaySteps(recording), atMs), { atMs, changes: [] })
+  const future = createFutureRunner(forkOriginOf(mission, yield* replaySteps(recording), atMs), { atMs, changes: [] })
   let broken = 0
   for (let n = 1; n <= FUTURES; n++) {
     if (future(n).length > 0) broken++
@@ -93,12 +93,15 @@ export function FogLifts({ mission, recording, debrief, par, metrics, before, on
     const timer = setTimeout(() => setLifting(false), LIFTING_MS)
     return () => clearTimeout(timer)
   }, [])
-  const own = useMemo(() => chiefMoments(debrief.moments), [debrief])
-  const moments = useMemo(() => (par === null ? own : chiefMoments([...own, ...slumps(debrief, par)])), [own, par])
+  const own = useMemo(() => selectKeyMoments(debrief.moments), [debrief])
+  const moments = useMemo(
+    () => (par === null ? own : selectKeyMoments([...own, ...findSlumps(debrief, par)])),
+    [own, par],
+  )
   const recordings = useMemo(() => [recording], [recording])
   const position = findPosition(mission, recording.header.settings.position)
   const t = texts.keys
-  const doubtful = own.find(one => isDoubtful(one) && one.cost > 0) ?? own.find(isDoubtful)
+  const doubtful = own.find(one => isUnsound(one) && one.cost > 0) ?? own.find(isUnsound)
   const forkMs = justBefore((doubtful ?? own[0])?.atMs ?? 0)
   // Wait for par, and skip the count if there was no doubtful decision, since no future would then have a violation.
   const isCounted = par !== null && doubtful !== undefined
@@ -108,7 +111,7 @@ export function FogLifts({ mission, recording, debrief, par, metrics, before, on
     { label: t.again, note: t.beat(debrief.earned.total), go: onAgain },
     { label: t.above, note: t.whole, go: () => onReplay('#above') },
     {
-      label: t.whatIf(clockText(forkMs, 'm:ss')),
+      label: t.whatIf(formatClock(forkMs, 'm:ss')),
       // Bots play the futures. If they avoid every violation, a count of 0 would seem to contradict the one that just
       // happened.
       note: broken === null || broken === 0 ? t.change : t.futures(broken, FUTURES),

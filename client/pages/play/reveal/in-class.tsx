@@ -13,10 +13,10 @@ import { startSolo } from '../../../solo/solo-game.ts'
 import { useRecordings } from '../../../components/hooks/use-recordings.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
-import { headerOf, settingsFor } from '#shared/recording/header.ts'
+import { createHeader, createSettings } from '#shared/recording/header.ts'
 import { inSlices } from '../../../model/what-if/in-slices.ts'
 import { nodeIds } from '#shared/sim/create.ts'
-import { playableIn } from '#shared/recording/replay.ts'
+import { parseReplayable } from '#shared/recording/replay.ts'
 import { debriefSteps } from '#shared/reveal/reveal.ts'
 import { missionNow } from '../../../localized/missions.ts'
 import { pathTo } from '../../../link/page/paths.ts'
@@ -104,7 +104,7 @@ const WARM_UP_MS = 200_000
 
 /** Computes and discards the debrief of a dummy round to warm up the JIT. Cold code is several times slower. */
 export async function warmUp(mission: Mission, signal: AbortSignal): Promise<void> {
-  const settings = settingsFor(
+  const settings = createSettings(
     mission,
     1,
     mission.nodes.defaultCount,
@@ -112,9 +112,9 @@ export async function warmUp(mission: Mission, signal: AbortSignal): Promise<voi
     'L2',
     nodeIds(mission.nodes.defaultCount).map((_, seat) => (seat === 0 ? 'student' : 'bot')),
   )
-  const recording = playableIn(
+  const recording = parseReplayable(
     encodeRecording({
-      header: headerOf(mission, 1, settings, 'Practice', 1),
+      header: createHeader(mission, 1, settings, 'Practice', 1),
       entries: [{ t: 'input', input: { kind: 'end', atMs: WARM_UP_MS } }],
     }),
   )

@@ -5,9 +5,9 @@ import { Icon } from '../../../components/icon.tsx'
 import { NodeAt, TrueMapPicture } from '../../../components/stage/true-map.tsx'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import type { Debrief } from '#shared/reveal/reveal.ts'
-import type { Sight } from '#shared/reveal/sight.ts'
+import type { BeliefSnapshot } from '#shared/reveal/sight.ts'
 import { captionOf, headlineOf, describePeerBelief } from '../../../localized/reveal-words.ts'
-import { clockText } from '#shared/i18n/format.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 import { layoutNodes } from '../../../stage/layout.ts'
 import { useSize } from '../../../components/hooks/use-size.ts'
 import type { Spot } from '../../../stage/scene.ts'
@@ -16,7 +16,7 @@ import type { Spot } from '../../../stage/scene.ts'
 const STAGE = { width: 726, height: 399 }
 
 /** Positions each peer on the same side and row as during the round, scaled to the available space. */
-function spotsOf({ nodes }: Sight, own: NodeId, width: number, height: number): Record<NodeId, Spot> {
+function spotsOf({ nodes }: BeliefSnapshot, own: NodeId, width: number, height: number): Record<NodeId, Spot> {
   const before = layoutNodes(
     { viewport: 'student', nodes: nodes.map(({ id }) => ({ id, own: id === own })) },
     STAGE.width,
@@ -53,7 +53,7 @@ export function LiftedMap({ debrief }: { debrief: Debrief }) {
         {captionOf(sight, debrief)}
         {worst !== null && worst !== last && (
           <Button kind="quiet" onClick={() => setEnd(!isEnd)}>
-            {isEnd ? texts.sight.showAt(clockText(worst.atMs, 'm:ss')) : texts.sight.showEnd}
+            {isEnd ? texts.sight.showAt(formatClock(worst.atMs, 'm:ss')) : texts.sight.showEnd}
           </Button>
         )}
       </p>

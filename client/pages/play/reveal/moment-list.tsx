@@ -2,7 +2,7 @@ import { texts } from '../../../texts/reveal.ts'
 import type { Moment } from '#shared/reveal/moments.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
-import { clockText } from '#shared/i18n/format.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 import { describeMoment } from '../../../localized/reveal-words.ts'
 
 /** How long before a moment the replay starts. */
@@ -26,8 +26,8 @@ export function MomentList({
     <ol class="moment-list">
       {moments.map((moment, at) => {
         const [what, why] = describeMoment(moment, mission)
-        const time = clockText(moment.atMs, 'm:ss')
-        const broken = moment.kind === 'decision' ? mission.invariants[moment.broke ?? ''] : undefined
+        const time = formatClock(moment.atMs, 'm:ss')
+        const broken = moment.kind === 'decision' ? mission.invariants[moment.violatedInvariant ?? ''] : undefined
         return (
           <li key={at}>
             <button

@@ -4,7 +4,7 @@ import { texts } from '../../../texts/reveal.ts'
 import type { MetricsUpdate } from '#shared/wire/messages.ts'
 import type { Par } from '#shared/report/par.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { meets } from '#shared/analysis/figures.ts'
+import { meetsObjective } from '#shared/analysis/figures.ts'
 import type { Debrief } from '#shared/reveal/reveal.ts'
 
 /**
@@ -34,7 +34,7 @@ export function Result({
     .filter(one => one.kind !== 'breach' || mission.pay.payer?.(one.violation) === node)
     .reduce((sum, { cost }) => sum + cost, 0)
   const missed = Object.entries(mission.metrics).flatMap(([id, metric]) =>
-    meets(metric, metrics?.[id] ?? null) === false
+    meetsObjective(metric, metrics?.[id] ?? null) === false
       ? [
           t.missedBy(
             metric.title,

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { predictionOf } from '#shared/seat/prediction.ts'
+import { crashQuestionOf } from '#shared/seat/prediction.ts'
 import { Segmented } from '../../../components/controls.tsx'
 import type { Crash, Seat } from '../../../model/student/known.ts'
 import { texts } from '../../../texts/play.ts'
@@ -7,7 +7,7 @@ import type { Game } from '../../../model/student/game.ts'
 import { HowSure } from './question.tsx'
 import type { Confidence } from './question.tsx'
 import { useTick } from '../../../components/hooks/use-tick.ts'
-import { lengthText } from '#shared/i18n/format.ts'
+import { formatDuration } from '#shared/i18n/format.ts'
 
 /** Stage overlay for a crashed node, with a countdown to its restart. */
 export function Crashed({ game, speed }: { game: Game; speed: number }) {
@@ -27,7 +27,7 @@ export function Crashed({ game, speed }: { game: Game; speed: number }) {
         </p>
       ) : (
         <p class="crashed-count">
-          <span>{texts.backIn}</span> <b class="mono">{lengthText(leftMs)}</b>
+          <span>{texts.backIn}</span> <b class="mono">{formatDuration(leftMs)}</b>
         </p>
       )}
     </section>
@@ -39,7 +39,7 @@ export function Crashed({ game, speed }: { game: Game; speed: number }) {
  * restarts.
  */
 export function PredictionForm({ game, seat }: { game: Game; seat: Seat }) {
-  const [question] = useState(() => predictionOf(seat.mission.view(seat.self).statePanel))
+  const [question] = useState(() => crashQuestionOf(seat.mission.view(seat.self).statePanel))
   const [guess, setGuess] = useState('')
   const [sure, setSure] = useState<Confidence>(75)
   const last = useRef({ guess, sure })
@@ -48,7 +48,7 @@ export function PredictionForm({ game, seat }: { game: Game; seat: Seat }) {
     () => () => {
       const { guess: guessed, sure: how } = last.current
       if (question === null || guessed === '') return
-      const place = question.asks === 'kept' ? texts.onDisk : texts.inMemory
+      const place = question.target === 'kept' ? texts.onDisk : texts.inMemory
       const was = texts.youWereSure[how]
       game.student.notify(
         guessed === question.answer
@@ -60,7 +60,7 @@ export function PredictionForm({ game, seat }: { game: Game; seat: Seat }) {
     [],
   )
   if (question === null) return null
-  const questionText = question.asks === 'kept' ? texts.predictDurable : texts.predictGone
+  const questionText = question.target === 'kept' ? texts.predictDurable : texts.predictGone
   // Sends the prediction so that the replay can show it. The local feedback does not depend on the request succeeding.
   const foresee = (nextGuess: string, nextSure: Confidence): void => {
     setGuess(nextGuess)

@@ -31,7 +31,7 @@ export function Dock({
 }) {
   const question = game.student.question.value
   const questionPrompt =
-    question === null ? null : question.open && question.own === null ? texts.answerFirst : texts.answerGiven
+    question === null ? null : question.open && question.ownAnswer === null ? texts.answerFirst : texts.answerGiven
   const isPolicy = seat.level === 'L3'
   const {
     seen,

@@ -8,7 +8,7 @@ import { focusHot } from './focus-hot.ts'
 import { Glossed } from './glossed.tsx'
 import { Keys } from './keys.tsx'
 import { RuleCard } from './rule-card.tsx'
-import { secondsText } from '#shared/i18n/format.ts'
+import { formatSecondsWithUnit } from '#shared/i18n/format.ts'
 
 function Slip({
   game,
@@ -35,7 +35,7 @@ function Slip({
       sentence={<Glossed text={card.description.text} glossary={glossary} />}
       why={why && <Glossed text={why} glossary={glossary} />}
       kind={card.times > 1 ? texts.times(spec.name, card.times) : spec.name}
-      age={texts.ago(secondsText(clockMs - card.letter.atMs, 'running'))}
+      age={texts.ago(formatSecondsWithUnit(clockMs - card.letter.atMs, 'running'))}
       state={card.state}
       {...(pickable
         ? {

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact'
-import { meets } from '#shared/analysis/figures.ts'
+import { meetsObjective } from '#shared/analysis/figures.ts'
 import { RECENT_MS } from '#shared/analysis/recent-figures.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { MetricsUpdate } from '#shared/wire/messages.ts'
@@ -130,7 +130,7 @@ export function MissionMetrics({ mission, values, before = null, over = false }:
         {Object.entries(mission.metrics).map(([id, metric]) => {
           const value = values?.[id] ?? null
           const was = before?.[id] ?? null
-          const met = meets(metric, value)
+          const met = meetsObjective(metric, value)
           return (
             <tr key={id}>
               <th scope="row">{metric.title}</th>

@@ -75,7 +75,7 @@ export function QuestionSheet({ game }: { game: Game }) {
     [question?.n],
   )
   if (question === null) return null
-  const { own, open, first } = question
+  const { ownAnswer: own, open, firstVote: first } = question
   const answer = (option: number, confidence: Confidence): void => {
     void game.answer(question.n, option, confidence).then(setRefusal)
   }

@@ -12,7 +12,7 @@ import type { Game } from '../../../model/student/game.ts'
 import { Glossed } from './glossed.tsx'
 import type { Glossary } from './glossed.tsx'
 import { Keys } from './keys.tsx'
-import { clockText } from '#shared/i18n/format.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 
 /** A reply gets no check mark, because the node cannot know whether it was correct. */
 const marks: Record<Outcome['how'], IconName> = { replied: 'said', redirected: 'right', expired: 'cross' }
@@ -114,7 +114,7 @@ export function Requests({
                     </>
                   )}
                 </span>
-                <time class="mono">{clockText(one.clockMs, 'm:ss')}</time>
+                <time class="mono">{formatClock(one.clockMs, 'm:ss')}</time>
               </li>
             ))}
           </ul>

@@ -30,7 +30,7 @@ import { StandIn } from './stand-in.tsx'
 import { LostBanner, Top } from './top.tsx'
 import { missionHasClients, nodeHasClients } from '../../../model/cluster/has-clients.ts'
 import { inRole } from '#shared/missions/said-at.ts'
-import { lengthText, secondsText } from '#shared/i18n/format.ts'
+import { formatDuration, formatSecondsWithUnit } from '#shared/i18n/format.ts'
 import { Asleep, ASLEEP_AFTER_MS, pressGuess } from '../asleep.tsx'
 import { useKeys } from '../../../components/hooks/use-keys.ts'
 import { BetCard } from '../bet.tsx'
@@ -44,7 +44,7 @@ function Timer({ lobby, game }: { lobby: LobbyView; game: Game }) {
   useTick(timerEveryMs)
   return (
     <span class="round-timer">
-      <b>{lengthText(leftAt(lobby, game.now()))}</b> {texts.left}
+      <b>{formatDuration(leftAt(lobby, game.now()))}</b> {texts.left}
     </span>
   )
 }
@@ -60,7 +60,7 @@ function OwnClock({ game }: { game: Game }) {
         note={
           woke !== null && game.now() - woke.atMs < leapShownMs ? (
             <>
-              <strong class="clock-leap">+{secondsText(woke.pausedMs, 'whole')}</strong> {texts.asleep.atOnce}
+              <strong class="clock-leap">+{formatSecondsWithUnit(woke.pausedMs, 'whole')}</strong> {texts.asleep.atOnce}
             </>
           ) : (
             <>

@@ -2,15 +2,15 @@ import type { Score } from '#shared/analysis/public-figures.ts'
 import { Meter } from '../../../components/panels.tsx'
 import { safetyText } from '../../../model/cluster/standing-words.ts'
 import { texts } from '../../../texts/play.ts'
-import { secondsText } from '#shared/i18n/format.ts'
-import type { Range } from '#shared/report/par.ts'
+import { formatSecondsWithUnit } from '#shared/i18n/format.ts'
+import type { ScoreRange } from '#shared/report/par.ts'
 
 /**
  * Shows the cluster's scores: live if the instructor allows it, otherwise after the round. Omits timeliness and latency
  * unless `hasClients`.
  */
 export function Scores({
-  score: { earned, safety, inTime, p99Ms, few },
+  score: { earned, safety, onTimePercent: inTime, p99Ms, hasFewSamples: few },
   hasClients,
   over = false,
   par = null,
@@ -19,7 +19,7 @@ export function Scores({
   hasClients: boolean
   over?: boolean
   /** Null until the round is over and par has been computed. */
-  par?: Range | null
+  par?: ScoreRange | null
 }) {
   const none = over ? texts.noneAtAll : texts.none
   return (
@@ -32,7 +32,7 @@ export function Scores({
           <Meter label={texts.inTime} value={inTime === null ? none : `${inTime}%`} title={texts.inTimeNote} />
           <Meter
             label={few ? texts.slowest : texts.p99}
-            value={p99Ms === null ? none : secondsText(p99Ms, 'tenths')}
+            value={p99Ms === null ? none : formatSecondsWithUnit(p99Ms, 'tenths')}
             title={few ? texts.slowestNote : texts.p99Note}
           />
         </>

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
-import type { Shown, Slide } from '#shared/classroom/session/shown.ts'
+import type { ActiveSlide, Slide } from '#shared/classroom/session/shown.ts'
 import { isCardId } from '#shared/lesson/cards/ids.ts'
 import { isSheetId } from '#shared/lesson/sheets/ids.ts'
 import { ConceptCard } from '../../../components/cards/concept-card.tsx'
@@ -23,7 +23,7 @@ export function ShownToStudent({
 }: {
   game: Game
   lobby: LobbyView
-  shown: Shown
+  shown: ActiveSlide
 }) {
   const [hiddenMs, setHiddenMs] = useState<number | null>(null)
   const content = contentOf(slide, sinceMs, lobby)

@@ -5,7 +5,7 @@
 import { useId, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { describeFact } from '../../../localized/fact-words.ts'
 import { useSize } from '../../../components/hooks/use-size.ts'
-import type { Knowledge } from '#shared/analysis/causality/causal-past.ts'
+import type { CausalHistory } from '#shared/analysis/causality/causal-past.ts'
 import type { FactNo, SimMs } from '#shared/sim/model/types.ts'
 import { NO_FILTER } from '../../../model/diagram/chart.ts'
 import type { Filter } from '../../../model/diagram/chart.ts'
@@ -31,7 +31,7 @@ import { usePointer } from './pointer.ts'
 import { cursorPlace, useChart, useSteadyHorizon, useStudents, useView } from './state.ts'
 import { summaryOf } from './summary.ts'
 import { useSearch } from './use-search.ts'
-import { clockText } from '#shared/i18n/format.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 import { latinKey } from '../../../model/student/digit-key.ts'
 
 const texts = all.spaceTime
@@ -48,7 +48,7 @@ const heightPxMin = 150
 
 export interface DiagramProps {
   round: Round
-  knowledge: Knowledge
+  knowledge: CausalHistory
   /** The violation whose witness is marked, or null. */
   walk: ViolationWalkthrough | null
   index: FactNo
@@ -286,7 +286,7 @@ export function Diagram({
             top: `${pointer.over.y > height / 2 ? pointer.over.y - 52 : pointer.over.y + 14}px`,
           }}
         >
-          <time class="mono">{clockText(tip.atMs)}</time> {describeFact(tip, round.mission)}
+          <time class="mono">{formatClock(tip.atMs)}</time> {describeFact(tip, round.mission)}
         </p>
       )}
       <DiagramLegend

@@ -1,7 +1,7 @@
 import type { PlacedLine } from '../../../model/diagram/chart.ts'
 import { texts as all } from '../../../texts/replay.ts'
 import type { Picture } from './picture.ts'
-import { clockText } from '#shared/i18n/format.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 
 const texts = all.spaceTime
 
@@ -12,7 +12,7 @@ export function summaryOf({ chart, view, lines }: Picture): string {
   const to = Math.min(axis.end, view.to)
   const stretch =
     axis.kind === 'true'
-      ? texts.stretch(clockText(from), clockText(to))
+      ? texts.stretch(formatClock(from), formatClock(to))
       : texts.stretchLogical(Math.round(from), Math.round(to))
   const touches = (begin: number, end: number): boolean => begin <= view.to && end >= view.from
   const of = (fits: (one: PlacedLine) => boolean): number =>

@@ -5,7 +5,7 @@ import type { Foreseen } from '../../../model/replay/predictions.ts'
 import { BOOKMARK_CHARS_MAX } from '../../../model/replay/bookmarks.ts'
 import type { RecordedQuestion, Bookmark } from '../../../model/replay/bookmarks.ts'
 import { texts as all } from '../../../texts/replay.ts'
-import { clockText } from '#shared/i18n/format.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 
 const texts = all.moments
 
@@ -48,11 +48,11 @@ export function Moments({
           {bookmarks.map(mark => (
             <li key={mark.atMs}>
               <button type="button" class="moment-go" onClick={() => onGo(mark.atMs)}>
-                <time class="mono">{clockText(mark.atMs)}</time>
+                <time class="mono">{formatClock(mark.atMs)}</time>
               </button>
               <input
                 class="field"
-                aria-label={texts.note(clockText(mark.atMs))}
+                aria-label={texts.note(formatClock(mark.atMs))}
                 placeholder={texts.noteShort}
                 maxLength={BOOKMARK_CHARS_MAX}
                 value={mark.text}
@@ -62,7 +62,7 @@ export function Moments({
                 <button
                   type="button"
                   class="chip-stop"
-                  aria-label={texts.remove(clockText(mark.atMs))}
+                  aria-label={texts.remove(formatClock(mark.atMs))}
                   onClick={() => onDelete(mark)}
                 >
                   <Icon name="cross" sizePx={14} />
@@ -74,7 +74,7 @@ export function Moments({
           ))}
         </ul>
         <Button icon="flag" onClick={onToggle}>
-          {texts.toggle(clockText(nowMs))}
+          {texts.toggle(formatClock(nowMs))}
         </Button>
         <p role="status">{errorText}</p>
       </section>
@@ -85,7 +85,7 @@ export function Moments({
           <div key={n} class="moment-asked">
             <p>
               <button type="button" class="moment-go" onClick={() => onGo(atMs)}>
-                <time class="mono">{clockText(atMs)}</time>
+                <time class="mono">{formatClock(atMs)}</time>
               </button>{' '}
               <b>{question}</b>
             </p>
@@ -108,7 +108,7 @@ export function Moments({
             {crashes.map(({ atMs, node, asks, answer, right, surePercent }) => (
               <li key={`${node} ${atMs}`}>
                 <button type="button" class="moment-go" onClick={() => onGo(atMs)}>
-                  <time class="mono">{clockText(atMs)}</time>
+                  <time class="mono">{formatClock(atMs)}</time>
                 </button>
                 <span>
                   <b>{texts.foresaw[asks ?? 'said'](node, answer)}</b> <small>{texts.sure(surePercent)}</small>

@@ -47,7 +47,7 @@ export function Export({
     )
     const [ending, type] = files[form]
     setRefused(written.ok ? null : written.error)
-    if (written.ok) saveFile(`${stem}${ending}`, [...written.parts], type)
+    if (written.ok) saveFile(`${stem}${ending}`, [...written.chunks], type)
   }
   return (
     <Sheet title={texts.title} closeLabel={texts.close} onClose={onClose}>

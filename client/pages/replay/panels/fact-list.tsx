@@ -5,7 +5,7 @@ import type { FactNo, NodeId } from '#shared/sim/model/types.ts'
 import { Icon, LampGlyph } from '../../../components/index.ts'
 import { factsAround } from '../../../model/replay/replay.ts'
 import { texts } from '../../../texts/replay.ts'
-import { clockText } from '#shared/i18n/format.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 
 const before = 3
 const after = 5
@@ -63,7 +63,7 @@ export function FactList({
                 onClick={() => onPick(n)}
                 title={n === parts ? `${texts.fork.here}: ${description}` : description}
               >
-                <time class="mono">{clockText(fact.atMs)}</time>
+                <time class="mono">{formatClock(fact.atMs)}</time>
                 {fact.kind === 'breached' ? <LampGlyph state="broken" sizePx={16} /> : <i>{fact.node ?? ''}</i>}
                 <span>
                   {n === parts && (

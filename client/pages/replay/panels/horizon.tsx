@@ -3,7 +3,7 @@ import type { FactNo, NodeId } from '#shared/sim/model/types.ts'
 import type { News } from '../../../model/replay/could-know.ts'
 import type { Round } from '../../../model/replay/replay.ts'
 import { texts as all } from '../../../texts/replay.ts'
-import { clockText } from '#shared/i18n/format.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 
 const texts = all.horizon
 
@@ -42,7 +42,7 @@ export function Horizon({
             return one === undefined ? null : (
               <li key={n}>
                 <button type="button" onClick={() => onPick(n)}>
-                  <time class="mono">{clockText(one.atMs)}</time>
+                  <time class="mono">{formatClock(one.atMs)}</time>
                   <span>{describeFact(one, round.mission)}</span>
                 </button>
               </li>
@@ -56,7 +56,7 @@ export function Horizon({
 
 function saysOf(news: News, node: NodeId, index: FactNo, cameMs: number): string {
   const isThere = (news.way.at(-1) ?? Infinity) <= index
-  const clock = clockText(cameMs)
+  const clock = formatClock(cameMs)
   switch (news.kind) {
     case 'came':
       return isThere ? texts.knew(node, clock) : texts.notYet(node, clock)

@@ -1,5 +1,5 @@
 import { formatBody } from '#shared/describe/facts.ts'
-import type { StateAt } from '#shared/recording/cursor.ts'
+import type { ClusterState } from '#shared/recording/cursor.ts'
 import type { NodeId, Self, SimMs } from '#shared/sim/model/types.ts'
 import type { PeerView } from '#shared/sim/model/shown/screen.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
@@ -8,7 +8,7 @@ import { offsetText } from '../../../model/cluster/figure-words.ts'
 import type { Round } from '../../../model/replay/replay.ts'
 import { texts } from '../../../texts/replay.ts'
 import { texts as common } from '../../../texts/common.ts'
-import { clockText, inSeconds } from '#shared/i18n/format.ts'
+import { formatClock, formatSeconds } from '#shared/i18n/format.ts'
 
 /** Shows what the selected node knew at the cursor. */
 export function NodeState({
@@ -19,7 +19,7 @@ export function NodeState({
 }: {
   round: Round
   node: NodeId | null
-  state: StateAt
+  state: ClusterState
   nowMs: SimMs
 }) {
   const seat = node === null ? -1 : round.replayed.recording.header.nodes.indexOf(node)
@@ -36,7 +36,7 @@ export function NodeState({
         {texts.node.knew(self.id)}
         <small>
           {state.students[seat] === true ? texts.node.student : texts.node.bot}; {texts.node.clock}{' '}
-          <time class="mono">{clockText(self.clockMs)}</time>, {offsetText(round.above.offsetMs(self.id, nowMs))}
+          <time class="mono">{formatClock(self.clockMs)}</time>, {offsetText(round.above.offsetMs(self.id, nowMs))}
         </small>
       </h3>
       {state.up[seat] === true ? <Known mission={round.mission} self={self} /> : <Disk self={self} />}
@@ -106,7 +106,7 @@ function Known({ mission, self }: { mission: Mission; self: Self }) {
 /** Returns e.g. `leads term 2, heard 1.1 s ago`. */
 function describeBelief(belief: PeerView, clockMs: number): string {
   if (belief.lastHeardAtMs === null) return texts.nothingHeard
-  const heard = texts.node.heard(inSeconds(clockMs - belief.lastHeardAtMs, 'running'))
+  const heard = texts.node.heard(formatSeconds(clockMs - belief.lastHeardAtMs, 'running'))
   return [belief.belief === 'suspected' ? texts.node.suspected : null, belief.note, heard]
     .filter(part => part !== null)
     .join(', ')

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
-import type { RecordingAbout } from '#shared/wire/about.ts'
+import type { RecordingInfo } from '#shared/wire/about.ts'
 import type { RecordingShare } from '#shared/wire/share.ts'
 import { Button, CopyLink, Segmented, Sheet } from '../../../components/index.ts'
 import { gzipped } from '../../../link/storage/gzip.ts'
@@ -19,7 +19,7 @@ export interface ShareSheetProps {
   /** The recording's id; null for a local file, which cannot be linked to. */
   id: string | null
   /** The server's information about the recording, or null. */
-  about: RecordingAbout | null
+  about: RecordingInfo | null
   /** The recording's text. `name` is its file name. */
   text: string
   name: string

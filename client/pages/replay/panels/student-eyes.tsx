@@ -6,7 +6,7 @@ import type { Player } from '../../../model/replay/player.ts'
 import type { Round } from '../../../model/replay/replay.ts'
 import { texts as all } from '../../../texts/replay.ts'
 import { Round as Screen } from '../../play/round/round.tsx'
-import { clockText } from '#shared/i18n/format.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 
 const texts = all.eyes
 
@@ -51,7 +51,7 @@ export function Eyes({ round, node, student, player, playing, nowMs, theme }: Ey
   const scale = Math.min(1, width / page.width, height / page.height)
   const seat = eyes.game.student.seat.value
   return (
-    <div class="eyes" role="group" aria-label={texts.label(node, clockText(nowMs))}>
+    <div class="eyes" role="group" aria-label={texts.label(node, formatClock(nowMs))}>
       <p class="eyes-words">
         <b>{texts.head(node)}</b> {student ? texts.student : texts.bot}
       </p>

@@ -11,7 +11,7 @@ import type { ViolationWalkthrough, Round } from '../../../model/replay/replay.t
 import type { StageScene } from '../../../stage/scene.ts'
 import { texts } from '../../../texts/replay.ts'
 import { Witness } from './witness.tsx'
-import { clockText } from '#shared/i18n/format.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 
 /** A lower stage has no room for labels below its nodes. */
 const LABELLED_HEIGHT_PX_MIN = 300
@@ -71,7 +71,7 @@ export function Truth({
         />
       )}
       <p class="replay-from">
-        <b>{texts.above}</b> {texts.at} <time class="mono">{clockText(nowMs)}</time>
+        <b>{texts.above}</b> {texts.at} <time class="mono">{formatClock(nowMs)}</time>
         {greyFor !== null && <span class="replay-grey">{texts.greyFor(greyFor)}</span>}
       </p>
       <div class="replay-legend">

@@ -5,7 +5,7 @@ import { Button, Icon, LampGlyph } from '../../../components/index.ts'
 import { byWorst, witnessBeside } from '../../../model/replay/replay.ts'
 import type { ViolationWalkthrough, Round } from '../../../model/replay/replay.ts'
 import { texts } from '../../../texts/replay.ts'
-import { clockText } from '#shared/i18n/format.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 
 export interface WalkProps {
   round: Round
@@ -32,7 +32,7 @@ export function Walk({ round, chosen, index, onChoose, onFact, onTry, children }
         return violation === undefined ? null : (
           <li key={violation.n}>
             <button type="button" aria-current={at === chosen} onClick={() => choose.current(at)}>
-              <time class="mono">{clockText(violation.atMs)}</time>
+              <time class="mono">{formatClock(violation.atMs)}</time>
               <b class="mono">{violation.invariant}</b>
               <span>{violation.sentence}</span>
             </button>
@@ -109,7 +109,7 @@ function Steps({
           >
             <button type="button" onClick={() => onFact(one.fact.n)}>
               <i>{at + 1}</i>
-              <time class="mono">{clockText(one.fact.atMs)}</time>
+              <time class="mono">{formatClock(one.fact.atMs)}</time>
               <span>{one.description}</span>
             </button>
           </li>
@@ -117,7 +117,7 @@ function Steps({
         <li class={index === walk.n ? 'is-broken is-current' : index < walk.n ? 'is-broken is-ahead' : 'is-broken'}>
           <button type="button" onClick={() => onFact(walk.n)}>
             <LampGlyph state="broken" sizePx={18} />
-            <time class="mono">{clockText(walk.atMs)}</time>
+            <time class="mono">{formatClock(walk.atMs)}</time>
             <span>{walk.sentence}</span>
           </button>
         </li>

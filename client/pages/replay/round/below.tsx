@@ -1,5 +1,5 @@
 import { versionsOf } from '#shared/recording/replay.ts'
-import type { Cursor } from '#shared/recording/cursor.ts'
+import type { ReplayCursor } from '#shared/recording/cursor.ts'
 import { Segmented } from '../../../components/index.ts'
 import { describeVersions } from '../../../model/replay/replay-words.ts'
 import { texts } from '../../../texts/replay.ts'
@@ -10,7 +10,7 @@ import { WhatIfPanel } from '../what-if/what-if-panel.tsx'
 import type { Page } from './use-page.ts'
 
 /** The panel below the main view: the open comparison, or else the fact list or the what-if panel. */
-export function Below({ page, states, name }: { page: Page; states: Cursor; name: string }) {
+export function Below({ page, states, name }: { page: Page; states: ReplayCursor; name: string }) {
   const { round, cursor, branches, picked, below } = page
   const { branch } = branches
   const { nowMs, index, playing, seek, goTo } = cursor

@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'preact/hooks'
-import { cursorOf } from '#shared/recording/cursor.ts'
+import { createCursor } from '#shared/recording/cursor.ts'
 import { LampGlyph } from '../../../components/index.ts'
 import type { Round } from '../../../model/replay/replay.ts'
 import { warnings } from '../../../model/replay/replay-words.ts'
@@ -38,7 +38,7 @@ export function RoundPage({
   const about = useAbout(id)
   const [sheet, setSheet] = useState<SheetName | null>(null)
   // The panels get their own state cursor. The stage's runs ahead, and sharing it would force constant rewinds.
-  const panelCursor = useMemo(() => cursorOf(round.replayed), [round])
+  const panelCursor = useMemo(() => createCursor(round.replayed), [round])
   const { cursor, branches, picked, view, isProjector } = page
   const { nowMs, index, seek, goTo } = cursor
   const { branch } = branches

@@ -1,5 +1,5 @@
 import { useMemo } from 'preact/hooks'
-import type { RecordingAbout } from '#shared/wire/about.ts'
+import type { RecordingInfo } from '#shared/wire/about.ts'
 import { foreseenIn } from '../../../model/replay/predictions.ts'
 import { decisionsFrom } from '../../../model/what-if/alternatives.ts'
 import { Moments } from '../panels/bookmark-list.tsx'
@@ -20,7 +20,7 @@ export interface SheetsProps {
   open: SheetName | null
   /** The recording's id on the server; null for a local file. */
   id: string | null
-  about: RecordingAbout | null
+  about: RecordingInfo | null
   text: string
   name: string
   onClose: () => void

@@ -1,4 +1,4 @@
-import { clockText } from '#shared/i18n/format.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 import { FilePick, Icon, Segmented, TopBar } from '../../../components/index.ts'
 import { describeDigest } from '../../../model/replay/replay-words.ts'
 import { texts } from '../../../texts/replay.ts'
@@ -29,7 +29,7 @@ export function RoundTop({ page, id, onSheet, onFile }: RoundTopProps) {
           <span class="replay-name" title={texts.seed(header.seed)}>
             {texts.which(header.cluster, header.round, mission.title)}
             {header.whatIf !== undefined && (
-              <b> {texts.whatIfOf(clockText(header.whatIf.fromMs), header.whatIf.words)}</b>
+              <b> {texts.whatIfOf(formatClock(header.whatIf.fromMs), header.whatIf.words)}</b>
             )}
           </span>
           <span

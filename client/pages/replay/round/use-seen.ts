@@ -1,6 +1,6 @@
 import { useSignal } from '@preact/signals'
 import { useMemo, useRef } from 'preact/hooks'
-import { Knowledge } from '#shared/analysis/causality/causal-past.ts'
+import { CausalHistory } from '#shared/analysis/causality/causal-past.ts'
 import type { Badge } from '#shared/sim/model/shown/screen.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import type { Look } from '../../../model/cluster/observer.ts'
@@ -34,7 +34,7 @@ export function useSeen({ round, cursor: { player, playing, index }, branches: {
     const one = branch?.round ?? round
     return one.above.sceneAt(ms, one.cursor.at(ms).badges, look)
   }
-  const knowledge = useMemo(() => new Knowledge(facts, header.nodes), [round])
+  const knowledge = useMemo(() => new CausalHistory(facts, header.nodes), [round])
   const known = useMemo(() => new KnownScene(round, knowledge), [round, knowledge])
   const news = useMemo(
     () => (picked === null ? null : newsOf(knowledge, facts, header.nodes, picked, index)),

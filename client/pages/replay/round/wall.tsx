@@ -3,7 +3,7 @@ import { describeFact } from '../../../localized/fact-words.ts'
 import type { FactNo } from '#shared/sim/model/types.ts'
 import type { Round } from '../../../model/replay/replay.ts'
 import { texts as all } from '../../../texts/replay.ts'
-import { clockText } from '#shared/i18n/format.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 import { showAddress } from '../../../link/page/history-entry.ts'
 
 const texts = all.projector
@@ -72,7 +72,7 @@ export function ProjectorCaption({ round, index, below }: { round: Round; index:
             all.factsLeft
           ) : (
             <>
-              <time class="mono">{clockText(fact.atMs)}</time> {describeFact(fact, round.mission)}
+              <time class="mono">{formatClock(fact.atMs)}</time> {describeFact(fact, round.mission)}
             </>
           )}
         </p>

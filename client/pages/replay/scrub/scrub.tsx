@@ -9,7 +9,7 @@ import type { Round } from '../../../model/replay/replay.ts'
 import { texts as all } from '../../../texts/replay.ts'
 import { Activity, Overview } from './overview.tsx'
 import type { MomentsHeld } from '../round/use-moments.ts'
-import { clockText } from '#shared/i18n/format.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 
 const texts = all.scrub
 
@@ -58,20 +58,20 @@ export function Scrub({
     ...moments.bookmarks.map(mark => ({
       key: `mark ${mark.own} ${mark.atMs}`,
       atMs: mark.atMs,
-      label: texts.mark(clockText(mark.atMs), mark.text),
+      label: texts.mark(formatClock(mark.atMs), mark.text),
       icon: 'flag' as const,
     })),
     ...moments.questions.map(one => ({
       key: `asked ${one.n}`,
       atMs: one.atMs,
-      label: texts.questionAsked(clockText(one.atMs), one.question),
+      label: texts.questionAsked(formatClock(one.atMs), one.question),
       icon: 'help' as const,
     })),
   ]
   return (
     <section class={isLong ? 'scrub is-long' : 'scrub'} aria-label={texts.label}>
       <div class="scrub-clock">
-        <time class="mono">{clockText(nowMs)}</time>
+        <time class="mono">{formatClock(nowMs)}</time>
         <b class="scrub-rate">{speed}x</b>
         <div class="scrub-keys">
           <Key icon="stepBack" label={texts.back} onPress={() => onStep(-1)} />
@@ -107,7 +107,7 @@ export function Scrub({
         violations={round.violations.map((violation, at) => ({
           key: String(at),
           atMs: violation.atMs,
-          label: texts.broke(violation.invariant, clockText(violation.atMs)),
+          label: texts.broke(violation.invariant, formatClock(violation.atMs)),
         }))}
         onViolation={key => onViolation(Number(key))}
       >
@@ -116,7 +116,7 @@ export function Scrub({
           <span
             class="timeline-parts"
             role="img"
-            aria-label={all.fork.first(clockText(partsMs))}
+            aria-label={all.fork.first(formatClock(partsMs))}
             style={{ left: `${((partsMs - part.fromMs) / Math.max(1, part.toMs - part.fromMs)) * 100}%` }}
           >
             <Icon name="fork" sizePx={16} />

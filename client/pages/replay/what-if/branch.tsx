@@ -1,4 +1,4 @@
-import { savedFork } from '#shared/fork/run.ts'
+import { toSavedFork } from '#shared/fork/run.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { Button } from '../../../components/index.ts'
@@ -9,7 +9,7 @@ import type { Round } from '../../../model/replay/replay.ts'
 import { firstViolations, namesOf } from '../../../model/replay/side-by-side.ts'
 import { texts as all } from '../../../texts/replay.ts'
 import { FactList } from '../panels/fact-list.tsx'
-import { clockText } from '#shared/i18n/format.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 
 const texts = all.fork
 
@@ -85,7 +85,7 @@ export function BranchPanel({
               onClick={() =>
                 saveFile(
                   `${name.replace(/\.[a-z.]+$/, '')}-what-if.jsonl`,
-                  [encodeRecording(savedFork(branch.round.replayed, fork.atMs, fork.label))],
+                  [encodeRecording(toSavedFork(branch.round.replayed, fork.atMs, fork.label))],
                   'application/x-ndjson',
                 )
               }
@@ -98,7 +98,7 @@ export function BranchPanel({
               texts.never
             ) : (
               <button type="button" class="branch-part" title={texts.firstKey} onClick={onParting}>
-                {texts.first(clockText(parts.atMs))}
+                {texts.first(formatClock(parts.atMs))}
               </button>
             )}
           </p>
@@ -114,7 +114,7 @@ export function BranchPanel({
               <ul>
                 {fork.dropped.map(({ node: id, atMs, did, cause, why }, at) => (
                   <li key={at}>
-                    <time class="mono">{clockText(atMs)}</time> {id}: {did}{' '}
+                    <time class="mono">{formatClock(atMs)}</time> {id}: {did}{' '}
                     <small>{cause === 'refused' ? why : texts.causes[cause]}</small>
                   </li>
                 ))}
@@ -145,7 +145,7 @@ export function FirstViolations({
         {first.map(({ n, atMs, invariant, sentence }) => (
           <li key={n}>
             <button type="button" onClick={() => onSeek(atMs)}>
-              <time class="mono">{clockText(atMs)}</time> <b>{invariant}</b> {sentence}
+              <time class="mono">{formatClock(atMs)}</time> <b>{invariant}</b> {sentence}
             </button>
           </li>
         ))}

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
-import type { RecordingAbout } from '#shared/wire/about.ts'
+import type { RecordingInfo } from '#shared/wire/about.ts'
 import { Button, FilePick, Sheet } from '../../../components/index.ts'
 import { compared } from '../../../model/what-if/fork-view.ts'
 import type { Beside } from '../../../model/what-if/fork-view.ts'
@@ -13,7 +13,7 @@ const texts = all.compare
 export interface CompareProps {
   round: Round
   id: string | null
-  about: RecordingAbout | null
+  about: RecordingInfo | null
   onBeside: (beside: Beside) => void
   onClose: () => void
 }

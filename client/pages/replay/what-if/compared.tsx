@@ -8,7 +8,7 @@ import { compareMetrics, namesOf } from '../../../model/replay/side-by-side.ts'
 import type { MetricComparison } from '../../../model/replay/side-by-side.ts'
 import { texts as all } from '../../../texts/replay.ts'
 import { FirstViolations } from './branch.tsx'
-import { clockText } from '#shared/i18n/format.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 
 const texts = all.compare
 
@@ -38,14 +38,14 @@ export function Compared({ round, branch, onSeek, onParting, onClose }: Compared
           all.fork.never
         ) : (
           <button type="button" class="branch-part" title={all.fork.firstKey} onClick={onParting}>
-            {all.fork.first(clockText(parts.atMs))}
+            {all.fork.first(formatClock(parts.atMs))}
           </button>
         )}
       </p>
       {decision !== null && (
         <p>
           <button type="button" class="branch-part" onClick={() => onSeek(decision.atMs)}>
-            {texts.decision(decision.node, clockText(decision.atMs), decision.did)}
+            {texts.decision(decision.node, formatClock(decision.atMs), decision.did)}
           </button>
         </p>
       )}

@@ -11,7 +11,7 @@ import type { Round } from '../../../model/replay/replay.ts'
 import { texts as play } from '../../../texts/play.ts'
 import { texts as all } from '../../../texts/replay.ts'
 import { StampInput } from '../../play/round/keys.tsx'
-import { clockText } from '#shared/i18n/format.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 
 const texts = all.compose
 
@@ -35,7 +35,7 @@ export function DecisionPart({ round, node, decisions, onAdd }: DecisionPartProp
         return (
           <li key={decision.input}>
             <p>
-              <time class="mono">{clockText(decision.atMs)}</time> {decision.node}: {decision.did}
+              <time class="mono">{formatClock(decision.atMs)}</time> {decision.node}: {decision.did}
             </p>
             <div>
               {decision.otherwise.map(one => (

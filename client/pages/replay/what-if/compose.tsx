@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'preact/hooks'
-import type { InputNo } from '#shared/fork/change.ts'
+import type { InputIndex } from '#shared/fork/change.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { Button, Icon, Segmented, Sheet } from '../../../components/index.ts'
 import { FormField } from '../../../components/fault-fields.tsx'
@@ -31,7 +31,7 @@ import type { Round } from '../../../model/replay/replay.ts'
 import { texts as instructorView } from '../../../texts/cockpit.ts'
 import { texts as all } from '../../../texts/replay.ts'
 import { DecisionPart } from './compose-decision.tsx'
-import { clockText } from '#shared/i18n/format.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 
 const texts = all.compose
 /** Initial duration of an added fault. */
@@ -53,7 +53,7 @@ export function Compose({ round, atMs, node, decisions, onDone, onClose }: Compo
   const [kind, setKind] = useState<'fault' | 'without' | 'player' | 'decision'>('fault')
   const add = (part: Alternative): void => setParts(now => withPart(now, part))
   return (
-    <Sheet title={texts.title(clockText(atMs))} closeLabel={texts.close} onClose={onClose}>
+    <Sheet title={texts.title(formatClock(atMs))} closeLabel={texts.close} onClose={onClose}>
       <Segmented
         label={texts.what}
         value={kind}
@@ -207,7 +207,7 @@ function WithoutPart({
   const recorded = useMemo(() => faultsFrom(round, atMs), [round, atMs])
   const gone = goneIn(parts)
   if (recorded.length === 0) return <p class="quiet">{texts.noFault}</p>
-  const take = (isGone: (no: InputNo) => boolean): void =>
+  const take = (isGone: (no: InputIndex) => boolean): void =>
     onParts(withoutFaults(parts, recorded, new Set(recorded.flatMap(({ no }) => (isGone(no) ? [no] : [])))))
   return (
     <fieldset class="compose-ideas compose-faults">
@@ -225,7 +225,7 @@ function WithoutPart({
       {recorded.map(({ no, description, acts, atMs: fromMs }) => (
         <label key={no}>
           <input type="checkbox" checked={gone.has(no)} onChange={() => take(one => gone.has(one) !== (one === no))} />
-          <time class="mono">{clockText(fromMs)}</time>
+          <time class="mono">{formatClock(fromMs)}</time>
           <span>
             {description}
             {acts && <small> {texts.acts}</small>}

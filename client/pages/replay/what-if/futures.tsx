@@ -3,7 +3,7 @@ import type { SimMs } from '#shared/sim/model/types.ts'
 import { useSize } from '../../../components/hooks/use-size.ts'
 import { FUTURES } from '../../../model/what-if/what-if.ts'
 import { texts as all } from '../../../texts/replay.ts'
-import { clockText } from '#shared/i18n/format.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 
 const texts = all.whatIf
 const leftPx = 30
@@ -90,7 +90,7 @@ export function FutureCurve({ points, endMs, nowMs, noReturnMs, onSeek }: Future
                 {texts.noReturn}
               </text>
               <text class="future-text future-fault" x={x(noReturnMs)} y={height - 5} text-anchor="middle">
-                {clockText(noReturnMs, 'm:ss')}
+                {formatClock(noReturnMs, 'm:ss')}
               </text>
             </g>
           )}

@@ -1,5 +1,5 @@
 import { useMemo, useRef, useState } from 'preact/hooks'
-import { cursorOf } from '#shared/recording/cursor.ts'
+import { createCursor } from '#shared/recording/cursor.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { AS_PLAYED, alternativesAt, planAt } from '../../../model/what-if/alternatives.ts'
 import type { Alternative, SelfAt } from '../../../model/what-if/alternatives.ts'
@@ -48,7 +48,7 @@ export function useBranches(
   const [composing, setComposing] = useState<SimMs | null>(null)
   const [wish, setWish] = useState<{ key: string } | null>(null)
   // A separate cursor, so that inspecting a decision does not move the others.
-  const asideCursor = useMemo(() => cursorOf(round.replayed), [round])
+  const asideCursor = useMemo(() => createCursor(round.replayed), [round])
   const selfAt: SelfAt = (ms, seat) => asideCursor.at(ms).selves[seat] ?? null
   // The alternatives are frozen during playback.
   const weighed = useRef<readonly Alternative[]>([])

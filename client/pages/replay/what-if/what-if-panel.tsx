@@ -9,7 +9,7 @@ import { invariantDifferences, partingMs } from '../../../model/what-if/what-dif
 import { FIRST_FUTURES, WhatIf, violatedInvariants, percentOf } from '../../../model/what-if/what-if.ts'
 import { texts as all } from '../../../texts/replay.ts'
 import { FutureCurve, FutureGrid } from './futures.tsx'
-import { clockText } from '#shared/i18n/format.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 
 const texts = all.whatIf
 /** Futures are simulated once the cursor has been still for this long. */
@@ -80,7 +80,7 @@ export function WhatIfPanel({
   const isOther = chosen !== undefined && asPlayed !== undefined && chosen !== asPlayed
   // With too few futures, differences are noise.
   const [largestDifference] =
-    isOther && own !== undefined && before !== undefined && Math.min(own.of, before.of) >= FIRST_FUTURES
+    isOther && own !== undefined && before !== undefined && Math.min(own.total, before.total) >= FIRST_FUTURES
       ? invariantDifferences(before, own)
       : []
   const [partsMs, setPartsMs] = useState<SimMs | null>(null)
@@ -93,10 +93,10 @@ export function WhatIfPanel({
   const seen = violatedInvariants([...shares.values(), ...curve.map(point => point.shares)])
   const invariants = Object.keys(round.mission.invariants).filter(one => one === invariant || seen.has(one))
   return (
-    <section class="what-if" aria-label={texts.head(clockText(nowMs))}>
+    <section class="what-if" aria-label={texts.head(formatClock(nowMs))}>
       <div class="what-if-choose">
-        <h3>{texts.head(clockText(nowMs))}</h3>
-        <div role="radiogroup" aria-label={texts.head(clockText(nowMs))}>
+        <h3>{texts.head(formatClock(nowMs))}</h3>
+        <div role="radiogroup" aria-label={texts.head(formatClock(nowMs))}>
           {alternatives.map(one => {
             const share = shares.get(one.key)
             const percent = share === undefined ? null : percentOf(share, invariant)
@@ -106,7 +106,7 @@ export function WhatIfPanel({
                 <span title={one.label}>{one.label}</span>
                 <b
                   class="mono"
-                  aria-label={percent === null || share === undefined ? texts.none : texts.share(percent, share.of)}
+                  aria-label={percent === null || share === undefined ? texts.none : texts.share(percent, share.total)}
                 >
                   {percent === null ? '-' : Math.round(percent)}
                 </b>
@@ -120,7 +120,7 @@ export function WhatIfPanel({
               texts.differs(largestDifference.invariant, largestDifference.other, largestDifference.asPlayed)}{' '}
             {partsMs !== null && (
               <button type="button" class="link" onClick={() => onSeek(partsMs)}>
-                {texts.partsAt(clockText(partsMs, 'm:ss'))}
+                {texts.partsAt(formatClock(partsMs, 'm:ss'))}
               </button>
             )}
           </p>
@@ -180,8 +180,8 @@ export function WhatIfPanel({
       <div class="what-if-grid">
         <h3>{texts.futures}</h3>
         <FutureGrid
-          of={own?.of ?? 0}
-          broken={own === undefined ? 0 : Math.round(((percentOf(own, invariant) ?? 0) * own.of) / 100)}
+          of={own?.total ?? 0}
+          broken={own === undefined ? 0 : Math.round(((percentOf(own, invariant) ?? 0) * own.total) / 100)}
         />
       </div>
       {whatIf.error.value !== null && (

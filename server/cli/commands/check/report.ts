@@ -9,7 +9,7 @@ import { assert } from '#shared/sim/model/assert.ts'
 import type { Json } from '#shared/sim/model/json.ts'
 import { count, indented, table } from '../../print.ts'
 import type { Source } from './source.ts'
-import { clockText } from '#shared/i18n/format.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 
 /** An operation of a witness, prepared for printing. */
 interface WitnessOperation {
@@ -217,4 +217,4 @@ function formatStates(states: readonly Json[]): string {
 
 /** Formats a position in the event order, with its time if known. */
 const moment = (position: number | string, ms: number | null): string =>
-  ms === null ? String(position) : `${position} (${clockText(ms)})`
+  ms === null ? String(position) : `${position} (${formatClock(ms)})`

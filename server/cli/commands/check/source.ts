@@ -4,7 +4,7 @@ import { readHistory } from '#shared/consistency/read/index.ts'
 import type { ReadOptions } from '#shared/consistency/read/index.ts'
 import { parseInit } from '#shared/consistency/read/init.ts'
 import { historyOf } from '#shared/export/history.ts'
-import type { Replayed } from '#shared/recording/replay.ts'
+import type { ReplayResult } from '#shared/recording/replay.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { readInput } from '../../files.ts'
@@ -25,7 +25,7 @@ export async function sourceOf(file: string, options: ReadOptions): Promise<Sour
   if (!input.ok) return { ok: false, line: null, error: `cannot be read: ${input.why}.` }
   if (!RECORDING.test(input.text)) return readHistory(input.text, options)
   // Imported lazily, because it loads all missions.
-  const { missionOf, readRecording, replay } = await import('#shared/recording/replay.ts')
+  const { missionOf, parseRecording: readRecording, replay } = await import('#shared/recording/replay.ts')
   const read = readRecording(input.text)
   if (!read.ok) return { ok: false, line: null, error: read.error }
   const mission = missionOf(read.recording.header)
@@ -49,7 +49,7 @@ export function refusedMission({ id, history: spec }: Mission, options: ReadOpti
 
 /** Builds the history of a round's client operations. The mission must have passed `validateMission`. */
 export function buildClientHistory(
-  round: Pick<Replayed, 'facts' | 'divergedAtFact' | 'damage'>,
+  round: Pick<ReplayResult, 'facts' | 'divergedAtFact' | 'damage'>,
   { id, history: spec }: Mission,
   options: ReadOptions,
 ): Source {

@@ -1,4 +1,4 @@
-import { and, capital } from '../../../i18n/format.ts'
+import { formatList, capitalize } from '../../../i18n/format.ts'
 import { groupBy } from '../../grouped.ts'
 import type { Operation } from '../../history.ts'
 import { completedOperations, firstNonNull } from './scene.ts'
@@ -169,7 +169,7 @@ export interface Classification {
 /** Lists the possible initial states, or returns a generic phrase if there are too many. */
 function describeStartStates({ from }: Subhistory): string {
   const listed = from.map(formatValue)
-  return listed.length > STATES_LISTED_MAX ? ', whatever came before' : ` (at the start: ${and(listed, 'or')})`
+  return listed.length > STATES_LISTED_MAX ? ', whatever came before' : ` (at the start: ${formatList(listed, 'or')})`
 }
 
 /**
@@ -194,7 +194,7 @@ export function explainViolation(
   return {
     anomaly: 'no-order',
     mentioned: operations,
-    sentence: capital(
+    sentence: capitalize(
       `no order of these ${operations.length} operations explains their answers${describeStartStates(history)}: ${list}${more > 0 ? `; and ${more} more` : ''}.`,
     ),
   }

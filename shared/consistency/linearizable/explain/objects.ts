@@ -1,6 +1,6 @@
 // Anomalies of mutexes, counters and queues.
 
-import { and, capital } from '../../../i18n/format.ts'
+import { formatList, capitalize } from '../../../i18n/format.ts'
 import type { Json } from '../../../sim/model/json.ts'
 import { groupBy } from '../../grouped.ts'
 import type { Operation } from '../../history.ts'
@@ -37,7 +37,7 @@ function createDoubleDetector(f: 'acquire' | 'release', verb: string, oppositeVe
             : {
                 mentioned: [op, other],
                 sentence: naming =>
-                  capital(
+                  capitalize(
                     history.before(op, other)
                       ? `${describeOperation(op, naming)}${formatReturnTime(op)}, and after that ${naming.client(other.client)} ${verb} it${formatReturnTime(other)} ${op.client === other.client ? 'again' : 'too'}, but nobody can have ${oppositeVerb} it between.`
                       : `${formatClients([op, other], naming)} ${op.client === other.client ? 'twice' : 'both'} ${verb} ${formatLock(op)}, but nobody can have ${oppositeVerb} it between.`,
@@ -67,7 +67,7 @@ export const heldFromStart: AnomalyDetector = {
       return {
         mentioned: [op],
         sentence: naming =>
-          capital(
+          capitalize(
             `${describeOperation(op, naming)}${formatReturnTime(op)}, but it was ${locked ? 'locked' : 'free'} at the start and nobody had ${locked ? 'released' : 'acquired'} it yet.`,
           ),
       }
@@ -124,7 +124,7 @@ export const createExcessDetector = (...operationNames: readonly ('acquire' | 'r
       return {
         mentioned: [...excess, ...opposites],
         sentence: naming =>
-          capital(
+          capitalize(
             `${formatLock(excess[0]!)} was ${fromStart ? `${f === 'acquire' ? 'locked' : 'free'} at the start and ` : ''}${f}d ${formatTimes(excess.length)}, by ${formatClients(excess, naming)}, but ${
               opposites.length === 0
                 ? `nobody can have ${other} it`
@@ -148,7 +148,7 @@ export const countTooLow: AnomalyDetector = {
         : {
             mentioned: [read],
             sentence: naming =>
-              capital(
+              capitalize(
                 `${describeOperation(read, naming)}${formatCallTime(read)}, but after all that was over before, it can have been no less than ${min}.`,
               ),
           }
@@ -165,7 +165,7 @@ export const countTooHigh: AnomalyDetector = {
         : {
             mentioned: [read],
             sentence: naming =>
-              capital(
+              capitalize(
                 `${describeOperation(read, naming)}${formatCallTime(read)}, but with all that had begun by then, it can have been no more than ${max}.`,
               ),
           }
@@ -192,7 +192,7 @@ export const countJump: AnomalyDetector = {
           : {
               mentioned: [earlier, later],
               sentence: naming =>
-                capital(
+                capitalize(
                   `${describeOperation(earlier, naming)}${formatReturnTime(earlier)}, and after that ${describeOperation(later, naming)}${formatCallTime(later)}, but with what can have come between, it can have been no ${count < min ? `less than ${min}` : `more than ${max}`}.`,
                 ),
             }
@@ -255,7 +255,7 @@ const describeEnqueues = ({ remaining }: Surplus, naming: ClientNaming): string 
     ? `${names[0]} was`
     : names.length > LISTED_MAX
       ? `${names.length} enqueues, of which ${names[0]} is one, were`
-      : `${and(names)} were`
+      : `${formatList(names)} were`
 }
 
 export const itemFromThinAir: AnomalyDetector = {
@@ -267,7 +267,7 @@ export const itemFromThinAir: AnomalyDetector = {
         : {
             mentioned: [op],
             sentence: naming =>
-              capital(
+              capitalize(
                 `${describeOperation(op, naming)}${formatCallTime(op)}, but nobody had enqueued ${formatValue(value)}.`,
               ),
           }
@@ -286,7 +286,7 @@ export const itemBeforeEnqueue: AnomalyDetector = {
         : {
             mentioned: [op, first],
             sentence: naming =>
-              capital(
+              capitalize(
                 `${describeOperation(op, naming)}${formatReturnTime(op)} before anybody began to enqueue it: the first to do so was ${naming.client(first.client)}${formatCallTime(first)}.`,
               ),
           }
@@ -330,7 +330,7 @@ export const outOfOrder: AnomalyDetector = {
       return {
         mentioned: [...surplus.remaining, ...surplus.removers, dequeue],
         sentence: naming =>
-          capital(
+          capitalize(
             `${describeOperation(dequeue, naming)}${formatCallTime(dequeue)}, but ${describeEnqueues(surplus, naming)} over before anybody began to enqueue ${formatValue(value)}, and ${describeRemovals(surplus, formatValue(surplus.remaining[0]!.arg))}.`,
           ),
       }
@@ -353,7 +353,7 @@ export const lostItem: AnomalyDetector = {
         return {
           mentioned: [...surplus.remaining, ...surplus.removers, empty],
           sentence: naming =>
-            capital(
+            capitalize(
               `${describeOperation(empty, naming)}${formatCallTime(empty)}, but ${describeEnqueues(surplus, naming)} over by then${surplus.remaining.length === 1 ? formatReturnTime(surplus.remaining[0]!) : ''}, and ${describeRemovals(surplus, 'it')}.`,
             ),
         }

@@ -1,6 +1,6 @@
 // Anomalies of a lock that only its holder can release.
 
-import { capital } from '../../../i18n/format.ts'
+import { capitalize } from '../../../i18n/format.ts'
 import type { Operation } from '../../history.ts'
 import { completedOperations, firstNonNull } from './scene.ts'
 import type { Subhistory, AnomalyDetector } from './scene.ts'
@@ -33,7 +33,7 @@ function createUnreversedDetector(
             : {
                 mentioned: [first, last],
                 sentence: naming =>
-                  capital(
+                  capitalize(
                     `${describeOperation(first, naming)}${formatReturnTime(first)}, and after that ${describeOperation(last, naming)}${formatReturnTime(last)}, but ${ownerName(first, naming)} ${ending}.`,
                   ),
               },
@@ -65,7 +65,7 @@ export const notHeld: AnomalyDetector = {
         : {
             mentioned: [release],
             sentence: naming =>
-              capital(
+              capitalize(
                 `${describeOperation(release, naming)}${formatReturnTime(release)}, but ${ownerName(release, naming)} did not hold it.`,
               ),
           },

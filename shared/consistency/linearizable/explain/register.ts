@@ -1,7 +1,7 @@
 // Anomalies of a register with read, write and compare-and-set. An operation *observes* a value if its result proves
 // that the register held that value. A *writer* of a value is any operation that may have left it in the register.
 
-import { capital } from '../../../i18n/format.ts'
+import { capitalize } from '../../../i18n/format.ts'
 import type { Json } from '../../../sim/model/json.ts'
 import type { Operation } from '../../history.ts'
 import { sameJson } from '../../json.ts'
@@ -102,7 +102,7 @@ export const thinAir: AnomalyDetector = {
         : {
             mentioned: [op],
             sentence: naming =>
-              capital(
+              capitalize(
                 `${describeOperation(op, naming)}${formatCallTime(op)}, but nobody had written ${formatValue(value)}.`,
               ),
           },
@@ -120,7 +120,7 @@ export const readBeforeWrite: AnomalyDetector = {
       return {
         mentioned: [op, first],
         sentence: naming =>
-          capital(
+          capitalize(
             `${describeOperation(op, naming)}${formatReturnTime(op)} before anybody began to write ${formatValue(value)}: the first to do so was ${naming.client(first.client)}${formatCallTime(first)}.`,
           ),
       }
@@ -159,7 +159,7 @@ export const staleRead: AnomalyDetector = {
         return {
           mentioned: older === null ? [newer, op] : [older, newer, op],
           sentence: naming =>
-            capital(
+            capitalize(
               `${describeOperation(op, naming)}${formatCallTime(op)}, but ${describeAsNoun(newer, naming)} was over by then${formatReturnTime(newer)}, and ${
                 older === null
                   ? `nobody can have written ${formatValue(value)} after it`
@@ -202,7 +202,7 @@ export const newOldInversion: AnomalyDetector = {
             op,
           ],
           sentence: naming =>
-            capital(
+            capitalize(
               `${describeOperation(earlier, naming)}${formatReturnTime(earlier)}, and after that ${describeOperation(op, naming)}${formatCallTime(op)}, but ${ending(naming)}.`,
             ),
         }
@@ -236,7 +236,7 @@ export const readsDisagree: AnomalyDetector = {
         return {
           mentioned: [op, other],
           sentence: naming =>
-            capital(
+            capitalize(
               `${describeOperation(op, naming)}${formatCallTime(op)} and ${describeOperation(other, naming)}${formatCallTime(other)}, but whichever came first, nobody can then have written what the other found.`,
             ),
         }
@@ -270,7 +270,7 @@ export const rejectedThenObserved: AnomalyDetector = {
           : {
               mentioned: [rejected, op],
               sentence: naming =>
-                capital(
+                capitalize(
                   `${describeOperation(rejected, naming)}${formatReturnTime(rejected)}, so it did not hold ${formatValue(value)}; and after that ${describeOperation(op, naming)}${formatCallTime(op)}, but nobody can have written ${formatValue(value)} between.`,
                 ),
             }
@@ -349,7 +349,7 @@ export const valueReappeared: AnomalyDetector = {
         : {
             mentioned: [...chain, ...candidates],
             sentence: naming =>
-              capital(
+              capitalize(
                 `${chain.map(op => describeOperation(op, naming)).join(', then ')}${formatCallTime(last)}, but ${
                   candidates.length === 0
                     ? `nobody can have written ${formatValue(value)} in that time`
@@ -405,7 +405,7 @@ export const casRejected: AnomalyDetector = {
           return {
             mentioned: [rejected],
             sentence: naming =>
-              capital(
+              capitalize(
                 `${describeOperation(rejected, naming)}${formatCallTime(rejected)}${ending(`${formatValue(value)}, the value at the start,`)}.`,
               ),
           }
@@ -424,7 +424,7 @@ export const casRejected: AnomalyDetector = {
           return {
             mentioned: [evidence, rejected],
             sentence: naming =>
-              capital(
+              capitalize(
                 `${describeOperation(evidence, naming)}${formatReturnTime(evidence)}, and after that ${describeOperation(rejected, naming)}${formatCallTime(rejected)}${ending(formatValue(value))}: nobody can have changed it between.`,
               ),
           }

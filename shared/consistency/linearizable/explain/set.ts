@@ -1,6 +1,6 @@
 // Anomalies of a grow-only set. A result can have thousands of elements, so explanations name only the relevant ones.
 
-import { capital } from '../../../i18n/format.ts'
+import { capitalize } from '../../../i18n/format.ts'
 import type { Json } from '../../../sim/model/json.ts'
 import { groupBy } from '../../grouped.ts'
 import type { Operation } from '../../history.ts'
@@ -62,7 +62,7 @@ export const elementFromThinAir: AnomalyDetector = {
           : {
               mentioned: [read],
               sentence: naming =>
-                capital(`${describeRead(read, naming, element)}, but nobody had added ${formatValue(element)}.`),
+                capitalize(`${describeRead(read, naming, element)}, but nobody had added ${formatValue(element)}.`),
             },
     ),
 }
@@ -75,7 +75,7 @@ export const elementBeforeAdd: AnomalyDetector = {
       return {
         mentioned: [read, first],
         sentence: naming =>
-          capital(
+          capitalize(
             `${describeRead(read, naming, element)} before anybody began to add it: the first to do so was ${naming.client(first.client)}${formatCallTime(first)}.`,
           ),
       }
@@ -90,7 +90,7 @@ export const lostElement: AnomalyDetector = {
       return {
         mentioned: [add, read],
         sentence: naming =>
-          capital(
+          capitalize(
             `${describeRead(read, naming, add.arg)}, but ${describeAsNoun(add, naming)} was over by then${formatReturnTime(add)}.`,
           ),
       }
@@ -106,7 +106,7 @@ export const lostFromStart: AnomalyDetector = {
       if (lost === undefined) return null
       return {
         mentioned: [read],
-        sentence: naming => capital(`${describeRead(read, naming, lost)}, which was in it at the start.`),
+        sentence: naming => capitalize(`${describeRead(read, naming, lost)}, which was in it at the start.`),
       }
     }),
 }
@@ -121,7 +121,7 @@ export const setShrank: AnomalyDetector = {
         return {
           mentioned: [earlier, later],
           sentence: naming =>
-            capital(
+            capitalize(
               `${describeRead(earlier, naming, gone)}, and after that ${describeRead(later, naming, gone)}, but the set only grows.`,
             ),
         }
@@ -142,7 +142,7 @@ export const setsDisagree: AnomalyDetector = {
         return {
           mentioned: [op, other],
           sentence: naming =>
-            capital(
+            capitalize(
               `${describeRead(op, naming, onlyInFirst, onlyInSecond)}, and ${describeRead(other, naming, onlyInSecond, onlyInFirst)}, but the set only grows.`,
             ),
         }
@@ -162,7 +162,7 @@ export const addOrder: AnomalyDetector = {
         return {
           mentioned: [earlier, read],
           sentence: naming =>
-            capital(
+            capitalize(
               `${describeRead(read, naming, element, earlier.arg)}, but ${describeAsNoun(earlier, naming)} was over${formatReturnTime(earlier)} before anybody began to add ${formatValue(element)}.`,
             ),
         }

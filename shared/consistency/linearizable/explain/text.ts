@@ -1,7 +1,7 @@
 // Anomalies of string values with put, append and get. Between two puts a string only grows, and a put that is not a
 // prefix of a result cannot be the last put before it. An update that returns the previous value also counts as a get.
 
-import { capital } from '../../../i18n/format.ts'
+import { capitalize } from '../../../i18n/format.ts'
 import type { Operation } from '../../history.ts'
 import { completedOperations, firstNonNull } from './scene.ts'
 import type { Subhistory, AnomalyDetector } from './scene.ts'
@@ -36,7 +36,7 @@ export const textFromThinAir: AnomalyDetector = {
         : {
             mentioned: [get],
             sentence: naming =>
-              capital(
+              capitalize(
                 `${describeOperation(get, naming)}${formatCallTime(get)}, but what had been put and appended by then cannot make that text.`,
               ),
           },
@@ -68,7 +68,7 @@ export const textBeforeWrite: AnomalyDetector = {
         : {
             mentioned: [get, needed],
             sentence: naming =>
-              capital(
+              capitalize(
                 `${describeOperation(get, naming)}${formatReturnTime(get)} before ${naming.client(needed.client)} began to ${describeRequest(needed)}${formatCallTime(needed)}, without which there is no such text.`,
               ),
           }
@@ -90,7 +90,7 @@ export const lostAppend: AnomalyDetector = {
         return {
           mentioned: [append, get],
           sentence: naming =>
-            capital(
+            capitalize(
               `${describeAsNoun(append, naming)} was over${formatReturnTime(append)} before ${naming.client(get.client)} asked for the text${formatCallTime(get)}, but the answer ${formatValue(text)} lacks it, and no put between explains that.`,
             ),
         }
@@ -114,7 +114,7 @@ export const textShrank: AnomalyDetector = {
         return {
           mentioned: [earlier, later],
           sentence: naming =>
-            capital(
+            capitalize(
               `${describeOperation(earlier, naming)}${formatReturnTime(earlier)}, and after that ${describeOperation(later, naming)}${formatCallTime(later)}, which does not begin with the earlier text, and no put between explains that.`,
             ),
         }
@@ -135,7 +135,7 @@ export const appendOrder: AnomalyDetector = {
           : {
               mentioned: [op, other],
               sentence: naming =>
-                capital(
+                capitalize(
                   `${describeOperation(op, naming)}${formatCallTime(op)} and ${describeOperation(other, naming)}${formatCallTime(other)}: neither is the beginning of the other, and no put between explains that.`,
                 ),
             }
@@ -160,7 +160,7 @@ export const textsDisagree: AnomalyDetector = {
         return {
           mentioned: [shorter, longer],
           sentence: naming =>
-            capital(
+            capitalize(
               `${describeOperation(shorter, naming)}${formatCallTime(shorter)} and ${describeOperation(longer, naming)}${formatCallTime(longer)}, which goes on from there, but nobody can have appended the rest between, and no put between explains it.`,
             ),
         }

@@ -1,6 +1,6 @@
 import type { Json } from '../../../sim/model/json.ts'
 import type { Operation } from '../../history.ts'
-import { and, clockText } from '../../../i18n/format.ts'
+import { formatList, formatClock } from '../../../i18n/format.ts'
 import { formatJson } from '../../json.ts'
 import { returnsPrevious } from '../../models/replaced.ts'
 import { writtenValue, counterDelta } from '../useless.ts'
@@ -25,18 +25,18 @@ export function formatValue(value: Json | undefined): string {
 
 /** Formats the call time as ` (at 02:14)`, or returns an empty string if it is unknown. */
 export const formatCallTime = ({ atMs }: Operation): string =>
-  atMs === undefined ? '' : ` (at ${clockText(atMs[0], 'mm:ss')})`
+  atMs === undefined ? '' : ` (at ${formatClock(atMs[0], 'mm:ss')})`
 
 /** Formats the return time as ` (at 02:14)`, or returns an empty string if it is unknown. */
 export const formatReturnTime = ({ atMs }: Operation): string =>
-  atMs === undefined || atMs[1] === null ? '' : ` (at ${clockText(atMs[1], 'mm:ss')})`
+  atMs === undefined || atMs[1] === null ? '' : ` (at ${formatClock(atMs[1], 'mm:ss')})`
 
 /** Formats a count as `once`, `twice` or `3 times`. */
 export const formatTimes = (count: number): string => (count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`)
 
 /** Lists the distinct clients, such as `client 1, client 2 and client 3`. */
 export function formatClients(operations: readonly Operation[], naming: ClientNaming): string {
-  return and([...new Set(operations.map(({ client }) => naming.client(client)))])
+  return formatList([...new Set(operations.map(({ client }) => naming.client(client)))])
 }
 
 /** Formats the key after a preposition, such as ` from x`. Returns an empty string in a single-object history. */

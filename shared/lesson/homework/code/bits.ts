@@ -11,12 +11,12 @@ export type Bit = 0 | 1
 /** Maximum width of a number in bits, well within exact floating-point integers. */
 const WIDTH_MAX = 40
 /** Characters by frequency in English and Spanish answers and in JSON. Others are ranked after these, by code unit. */
-const COMMON = ' eatonirs"ldchum,pfg.yb:wvk0-1q2[]{}3458679xjzAIBCDETSóíáéñúLNP\'?\n'
+const CHARS_BY_FREQUENCY = ' eatonirs"ldchum,pfg.yb:wvk0-1q2[]{}3458679xjzAIBCDETSóíáéñúLNP\'?\n'
 const CHARACTER_ORDER = 3
 const LENGTH_ORDER = 3
 
 /** Thrown if the bits encode no valid value or end too early. */
-export class Unreadable extends Error {}
+export class DecodeError extends Error {}
 
 /** Appends values to a bit sequence. Throws `AssertionFailed` if a number does not fit. */
 export class BitWriter {
@@ -25,7 +25,7 @@ export class BitWriter {
   /** Writes a non-negative integer in exactly `width` bits. */
   fixed(value: number, width: number): void {
     assert(Number.isInteger(value) && value >= 0 && value < 2 ** width, `${value} does not fit into ${width} bits`)
-    for (let place = width - 1; place >= 0; place--) this.bits.push(Math.floor(value / 2 ** place) % 2 === 0 ? 0 : 1)
+    for (let index = width - 1; index >= 0; index--) this.bits.push(Math.floor(value / 2 ** index) % 2 === 0 ? 0 : 1)
   }
 
   flag(isSet: boolean): void {
@@ -33,14 +33,14 @@ export class BitWriter {
   }
 
   /** Writes the index of one of `count` options. */
-  oneOf(place: number, count: number): void {
-    this.fixed(place, widthOf(count - 1))
+  choice(index: number, count: number): void {
+    this.fixed(index, bitLength(count - 1))
   }
 
   /** Writes a non-negative integer that is usually below 2 ** `order`. */
   natural(value: number, order = 0): void {
     const shifted = value + 2 ** order
-    const width = widthOf(shifted)
+    const width = bitLength(shifted)
     assert(value >= 0 && width <= WIDTH_MAX, `${value} is no number from 0 of at most ${WIDTH_MAX} bits`)
     this.fixed(0, width - order - 1)
     this.fixed(shifted, width)
@@ -54,9 +54,9 @@ export class BitWriter {
   /** Writes a string. Ordinary prose takes about 5.5 bits per character. */
   text(text: string): void {
     this.natural(text.length, LENGTH_ORDER)
-    for (let at = 0; at < text.length; at++) {
-      const rank = COMMON.indexOf(text.charAt(at))
-      this.natural(rank < 0 ? COMMON.length + text.charCodeAt(at) : rank, CHARACTER_ORDER)
+    for (let position = 0; position < text.length; position++) {
+      const rank = CHARS_BY_FREQUENCY.indexOf(text.charAt(position))
+      this.natural(rank < 0 ? CHARS_BY_FREQUENCY.length + text.charCodeAt(position) : rank, CHARACTER_ORDER)
     }
   }
 }
@@ -64,62 +64,62 @@ export class BitWriter {
 /** Reads the output of a `BitWriter`, with methods of the same names. Each may throw `DecodeError`. */
 export class BitReader {
   readonly #bits: readonly Bit[]
-  #at = 0
+  #position = 0
 
   constructor(bits: readonly Bit[]) {
     this.#bits = bits
   }
 
   /** The number of unread bits. */
-  get left(): number {
-    return this.#bits.length - this.#at
+  get remaining(): number {
+    return this.#bits.length - this.#position
   }
 
   fixed(width: number): number {
     let value = 0
-    for (let place = 0; place < width; place++) value = 2 * value + (this.flag() ? 1 : 0)
+    for (let index = 0; index < width; index++) value = 2 * value + (this.flag() ? 1 : 0)
     return value
   }
 
   flag(): boolean {
-    if (this.left === 0) throw new Unreadable('the bits have run out')
-    return this.#bits[this.#at++] === 1
+    if (this.remaining === 0) throw new DecodeError('the bits have run out')
+    return this.#bits[this.#position++] === 1
   }
 
-  oneOf<T>(things: readonly T[]): T {
-    const thing = things[this.fixed(widthOf(things.length - 1))]
-    if (thing === undefined) throw new Unreadable(`there are only ${things.length} to choose from`)
-    return thing
+  choice<T>(options: readonly T[]): T {
+    const option = options[this.fixed(bitLength(options.length - 1))]
+    if (option === undefined) throw new DecodeError(`there are only ${options.length} to choose from`)
+    return option
   }
 
   natural(order = 0): number {
     let width = order
-    while (!this.flag()) if (++width >= WIDTH_MAX) throw new Unreadable('a number is too large')
+    while (!this.flag()) if (++width >= WIDTH_MAX) throw new DecodeError('a number is too large')
     return 2 ** width + this.fixed(width) - 2 ** order
   }
 
   /** Reads a `natural`, such as a length, and rejects it if it exceeds `max`. */
   count(max: number, order = 0): number {
     const count = this.natural(order)
-    if (count > max) throw new Unreadable(`${count} are more than ${max}`)
+    if (count > max) throw new DecodeError(`${count} are more than ${max}`)
     return count
   }
 
   signed(order = 0): number {
-    const turn = this.natural(order)
-    return turn % 2 === 0 ? turn / 2 : -(turn + 1) / 2
+    const zigzag = this.natural(order)
+    return zigzag % 2 === 0 ? zigzag / 2 : -(zigzag + 1) / 2
   }
 
   text(lengthMax: number): string {
     return Array.from({ length: this.count(lengthMax, LENGTH_ORDER) }, () => {
-      const rank = this.count(COMMON.length + 0xffff, CHARACTER_ORDER)
-      return COMMON[rank] ?? String.fromCharCode(rank - COMMON.length)
+      const rank = this.count(CHARS_BY_FREQUENCY.length + 0xffff, CHARACTER_ORDER)
+      return CHARS_BY_FREQUENCY[rank] ?? String.fromCharCode(rank - CHARS_BY_FREQUENCY.length)
     }).join('')
   }
 }
 
 /** Returns the number of bits in a non-negative integer, which is 0 for 0. */
-function widthOf(value: number): number {
+function bitLength(value: number): number {
   let width = 0
   while (2 ** width <= value) width++
   return width

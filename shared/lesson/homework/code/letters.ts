@@ -10,10 +10,10 @@ import type { Bit } from './bits.ts'
 export const ALPHABET = '0123456789ABCDEFGHJKMNPQRSTVWXYZ'
 const BITS_PER_CHAR = 5
 /** Both markers contain letters outside the alphabet, and are unlikely to occur in the surrounding text. */
-const OPENING = 'NSPLIT'
-const CLOSING = 'TILPSN'
+const START_MARKER = 'NSPLIT'
+const END_MARKER = 'TILPSN'
 /** Characters between spaces, which allow line breaks. */
-const GROUP = 10
+const GROUP_LENGTH = 10
 /** Maximum length of a code: enough for a long round and several full worksheets. */
 export const CODE_CHARS_MAX = 60_000
 
@@ -25,14 +25,14 @@ const CRC = { width: 30, polynomial: 0x2030_b9c7, mask: 0x3fff_ffff }
 const CRC_CHARS = CRC.width / BITS_PER_CHAR
 
 /** How a code was damaged in transit. */
-export type Damage = { code: 'cut-off'; at: 'beginning' | 'end' } | { code: 'changed' } | { code: 'too-long' }
-export type Unwrapped = { ok: true; bits: readonly Bit[] } | { ok: false; refusal: Damage }
+export type CodeDamage = { code: 'cut-off'; at: 'beginning' | 'end' } | { code: 'changed' } | { code: 'too-long' }
+export type UnwrapResult = { ok: true; bits: readonly Bit[] } | { ok: false; refusal: CodeDamage }
 
-function bitsOf(chars: string): Bit[] {
+function decodeBase32(chars: string): Bit[] {
   const bits: Bit[] = []
   for (const char of chars) {
     const value = ALPHABET.indexOf(char)
-    for (let place = BITS_PER_CHAR - 1; place >= 0; place--) bits.push(((value >> place) & 1) === 0 ? 0 : 1)
+    for (let bitIndex = BITS_PER_CHAR - 1; bitIndex >= 0; bitIndex--) bits.push(((value >> bitIndex) & 1) === 0 ? 0 : 1)
   }
   return bits
 }
@@ -42,58 +42,60 @@ function encodeBase32(bits: readonly Bit[]): string {
   let chars = ''
   for (let from = 0; from < bits.length; from += BITS_PER_CHAR) {
     let value = 0
-    for (let place = 0; place < BITS_PER_CHAR; place++) value = 2 * value + (bits[from + place] ?? 0)
+    for (let bitIndex = 0; bitIndex < BITS_PER_CHAR; bitIndex++) value = 2 * value + (bits[from + bitIndex] ?? 0)
     chars += ALPHABET.charAt(value)
   }
   return chars
 }
 
 function checksumOf(bits: readonly Bit[]): string {
-  let rest = CRC.mask
-  for (const bit of bits) rest = ((rest << 1) & CRC.mask) ^ (rest >>> (CRC.width - 1) === bit ? 0 : CRC.polynomial)
-  rest ^= CRC.mask
+  let remainder = CRC.mask
+  for (const bit of bits)
+    remainder = ((remainder << 1) & CRC.mask) ^ (remainder >>> (CRC.width - 1) === bit ? 0 : CRC.polynomial)
+  remainder ^= CRC.mask
   return encodeBase32(
-    Array.from({ length: CRC.width }, (_, at) => (((rest >>> (CRC.width - 1 - at)) & 1) === 0 ? 0 : 1)),
+    Array.from({ length: CRC.width }, (_, index) => (((remainder >>> (CRC.width - 1 - index)) & 1) === 0 ? 0 : 1)),
   )
 }
 
 /** Encodes bits as a code. Up to four zero bits are appended as padding. */
-export function wrap(bits: readonly Bit[]): string {
+export function wrapCode(bits: readonly Bit[]): string {
   const content = encodeBase32(bits)
-  const chars = content + checksumOf(bitsOf(content))
-  const groups = Array.from({ length: Math.ceil(chars.length / GROUP) }, (_, at) =>
-    chars.slice(at * GROUP, (at + 1) * GROUP),
+  const chars = content + checksumOf(decodeBase32(content))
+  const groups = Array.from({ length: Math.ceil(chars.length / GROUP_LENGTH) }, (_, index) =>
+    chars.slice(index * GROUP_LENGTH, (index + 1) * GROUP_LENGTH),
   )
-  return [OPENING, ...groups, CLOSING].join(' ')
+  return [START_MARKER, ...groups, END_MARKER].join(' ')
 }
 
-const bare = (text: string): string => text.replaceAll(/[^0-9a-z]/gi, '').toUpperCase()
+const normalize = (text: string): string => text.replaceAll(/[^0-9a-z]/gi, '').toUpperCase()
 
 /**
  * Extracts all codes from a text, in order. A code without its start or end marker is included, so that it is rejected
  * and not silently ignored.
  */
-export function codesIn(text: string): string[] {
-  const [before = '', ...opened] = bare(text).split(OPENING)
-  const headless = (rest: string): string[] => Array.from({ length: rest.split(CLOSING).length - 1 }, () => CLOSING)
+export function findCodes(text: string): string[] {
+  const [before = '', ...opened] = normalize(text).split(START_MARKER)
+  const orphanedEndMarkers = (rest: string): string[] =>
+    Array.from({ length: rest.split(END_MARKER).length - 1 }, () => END_MARKER)
   return [
-    ...headless(before),
+    ...orphanedEndMarkers(before),
     ...opened.flatMap(part => {
-      const closedAt = part.indexOf(CLOSING)
-      const end = closedAt < 0 ? part.length : closedAt + CLOSING.length
-      return [OPENING + part.slice(0, end), ...headless(part.slice(end))]
+      const endMarkerIndex = part.indexOf(END_MARKER)
+      const end = endMarkerIndex < 0 ? part.length : endMarkerIndex + END_MARKER.length
+      return [START_MARKER + part.slice(0, end), ...orphanedEndMarkers(part.slice(end))]
     }),
   ]
 }
 
 /** Decodes a code from `wrapCode` or `findCodes`, or reports its damage. Never throws. */
-export function unwrap(code: string): Unwrapped {
-  const text = bare(code)
-  if (!text.startsWith(OPENING)) return { ok: false, refusal: { code: 'cut-off', at: 'beginning' } }
-  if (!text.endsWith(CLOSING)) return { ok: false, refusal: { code: 'cut-off', at: 'end' } }
-  const chars = text.slice(OPENING.length, -CLOSING.length).replaceAll('O', '0').replaceAll(/[IL]/g, '1')
+export function unwrapCode(code: string): UnwrapResult {
+  const text = normalize(code)
+  if (!text.startsWith(START_MARKER)) return { ok: false, refusal: { code: 'cut-off', at: 'beginning' } }
+  if (!text.endsWith(END_MARKER)) return { ok: false, refusal: { code: 'cut-off', at: 'end' } }
+  const chars = text.slice(START_MARKER.length, -END_MARKER.length).replaceAll('O', '0').replaceAll(/[IL]/g, '1')
   if (chars.length > CODE_CHARS_MAX) return { ok: false, refusal: { code: 'too-long' } }
-  const bits = bitsOf(chars.slice(0, -CRC_CHARS))
+  const bits = decodeBase32(chars.slice(0, -CRC_CHARS))
   return !chars.includes('U') && checksumOf(bits) === chars.slice(-CRC_CHARS)
     ? { ok: true, bits }
     : { ok: false, refusal: { code: 'changed' } }

@@ -4,7 +4,7 @@ import type { Field } from '../../../sim/model/fields.ts'
 import type { Mission } from '../../../sim/model/scenario.ts'
 import type { Json, NodeId } from '../../../sim/model/types.ts'
 import { MOVES_MAX } from '../play.ts'
-import type { Move } from '../play.ts'
+import type { HomeworkMove } from '../play.ts'
 import type { BitReader, BitWriter } from './bits.ts'
 
 /**
@@ -18,37 +18,43 @@ const GAP_ORDER = 11
 const COUNT_ORDER = 4
 /** A parameter is typically set a few steps from its default. */
 const STEPS_ORDER = 2
-const STAMP_ORDER = 3
+const TIMESTAMP_ORDER = 3
 
 /** The message and request that were answered last. The next ones are encoded as deltas from these. */
-type Latest = { letter: number; request: number }
+type LastAnswered = { letter: number; request: number }
 
-function numberOf(value: Json): number {
+function asNumber(value: Json): number {
   assert(typeof value === 'number', 'a move that was played has a number here')
   return value
 }
 
-function writeField(out: BitWriter, field: Field, value: Json, nodes: readonly NodeId[], latest: Latest): void {
+function writeField(
+  writer: BitWriter,
+  field: Field,
+  value: Json,
+  nodes: readonly NodeId[],
+  latest: LastAnswered,
+): void {
   switch (field.type) {
     case 'letter':
     case 'request':
-      out.signed(numberOf(value) - latest[field.type], 1)
-      latest[field.type] = numberOf(value)
+      writer.signed(asNumber(value) - latest[field.type], 1)
+      latest[field.type] = asNumber(value)
       return
     case 'peer':
     case 'choice': {
       const options: readonly Json[] = field.type === 'peer' ? nodes : field.options
-      return out.oneOf(options.indexOf(value), options.length)
+      return writer.choice(options.indexOf(value), options.length)
     }
     case 'integer': {
-      const distance = numberOf(value) - field.defaultValue
+      const distance = asNumber(value) - field.defaultValue
       const isOnStep = distance % field.step === 0
-      out.flag(isOnStep)
-      return out.signed(isOnStep ? distance / field.step : distance, STEPS_ORDER)
+      writer.flag(isOnStep)
+      return writer.signed(isOnStep ? distance / field.step : distance, STEPS_ORDER)
     }
     case 'stamp':
       assert(Array.isArray(value), 'a stamp is a list')
-      for (const number of value as readonly Json[]) out.natural(numberOf(number), STAMP_ORDER)
+      for (const number of value as readonly Json[]) writer.natural(asNumber(number), TIMESTAMP_ORDER)
       return
     case 'durable':
       return assert(value === true, "a student's actions are durable")
@@ -57,20 +63,20 @@ function writeField(out: BitWriter, field: Field, value: Json, nodes: readonly N
   }
 }
 
-function readField(from: BitReader, field: Field, nodes: readonly NodeId[], latest: Latest): Json {
+function readField(reader: BitReader, field: Field, nodes: readonly NodeId[], latest: LastAnswered): Json {
   switch (field.type) {
     case 'letter':
     case 'request':
-      latest[field.type] += from.signed(1)
+      latest[field.type] += reader.signed(1)
       return latest[field.type]
     case 'peer':
-      return from.oneOf(nodes)
+      return reader.choice(nodes)
     case 'choice':
-      return from.oneOf(field.options)
+      return reader.choice(field.options)
     case 'integer':
-      return field.defaultValue + (from.flag() ? field.step : 1) * from.signed(STEPS_ORDER)
+      return field.defaultValue + (reader.flag() ? field.step : 1) * reader.signed(STEPS_ORDER)
     case 'stamp':
-      return Array.from({ length: nodes.length + 1 }, () => from.natural(STAMP_ORDER))
+      return Array.from({ length: nodes.length + 1 }, () => reader.natural(TIMESTAMP_ORDER))
     case 'durable':
       return true
     default:
@@ -79,36 +85,41 @@ function readField(from: BitReader, field: Field, nodes: readonly NodeId[], late
 }
 
 /** Writes moves. Throws `AssertionFailed` if they do not fit the mission or the nodes. */
-export function writeMoves(out: BitWriter, moves: readonly Move[], mission: Mission, nodes: readonly NodeId[]): void {
+export function writeMoves(
+  writer: BitWriter,
+  moves: readonly HomeworkMove[],
+  mission: Mission,
+  nodes: readonly NodeId[],
+): void {
   const kinds = Object.keys(mission.actions)
   const latest = { letter: 0, request: 0 }
-  out.natural(moves.length, COUNT_ORDER)
-  for (const [place, { atMs, action }] of moves.entries()) {
+  writer.natural(moves.length, COUNT_ORDER)
+  for (const [index, { atMs, action }] of moves.entries()) {
     const spec = mission.actions[action.kind]
     assert(spec !== undefined, `mission ${mission.id} has no action ${action.kind}`)
-    out.natural(atMs - (moves[place - 1]?.atMs ?? 0), GAP_ORDER)
-    out.oneOf(kinds.indexOf(action.kind), kinds.length)
+    writer.natural(atMs - (moves[index - 1]?.atMs ?? 0), GAP_ORDER)
+    writer.choice(kinds.indexOf(action.kind), kinds.length)
     for (const [name, field] of Object.entries(spec.fields)) {
       const value = action[name]
       // A field is optional only if the action can fill it in automatically.
       if (spec.autofill === undefined) assert(value !== undefined, `${action.kind} needs its ${name}`)
-      else out.flag(value !== undefined)
-      if (value !== undefined) writeField(out, field, value, nodes, latest)
+      else writer.flag(value !== undefined)
+      if (value !== undefined) writeField(writer, field, value, nodes, latest)
     }
   }
 }
 
 /** Reads moves in chronological order, without checking that they are playable. Throws `DecodeError`. */
-export function readMoves(from: BitReader, mission: Mission, nodes: readonly NodeId[]): Move[] {
+export function readMoves(reader: BitReader, mission: Mission, nodes: readonly NodeId[]): HomeworkMove[] {
   const specs = Object.entries(mission.actions)
   const latest = { letter: 0, request: 0 }
   let atMs = 0
-  return Array.from({ length: from.count(MOVES_MAX, COUNT_ORDER) }, () => {
-    atMs += from.natural(GAP_ORDER)
-    const [kind, spec] = from.oneOf(specs)
+  return Array.from({ length: reader.count(MOVES_MAX, COUNT_ORDER) }, () => {
+    atMs += reader.natural(GAP_ORDER)
+    const [kind, spec] = reader.choice(specs)
     const action: SentAction = { kind }
     for (const [name, field] of Object.entries(spec.fields))
-      if (spec.autofill === undefined || from.flag()) action[name] = readField(from, field, nodes, latest)
+      if (spec.autofill === undefined || reader.flag()) action[name] = readField(reader, field, nodes, latest)
     return { atMs, action }
   })
 }

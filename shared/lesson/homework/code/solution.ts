@@ -4,11 +4,11 @@ import { hashOnce } from '../../../sim/engine/hash.ts'
 import type { Mission } from '../../../sim/model/scenario.ts'
 import { SIM_VERSION } from '../../../sim/simulation.ts'
 import type { Exercise } from '../../../classroom/exercises.ts'
-import type { Pass } from '../../../wire/homework.ts'
-import type { Move, Outcome } from '../play.ts'
-import { BitReader, BitWriter, Unreadable } from './bits.ts'
-import { CODE_CHARS_MAX, unwrap, wrap } from './letters.ts'
-import type { Damage } from './letters.ts'
+import type { HomeworkPass } from '../../../wire/homework.ts'
+import type { HomeworkMove, AttemptOutcome } from '../play.ts'
+import { BitReader, BitWriter, DecodeError } from './bits.ts'
+import { CODE_CHARS_MAX, unwrapCode, wrapCode } from './letters.ts'
+import type { CodeDamage } from './letters.ts'
 import { readMoves, writeMoves } from './moves.ts'
 
 /**
@@ -18,96 +18,112 @@ import { readMoves, writeMoves } from './moves.ts'
 
 /** Increment whenever the encoding changes. */
 const FORMAT = 1
-const PRINT_BITS = 32
+const FINGERPRINT_BITS = 32
 /** Enough for minutes since 1970 until the year 2097. */
 const MINUTE_BITS = 26
 const MINUTE_MS = 60_000
 const PASS_BITS = 32
 
 /** An exercise with its mission. */
-export interface Task {
+export interface HomeworkTask {
   exercise: Exercise
   mission: Mission
 }
 
 export interface Solution {
-  moves: readonly Move[]
+  moves: readonly HomeworkMove[]
   /** The name that the student typed, or their name on the roster. */
   name: string
   /** Null if the student is not on the roster. */
-  pass: Pass | null
+  pass: HomeworkPass | null
   /** When the code was created, in Unix ms rounded down to the minute. The student's clock is untrusted. */
-  madeAtMs: number
+  createdAtMs: number
   /** The result according to the student's page. `fingerprint` is a hash of the digest. */
-  claimed: { earned: number; print: number }
+  reported: { earned: number; fingerprint: number }
   /** The answers to each of the exercise's worksheets, in order, or '' for none. */
   sheets: readonly string[]
 }
 
-export type Unread = Damage | { code: 'other-exercise' } | { code: 'other-version' } | { code: 'unreadable' }
-export type ReadSolution = { ok: true; task: Task; solution: Solution } | { ok: false; refusal: Unread }
+export type SolutionDecodeFailure =
+  | CodeDamage
+  | { code: 'other-exercise' }
+  | { code: 'other-version' }
+  | { code: 'unreadable' }
+export type DecodedSolution =
+  | { ok: true; task: HomeworkTask; solution: Solution }
+  | { ok: false; refusal: SolutionDecodeFailure }
 
 /** Returns the part of an outcome that a code states. */
-export const reportedResultOf = ({ earned, digest }: Pick<Outcome, 'earned' | 'digest'>): Solution['claimed'] => ({
+export const reportedResultOf = ({
   earned,
-  print: hashOnce(digest),
+  digest,
+}: Pick<AttemptOutcome, 'earned' | 'digest'>): Solution['reported'] => ({
+  earned,
+  fingerprint: hashOnce(digest),
 })
 
 /** Hashes the fields that identify an exercise. The due date is excluded because it may change. */
-const printOf = ({ id, mission, level, nodes, minutes, seed, role, sheets }: Exercise): number =>
+const exerciseFingerprint = ({ id, mission, level, nodes, minutes, seed, role, sheets }: Exercise): number =>
   hashOnce(JSON.stringify([id, mission, level, nodes, minutes, seed, role ?? null, sheets]))
 
 /** Encodes a solution. Throws `AssertionFailed` if the moves do not fit the mission. */
-export function codeOf(task: Task, { name, pass, madeAtMs, claimed, moves, sheets }: Solution): string {
+export function encodeSolution(
+  task: HomeworkTask,
+  { name, pass, createdAtMs, reported, moves, sheets }: Solution,
+): string {
   const { exercise, mission } = task
-  const out = new BitWriter()
-  out.natural(FORMAT)
-  out.fixed(printOf(exercise), PRINT_BITS)
-  out.natural(SIM_VERSION)
-  out.natural(mission.version)
-  out.text(name)
-  out.flag(pass !== null)
-  if (pass !== null) out.fixed(pass, PASS_BITS)
-  out.fixed(Math.min(2 ** MINUTE_BITS - 1, Math.max(0, Math.floor(madeAtMs / MINUTE_MS))), MINUTE_BITS)
-  out.signed(claimed.earned, 5)
-  out.fixed(claimed.print, PRINT_BITS)
-  writeMoves(out, moves, mission, nodeIds(exercise.nodes))
-  for (const place of exercise.sheets.keys()) out.text(sheets[place] ?? '')
-  return wrap(out.bits)
+  const writer = new BitWriter()
+  writer.natural(FORMAT)
+  writer.fixed(exerciseFingerprint(exercise), FINGERPRINT_BITS)
+  writer.natural(SIM_VERSION)
+  writer.natural(mission.version)
+  writer.text(name)
+  writer.flag(pass !== null)
+  if (pass !== null) writer.fixed(pass, PASS_BITS)
+  writer.fixed(Math.min(2 ** MINUTE_BITS - 1, Math.max(0, Math.floor(createdAtMs / MINUTE_MS))), MINUTE_BITS)
+  writer.signed(reported.earned, 5)
+  writer.fixed(reported.fingerprint, FINGERPRINT_BITS)
+  writeMoves(writer, moves, mission, nodeIds(exercise.nodes))
+  for (const index of exercise.sheets.keys()) writer.text(sheets[index] ?? '')
+  return wrapCode(writer.bits)
 }
 
 /** Encodes an attempt for storage, without a name or worksheets. Equal attempts have equal codes. */
-export const roundCodeOf = (task: Task, tried: Pick<Solution, 'moves' | 'claimed'>, madeAtMs = 0): string =>
-  codeOf(task, { ...tried, name: '', pass: null, madeAtMs, sheets: [] })
+export const encodeAttempt = (
+  task: HomeworkTask,
+  attempt: Pick<Solution, 'moves' | 'reported'>,
+  createdAtMs = 0,
+): string => encodeSolution(task, { ...attempt, name: '', pass: null, createdAtMs, sheets: [] })
 
-function solutionIn(from: BitReader, tasks: readonly Task[]): ReadSolution {
-  if (from.natural() !== FORMAT) return { ok: false, refusal: { code: 'other-version' } }
-  const print = from.fixed(PRINT_BITS)
-  const task = tasks.find(({ exercise }) => printOf(exercise) === print)
+function readSolutionBits(reader: BitReader, tasks: readonly HomeworkTask[]): DecodedSolution {
+  if (reader.natural() !== FORMAT) return { ok: false, refusal: { code: 'other-version' } }
+  const fingerprint = reader.fixed(FINGERPRINT_BITS)
+  const task = tasks.find(({ exercise }) => exerciseFingerprint(exercise) === fingerprint)
   if (task === undefined) return { ok: false, refusal: { code: 'other-exercise' } }
   const { exercise, mission } = task
-  if (from.natural() !== SIM_VERSION || from.natural() !== mission.version)
+  if (reader.natural() !== SIM_VERSION || reader.natural() !== mission.version)
     return { ok: false, refusal: { code: 'other-version' } }
   const solution: Solution = {
-    name: from.text(NAME_UNITS_MAX),
-    pass: from.flag() ? from.fixed(PASS_BITS) : null,
-    madeAtMs: from.fixed(MINUTE_BITS) * MINUTE_MS,
-    claimed: { earned: from.signed(5), print: from.fixed(PRINT_BITS) },
-    moves: readMoves(from, mission, nodeIds(exercise.nodes)),
-    sheets: exercise.sheets.map(() => from.text(CODE_CHARS_MAX)),
+    name: reader.text(NAME_UNITS_MAX),
+    pass: reader.flag() ? reader.fixed(PASS_BITS) : null,
+    createdAtMs: reader.fixed(MINUTE_BITS) * MINUTE_MS,
+    reported: { earned: reader.signed(5), fingerprint: reader.fixed(FINGERPRINT_BITS) },
+    moves: readMoves(reader, mission, nodeIds(exercise.nodes)),
+    sheets: exercise.sheets.map(() => reader.text(CODE_CHARS_MAX)),
   }
-  if (from.left > 4 || from.fixed(from.left) !== 0) throw new Unreadable('more follows than fills the last letter')
+  if (reader.remaining > 4 || reader.fixed(reader.remaining) !== 0)
+    throw new DecodeError('more follows than fills the last letter')
   return { ok: true, task, solution }
 }
 
 /** Decodes a code for one of `tasks`, in time linear in its bounded length. Never throws. */
-export function readSolution(code: string, tasks: readonly Task[]): ReadSolution {
-  const unwrapped = unwrap(code)
+export function decodeSolution(code: string, tasks: readonly HomeworkTask[]): DecodedSolution {
+  const unwrapped = unwrapCode(code)
   if (!unwrapped.ok) return unwrapped
   try {
-    return solutionIn(new BitReader(unwrapped.bits), tasks)
+    return readSolutionBits(new BitReader(unwrapped.bits), tasks)
   } catch (error) {
-    if (!(error instanceof Unreadable)) throw error
+    if (!(error instanceof DecodeError)) throw error
     return { ok: false, refusal: { code: 'unreadable' } }
   }
 }

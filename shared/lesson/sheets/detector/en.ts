@@ -1,22 +1,23 @@
 import type { SheetText } from '../worksheet.ts'
-import type { Answers, Belief, Code, LinkState, PeerState } from './shape.ts'
+import type { Answers, Belief, CriterionCode, LinkState, PeerState } from './shape.ts'
 
-const common: SheetText<Answers, Code> = {
+const common: SheetText<Answers, CriterionCode> = {
   task: 'What can your node believe about one peer? Name these states. Then say for each arrow what changes its mind.',
-  takes: 'From your round it takes what your node believed about one peer.',
+  prefillDescription: 'From your round it takes what your node believed about one peer.',
   rubric: {
     minimum: 'Two states, trusted and suspected, and an arrow each way.',
     target: 'Three states or more. Each arrow depends only on what the node can know.',
     excellent: 'A state for a peer that is back but lacks data. Or a timeout that grows when heartbeats are slow.',
   },
-  counts: {
-    ways: ({ have, isMet }) =>
-      isMet ? 'into suspicion and back' : have === 0 ? 'no way into suspicion yet' : 'no way back from suspicion',
-    states: ({ have, want, isMet }) =>
-      isMet ? `${have} states` : `${have} ${have === 1 ? 'state' : 'states'} (${want} for the target)`,
-    loose: ({ have, isMet }) =>
-      isMet ? 'each state has a way in and out' : `${have === 0 ? 'no' : 'not each'} state has a way in and out`,
-    reasons: ({ have, want }) => (have === 0 ? 'no arrow says when' : `${have} of ${want} arrows say when`),
+  criteria: {
+    ways: ({ actual, isMet }) =>
+      isMet ? 'into suspicion and back' : actual === 0 ? 'no way into suspicion yet' : 'no way back from suspicion',
+    states: ({ actual, required, isMet }) =>
+      isMet ? `${actual} states` : `${actual} ${actual === 1 ? 'state' : 'states'} (${required} for the target)`,
+    loose: ({ actual, isMet }) =>
+      isMet ? 'each state has a way in and out' : `${actual === 0 ? 'no' : 'not each'} state has a way in and out`,
+    reasons: ({ actual, required }) =>
+      actual === 0 ? 'no arrow says when' : `${actual} of ${required} arrows say when`,
     time: ({ isMet }) => (isMet ? 'a time with a unit' : 'no time with a unit yet'),
   },
   example: {
@@ -31,7 +32,7 @@ const common: SheetText<Answers, Code> = {
   },
 }
 
-const lineStates: { [state in Belief | PeerState | LinkState]: string } = {
+const timelineStates: { [state in Belief | PeerState | LinkState]: string } = {
   trusted: 'trusted',
   suspected: 'suspected',
   away: 'was out',
@@ -48,15 +49,15 @@ const lineStates: { [state in Belief | PeerState | LinkState]: string } = {
 export const text = {
   ...common,
   about: (node: string, peer: string) => `What ${node} believed about ${peer}, and what was true.`,
-  heard: (node: string) => `${node} heard`,
+  heartbeatsReceived: (node: string) => `${node} heard`,
   believed: (node: string) => `${node} believed`,
   truth: (peer: string) => `${peer} in truth`,
   link: (peer: string, node: string) => `link ${peer} to ${node}`,
-  beats: (count: number) => `${count} heartbeats`,
+  heartbeatCount: (count: number) => `${count} heartbeats`,
   horizon: (node: string) => `${node} could not see what is below the dashes.`,
-  lineStates,
+  timelineStates,
   states: 'States: two for the minimum, three or more for the target',
-  state: (place: number) => `State ${place}`,
+  state: (number: number) => `State ${number}`,
   stateHints: ['such as: trusted', 'such as: suspected'],
   arrows: 'Arrows',
   from: 'From',

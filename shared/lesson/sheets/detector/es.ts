@@ -2,25 +2,26 @@ import type { DetectorText } from './en.ts'
 
 export const text: DetectorText = {
   task: '¿Qué puede creer tu nodo de un compañero? Nombra esos estados. Luego di en cada flecha qué le hace cambiar de opinión.',
-  takes: 'De tu ronda toma lo que tu nodo creía de un compañero.',
+  prefillDescription: 'De tu ronda toma lo que tu nodo creía de un compañero.',
   rubric: {
     minimum: 'Dos estados, de confianza y sospechoso, y una flecha en cada sentido.',
     target: 'Tres estados o más. Cada flecha depende solo de lo que el nodo puede saber.',
     excellent:
       'Un estado para el compañero que ha vuelto pero le faltan datos. O una espera que crece si los latidos van lentos.',
   },
-  counts: {
-    ways: ({ have, isMet }) =>
+  criteria: {
+    ways: ({ actual, isMet }) =>
       isMet
         ? 'a la sospecha y de vuelta'
-        : have === 0
+        : actual === 0
           ? 'falta el camino a la sospecha'
           : 'no se vuelve de la sospecha',
-    states: ({ have, want, isMet }) =>
-      isMet ? `${have} estados` : `${have} ${have === 1 ? 'estado' : 'estados'} (${want} para el objetivo)`,
-    loose: ({ have, isMet }) => `${isMet ? 'todo' : have === 0 ? 'ningún' : 'no todo'} estado tiene entrada y salida`,
-    reasons: ({ have, want }) =>
-      have === 0 ? 'ninguna flecha dice cuándo' : `${have} de ${want} flechas dicen cuándo`,
+    states: ({ actual, required, isMet }) =>
+      isMet ? `${actual} estados` : `${actual} ${actual === 1 ? 'estado' : 'estados'} (${required} para el objetivo)`,
+    loose: ({ actual, isMet }) =>
+      `${isMet ? 'todo' : actual === 0 ? 'ningún' : 'no todo'} estado tiene entrada y salida`,
+    reasons: ({ actual, required }) =>
+      actual === 0 ? 'ninguna flecha dice cuándo' : `${actual} de ${required} flechas dicen cuándo`,
     time: ({ isMet }) => (isMet ? 'un tiempo con su unidad' : 'falta un tiempo con su unidad'),
   },
   example: {
@@ -34,13 +35,13 @@ export const text: DetectorText = {
     ],
   },
   about: (node, peer) => `Lo que ${node} creía de ${peer}, y lo que era verdad.`,
-  heard: node => `${node} oyó`,
+  heartbeatsReceived: node => `${node} oyó`,
   believed: node => `${node} creía`,
   truth: peer => `${peer} en realidad`,
   link: (peer, node) => `enlace de ${peer} a ${node}`,
-  beats: count => `${count} latidos`,
+  heartbeatCount: count => `${count} latidos`,
   horizon: node => `${node} no podía ver lo que hay bajo la línea de trazos.`,
-  lineStates: {
+  timelineStates: {
     trusted: 'de confianza',
     suspected: 'sospechoso',
     away: 'ausente',
@@ -54,7 +55,7 @@ export const text: DetectorText = {
     delays: 'con retrasos',
   },
   states: 'Estados: dos para el mínimo, tres o más para el objetivo',
-  state: place => `Estado ${place}`,
+  state: number => `Estado ${number}`,
   stateHints: ['p. ej.: de confianza', 'p. ej.: sospechoso'],
   arrows: 'Flechas',
   from: 'De',

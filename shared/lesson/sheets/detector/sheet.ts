@@ -1,30 +1,37 @@
-import { isWritten } from '../prose.ts'
+import { hasContent } from '../prose.ts'
 import { atLeast } from '../worksheet.ts'
 import type { Worksheet } from '../worksheet.ts'
-import { beliefAndTruth } from './belief.ts'
+import { selectBeliefWindow } from './belief.ts'
 import type { DetectorText } from './en.ts'
-import { leadsTo, looseStates, namedIn, namesATime, trustAndSuspicion, wholeArrows } from './machine.ts'
-import { EMPTY_ARROW, STATES, answersShape, givenShape } from './shape.ts'
-import type { Answers, Given } from './shape.ts'
+import {
+  isReachable,
+  disconnectedStates,
+  namedStates,
+  mentionsDuration,
+  findTrustAndSuspicion,
+  completeArrows,
+} from './machine.ts'
+import { EMPTY_ARROW, STATE_COUNT, answersSchema, prefillSchema } from './shape.ts'
+import type { Answers, Prefill } from './shape.ts'
 
 /** Returns 0 if there is no path from trust to suspicion, 1 if there is one, and 2 if there is also a path back. */
-function waysOf(machine: Answers): number {
-  const ends = trustAndSuspicion(machine)
-  if (ends === null || !leadsTo(machine, ends.trust, ends.suspicion)) return 0
-  return leadsTo(machine, ends.suspicion, ends.trust) ? 2 : 1
+function countSuspicionPaths(machine: Answers): number {
+  const ends = findTrustAndSuspicion(machine)
+  if (ends === null || !isReachable(machine, ends.trust, ends.suspicion)) return 0
+  return isReachable(machine, ends.suspicion, ends.trust) ? 2 : 1
 }
 
 /** Worksheet: draw the state machine of a failure detector. */
-export const detector: Worksheet<Given, Answers, DetectorText> = {
+export const detector: Worksheet<Prefill, Answers, DetectorText> = {
   id: 'detector',
-  givenShape,
-  answersShape,
-  exampleGiven: {
+  prefillSchema,
+  answersSchema,
+  examplePrefill: {
     node: 'C',
     peer: 'A',
     fromMs: 0,
     toMs: 150_000,
-    beatsAtMs: [3, 9, 14, 21, 57, 62, 69, 75, 81, 87, 129, 135, 140, 147].map(seconds => seconds * 1_000),
+    heartbeatTimesMs: [3, 9, 14, 21, 57, 62, 69, 75, 81, 87, 129, 135, 140, 147].map(seconds => seconds * 1_000),
     belief: [
       { atMs: 0, state: 'trusted' },
       { atMs: 39_000, state: 'suspected' },
@@ -43,21 +50,21 @@ export const detector: Worksheet<Given, Answers, DetectorText> = {
       { atMs: 53_000, state: 'open' },
     ],
   },
-  given: beliefAndTruth,
+  prefill: selectBeliefWindow,
   blank: () => ({
-    states: Array.from({ length: STATES.max }, () => ''),
-    arrows: Array.from({ length: STATES.min }, () => ({ ...EMPTY_ARROW })),
+    states: Array.from({ length: STATE_COUNT.max }, () => ''),
+    arrows: Array.from({ length: STATE_COUNT.min }, () => ({ ...EMPTY_ARROW })),
   }),
-  count(_given, machine) {
-    const arrows = wholeArrows(machine)
-    const states = namedIn(machine).length
-    const reasons = arrows.filter(({ when }) => isWritten(when)).length
+  evaluate(_prefill, machine) {
+    const arrows = completeArrows(machine)
+    const states = namedStates(machine).length
+    const reasons = arrows.filter(({ when }) => hasContent(when)).length
     return [
-      atLeast('ways', waysOf(machine), 2, 'minimum'),
-      atLeast('states', states, STATES.min, 'target'),
-      atLeast('loose', states - looseStates(machine).length, Math.max(1, states), 'target'),
+      atLeast('ways', countSuspicionPaths(machine), 2, 'minimum'),
+      atLeast('states', states, STATE_COUNT.min, 'target'),
+      atLeast('loose', states - disconnectedStates(machine).length, Math.max(1, states), 'target'),
       atLeast('reasons', reasons, Math.max(1, arrows.length), 'target'),
-      atLeast('time', Number(arrows.some(({ when }) => namesATime(when))), 1, 'target'),
+      atLeast('time', Number(arrows.some(({ when }) => mentionsDuration(when))), 1, 'target'),
     ]
   },
   text: { en: () => import('./en.ts'), es: () => import('./es.ts') },

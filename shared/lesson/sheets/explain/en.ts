@@ -1,19 +1,19 @@
-import { and, secondsText } from '../../../i18n/format.ts'
+import { formatList, formatSecondsWithUnit } from '../../../i18n/format.ts'
 import type { SheetText } from '../worksheet.ts'
-import type { Answers, Code } from './shape.ts'
+import type { Answers, CriterionCode } from './shape.ts'
 
-const common: SheetText<Answers, Code> = {
+const common: SheetText<Answers, CriterionCode> = {
   task: 'Explain the difference with a product that you know. Use at most 200 words.',
-  takes: 'From your round it takes what copies or shards did for the customers.',
+  prefillDescription: 'From your round it takes what copies or shards did for the customers.',
   rubric: {
     minimum: 'Both terms are right.',
     target: 'Says what each one gives, and what each one costs, in this product.',
     excellent: 'Says what a reader sees from a copy that is behind, or when a split would not help.',
   },
-  counts: {
-    terms: ({ have, want }) => `${have} of ${want} terms used`,
-    words: ({ have, want }) =>
-      have > want ? `${have} words: ${have - want} too many` : `${have} of at most ${want} words`,
+  criteria: {
+    terms: ({ actual, required }) => `${actual} of ${required} terms used`,
+    words: ({ actual, required }) =>
+      actual > required ? `${actual} words: ${actual - required} too many` : `${actual} of at most ${required} words`,
     product: ({ isMet }) => (isMet ? 'a product is named' : 'no product yet'),
   },
   example: {
@@ -28,15 +28,15 @@ export const text = {
   productHint: 'A shop, a chat, a game ...',
   text: 'Your explanation',
   textHint: 'What does it copy, and why? What does it split, and why? Use the words "replication" and "sharding".',
-  copies: (nodes: number) => `Each of ${nodes} nodes had a copy of every key.`,
-  read: (ms: number) => `A usual read took ${secondsText(ms)}.`,
-  write: (ms: number) => `A usual write took ${secondsText(ms)}.`,
-  cut: (outOfReach: number, nodes: number) =>
+  replicas: (nodes: number) => `Each of ${nodes} nodes had a copy of every key.`,
+  read: (ms: number) => `A usual read took ${formatSecondsWithUnit(ms)}.`,
+  write: (ms: number) => `A usual write took ${formatSecondsWithUnit(ms)}.`,
+  partition: (outOfReach: number, nodes: number) =>
     `In a cut, ${outOfReach} of the ${nodes} copies ${outOfReach === 1 ? 'was' : 'were'} out of reach.`,
   shards: (nodes: number, ranges: number) => `${nodes} nodes shared ${ranges} ranges of keys, without copies.`,
   unserved: (ranges: readonly string[]) =>
     ranges.length === 0
       ? 'No customer waited in vain.'
-      : `Customers waited in vain for ${ranges.length === 1 ? 'range' : 'ranges'} ${and(ranges)}.`,
+      : `Customers waited in vain for ${ranges.length === 1 ? 'range' : 'ranges'} ${formatList(ranges)}.`,
 }
 export type ExplainText = typeof text

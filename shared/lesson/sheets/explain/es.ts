@@ -1,18 +1,20 @@
-import { and, secondsText } from '../../../i18n/format.ts'
+import { formatList, formatSecondsWithUnit } from '../../../i18n/format.ts'
 import type { ExplainText } from './en.ts'
 
 export const text: ExplainText = {
   task: 'Explica la diferencia con un producto que conozcas. Usa 200 palabras como mucho.',
-  takes: 'De tu ronda toma lo que las copias o los fragmentos hicieron por los clientes.',
+  prefillDescription: 'De tu ronda toma lo que las copias o los fragmentos hicieron por los clientes.',
   rubric: {
     minimum: 'Los dos términos están bien usados.',
     target: 'Dice qué da cada uno, y qué cuesta, en este producto.',
     excellent: 'Dice qué ve quien lee una copia atrasada, o cuándo no serviría repartir.',
   },
-  counts: {
-    terms: ({ have, want }) => `${have} de ${want} términos usados`,
-    words: ({ have, want }) =>
-      have > want ? `${have} palabras: ${have - want} de más` : `${have} de ${want} palabras como mucho`,
+  criteria: {
+    terms: ({ actual, required }) => `${actual} de ${required} términos usados`,
+    words: ({ actual, required }) =>
+      actual > required
+        ? `${actual} palabras: ${actual - required} de más`
+        : `${actual} de ${required} palabras como mucho`,
     product: ({ isMet }) => (isMet ? 'hay un producto' : 'falta el producto'),
   },
   example: {
@@ -23,14 +25,14 @@ export const text: ExplainText = {
   productHint: 'Una tienda, un chat, un juego ...',
   text: 'Tu explicación',
   textHint: '¿Qué copia, y por qué? ¿Qué reparte, y por qué? Usa las palabras «replicación» y «fragmentación».',
-  copies: nodes => `Cada uno de los ${nodes} nodos tenía una copia de todas las claves.`,
-  read: ms => `Una lectura normal tardó ${secondsText(ms, 'short', ',')}.`,
-  write: ms => `Una escritura normal tardó ${secondsText(ms, 'short', ',')}.`,
-  cut: (outOfReach, nodes) =>
+  replicas: nodes => `Cada uno de los ${nodes} nodos tenía una copia de todas las claves.`,
+  read: ms => `Una lectura normal tardó ${formatSecondsWithUnit(ms, 'short', ',')}.`,
+  write: ms => `Una escritura normal tardó ${formatSecondsWithUnit(ms, 'short', ',')}.`,
+  partition: (outOfReach, nodes) =>
     `En un corte, ${outOfReach} de las ${nodes} copias ${outOfReach === 1 ? 'quedó' : 'quedaron'} fuera de alcance.`,
   shards: (nodes, ranges) => `${nodes} nodos se repartían ${ranges} rangos de claves, sin copias.`,
   unserved: ranges =>
     ranges.length === 0
       ? 'Ningún cliente esperó en vano.'
-      : `Hubo clientes que esperaron en vano por ${ranges.length === 1 ? 'el rango' : 'los rangos'} ${and(ranges, 'y')}.`,
+      : `Hubo clientes que esperaron en vano por ${ranges.length === 1 ? 'el rango' : 'los rangos'} ${formatList(ranges, 'y')}.`,
 }

@@ -1,15 +1,15 @@
 import { z } from 'zod'
 import { NODE_IDS } from '../../../sim/model/types.ts'
-import { timeMs, typed, whole } from '../shapes.ts'
+import { timeMs, boundedText, boundedInt } from '../shapes.ts'
 
 export const PRODUCT_CHARS_MAX = 60
 export const WORD_COUNT_MAX = 200
 /** Allows about 50% more than the word limit, so that students can write too much and then shorten it themselves. */
 export const TEXT_CHARS_MAX = 2_400
 
-const nodeCount = whole(NODE_IDS.length)
+const nodeCount = boundedInt(NODE_IDS.length)
 
-export const givenShape = z.discriminatedUnion('kind', [
+export const prefillSchema = z.discriminatedUnion('kind', [
   z.strictObject({
     kind: z.literal('copies'),
     nodes: nodeCount,
@@ -17,19 +17,22 @@ export const givenShape = z.discriminatedUnion('kind', [
     readMs: timeMs.nullable(),
     writeMs: timeMs.nullable(),
     /** The partition that made the most replicas unreachable from the student's node, if any. */
-    cut: z.strictObject({ atMs: timeMs, outOfReach: nodeCount }).nullable(),
+    partition: z.strictObject({ atMs: timeMs, outOfReach: nodeCount }).nullable(),
   }),
   z.strictObject({
     kind: z.literal('shards'),
     nodes: nodeCount,
-    ranges: whole(100),
+    ranges: boundedInt(100),
     /** The key ranges with an unserved request, and the time of the first. */
-    unserved: z.array(z.strictObject({ range: whole(100), atMs: timeMs })).max(100),
+    unserved: z.array(z.strictObject({ range: boundedInt(100), atMs: timeMs })).max(100),
   }),
 ])
-export type Given = z.infer<typeof givenShape>
+export type Prefill = z.infer<typeof prefillSchema>
 
-export const answersShape = z.strictObject({ product: typed(PRODUCT_CHARS_MAX), text: typed(TEXT_CHARS_MAX) })
-export type Answers = z.infer<typeof answersShape>
+export const answersSchema = z.strictObject({
+  product: boundedText(PRODUCT_CHARS_MAX),
+  text: boundedText(TEXT_CHARS_MAX),
+})
+export type Answers = z.infer<typeof answersSchema>
 
-export type Code = 'product' | 'terms' | 'words'
+export type CriterionCode = 'product' | 'terms' | 'words'

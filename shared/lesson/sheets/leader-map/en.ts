@@ -1,51 +1,51 @@
 import type { InvariantId } from '../../../missions/election/claims/index.ts'
 import type { SheetText } from '../worksheet.ts'
-import type { Answers, Code, Reign } from './shape.ts'
+import type { Answers, CriterionCode, Leadership } from './shape.ts'
 
-const common: SheetText<Answers, Code> = {
+const common: SheetText<Answers, CriterionCode> = {
   task: 'Name five ways in which a cluster with a leader can go wrong. For each, name one sign by which a machine could notice.',
-  takes: 'From your round it takes the moments at which a leader went wrong.',
+  prefillDescription: 'From your round it takes the moments at which a leader went wrong.',
   rubric: {
     minimum: 'Five different ways, each with a sign.',
     target: 'Each sign can be measured, and belongs to this way more than to the others.',
     excellent: 'Says for one sign when it gives a false alarm, or why the leader itself cannot see it.',
   },
-  counts: {
-    ways: ({ have, want }) => `${have} of ${want} different ways`,
-    signs: ({ have, want }) => `${have} of ${want} with a sign`,
-    watchers: ({ have, want }) => `${have} of ${want} say who sees it`,
+  criteria: {
+    ways: ({ actual, required }) => `${actual} of ${required} different ways`,
+    signs: ({ actual, required }) => `${actual} of ${required} with a sign`,
+    watchers: ({ actual, required }) => `${actual} of ${required} say who sees it`,
   },
   example: {
     rows: [
       {
-        what: 'two-leaders',
+        failureMode: 'two-leaders',
         other: '',
-        sign: 'Heartbeats of term 3 keep coming when term 4 has begun; a single one may only be late.',
-        seenBy: 'peer',
+        symptom: 'Heartbeats of term 3 keep coming when term 4 has begun; a single one may only be late.',
+        observer: 'peer',
       },
       {
-        what: 'slow-leader',
+        failureMode: 'slow-leader',
         other: '',
-        sign: 'Heartbeats come in time, but p99 of the answers doubles.',
-        seenBy: 'operator',
+        symptom: 'Heartbeats come in time, but p99 of the answers doubles.',
+        observer: 'operator',
       },
       {
-        what: 'lost-write',
+        failureMode: 'lost-write',
         other: '',
-        sign: 'After a change of leader, each read shows a lower version than the one that was confirmed to me.',
-        seenBy: 'customer',
+        symptom: 'After a change of leader, each read shows a lower version than the one that was confirmed to me.',
+        observer: 'customer',
       },
       {
-        what: 'other',
+        failureMode: 'other',
         other: 'No leader at all',
-        sign: 'The term rises three times in a minute, and no heartbeat comes.',
-        seenBy: 'peer',
+        symptom: 'The term rises three times in a minute, and no heartbeat comes.',
+        observer: 'peer',
       },
       {
-        what: 'old-copies',
+        failureMode: 'old-copies',
         other: '',
-        sign: 'The last entry that a follower has confirmed is more than 100 behind my own.',
-        seenBy: 'leader',
+        symptom: 'The last entry that a follower has confirmed is more than 100 behind my own.',
+        observer: 'leader',
       },
     ],
   },
@@ -63,11 +63,11 @@ const invariants: { [invariant in InvariantId]: string } = {
 
 export const text = {
   ...common,
-  twoLeaders: (old: Reign, next: Reign) =>
+  twoLeaders: (old: Leadership, next: Leadership) =>
     `${next.node} led term ${next.term}, while ${old.node} still thought that it led term ${old.term}.`,
-  cut: 'cut off from',
-  paused: ({ node, term }: Reign) => `${node} led term ${term}, and stood still without knowing it.`,
-  crashed: ({ node, term }: Reign) => `${node} led term ${term}, and crashed.`,
+  cutOffFrom: 'cut off from',
+  paused: ({ node, term }: Leadership) => `${node} led term ${term}, and stood still without knowing it.`,
+  crashed: ({ node, term }: Leadership) => `${node} led term ${term}, and crashed.`,
   expired: (times: number) =>
     times === 1 ? 'A customer waited in vain.' : `A customer waited in vain. That happened ${times} times.`,
   violated: (invariant: string) =>

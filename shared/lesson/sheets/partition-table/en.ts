@@ -1,75 +1,83 @@
-import { and, capital, ofNeeded } from '../../../i18n/format.ts'
+import { formatList, capitalize, formatProgress } from '../../../i18n/format.ts'
 import type { SheetText } from '../worksheet.ts'
 import { holdersOf } from './shape.ts'
-import type { Answers, Code, Kind, State } from './shape.ts'
+import type { Answers, CriterionCode, StateKind, ReplicaState } from './shape.ts'
 
-const common: SheetText<Answers, Code> = {
+const common: SheetText<Answers, CriterionCode> = {
   task: 'Four moments of a cut. Mark each row, and say how you would repair it, or why nobody has to.',
-  takes: 'From your round it takes the writes that were made during a cut.',
+  prefillDescription: 'From your round it takes the writes that were made during a cut.',
   rubric: {
     minimum: 'Four different states, each with a mark.',
     target: 'Each repair would work, and says who does it and when.',
     excellent: 'One row says what a read during the repair returns, or which of two repairs must come first.',
   },
-  counts: {
-    marked: ({ have, want }) => `${ofNeeded(have, want)} states marked`,
-    explained: ({ have, want }) => `${ofNeeded(have, want)} with a repair or a reason`,
+  criteria: {
+    marked: ({ actual, required }) => `${formatProgress(actual, required)} states marked`,
+    explained: ({ actual, required }) => `${formatProgress(actual, required)} with a repair or a reason`,
   },
   example: {
     rows: [
       {
         state: '',
-        mark: 'safe',
-        how: 'Nothing was promised yet. B goes on sending 2 until three disks have it, and only then answers.',
+        verdict: 'safe',
+        explanation: 'Nothing was promised yet. B goes on sending 2 until three disks have it, and only then answers.',
       },
       {
         state: '',
-        mark: 'repair',
-        how: 'C sends 7 to a third node as soon as it can. Until then a read that asks A, B and D misses it, and returns 4.',
+        verdict: 'repair',
+        explanation:
+          'C sends 7 to a third node as soon as it can. Until then a read that asks A, B and D misses it, and returns 4.',
       },
       {
         state: '',
-        mark: 'safe',
-        how: 'Every read meets 2, so the copies need nothing. The customer must read y before they write again.',
+        verdict: 'safe',
+        explanation:
+          'Every read meets 2, so the copies need nothing. The customer must read y before they write again.',
       },
       {
         state: '',
-        mark: 'repair',
-        how: 'Reads are right, but one lost disk leaves only two copies of 5. D sends it to C and E now that it can.',
+        verdict: 'repair',
+        explanation:
+          'Reads are right, but one lost disk leaves only two copies of 5. D sends it to C and E now that it can.',
       },
     ],
   },
 }
 
 /** Describes a row's state in a sentence or two, with emphasis between asterisks. `own` is the reader's node. */
-function describeState(state: State, own: string | null): string {
+function describeState(state: ReplicaState, own: string | null): string {
   const name = (node = ''): string => (node === own ? 'you' : node)
-  const names = (nodes: readonly string[]): string => and(nodes.map(name))
-  const { about, other, isRefused } = state
+  const names = (nodes: readonly string[]): string => formatList(nodes.map(name))
+  const { subject, other, isRefused } = state
   const { have, lack } = holdersOf(state)
-  const [value, otherValue] = [about.value, other?.value].map(one => `*${one ?? 'nothing'}*`)
-  const stored = `${name(about.by)} told the customer: *stored*.`
-  const unserved = isRefused ? `${name(about.by)} told the customer: *failed*.` : 'the customer got *no answer*.'
+  const [value, otherValue] = [subject.value, other?.value].map(rawValue => `*${rawValue ?? 'nothing'}*`)
+  const stored = `${name(subject.coordinator)} told the customer: *stored*.`
+  const unserved = isRefused
+    ? `${name(subject.coordinator)} told the customer: *failed*.`
+    : 'the customer got *no answer*.'
   const only = `only ${names(have)} had ${value}.`
-  const sentences: { [kind in Kind]: string[] } = {
+  const sentences: { [kind in StateKind]: string[] } = {
     behind: [`${names(have)} had ${value}; ${names(lack)} did not yet.`, stored],
     'too-few': [only, stored],
-    'old-read': [`${value} was already confirmed.`, `${name(other?.by)} answered a later read with ${otherValue}.`],
+    'old-read': [
+      `${value} was already confirmed.`,
+      `${name(other?.coordinator)} answered a later read with ${otherValue}.`,
+    ],
     'half-done': [only, unserved],
     rivals: [
-      `${name(about.by)} wrote ${value}, ${name(other?.by)} wrote ${otherValue}.`,
+      `${name(subject.coordinator)} wrote ${value}, ${name(other?.coordinator)} wrote ${otherValue}.`,
       'neither write knew of the other.',
     ],
     'done-untold': [`${names(have)} had ${value}.`, unserved],
     'under-way': [`so far ${only}`, 'the customer was still waiting.'],
-    nowhere: [`${name(about.by)} had to write ${value}, but no disk took it.`, unserved],
+    nowhere: [`${name(subject.coordinator)} had to write ${value}, but no disk took it.`, unserved],
     healed: ['the cut had just ended.', `${names(have)} had ${value}; ${names(lack)} still did not.`],
   }
-  return sentences[state.kind].map(capital).join(' ')
+  return sentences[state.kind].map(capitalize).join(' ')
 }
 
 /** Model answers for graders, by kind of state. */
-const model: { [kind in Kind]: string } = {
+const modelAnswers: { [kind in StateKind]: string } = {
   behind:
     'Safe if R + W > N: every read meets the new value. Read repair or anti-entropy updates the rest after the cut.',
   'too-few': 'Repair: a read can miss what was promised. A holder sends it to more nodes as soon as it can.',
@@ -86,18 +94,18 @@ const model: { [kind in Kind]: string } = {
 export const text = {
   ...common,
   describeState,
-  model,
+  modelAnswers,
   modelTitle: 'A good answer:',
   valuesOf: 'values of',
   legend: 'Under each node stands the value on its disk. The newest is in a box.',
   tooFew: (own: number) => `Your round had only ${own} such ${own === 1 ? 'moment' : 'moments'}, so examples fill up.`,
-  marks: { safe: 'Safe to leave', repair: 'To be repaired' },
+  verdicts: { safe: 'Safe to leave', repair: 'To be repaired' },
   row: (n: number) => `Row ${n}`,
   how: 'Your repair, or your reason:',
   howHint: 'One sentence: why is it safe, or how do you repair it? Then press Enter.',
   change: 'change',
-  cut: 'the cut',
-  copy: (node: string, value: string | null) => `${node} has ${value ?? 'nothing'}`,
+  partition: 'the cut',
+  replica: (node: string, value: string | null) => `${node} has ${value ?? 'nothing'}`,
   newest: 'the newest',
   add: 'Add a state of your own',
   state: 'Your state',

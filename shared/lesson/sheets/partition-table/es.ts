@@ -1,75 +1,81 @@
-import { and, capital, ofNeeded } from '../../../i18n/format.ts'
+import { formatList, capitalize, formatProgress } from '../../../i18n/format.ts'
 import type { PartitionText } from './en.ts'
 import { holdersOf } from './shape.ts'
-import type { Kind, State } from './shape.ts'
+import type { StateKind, ReplicaState } from './shape.ts'
 
-function describeState(state: State, own: string | null): string {
+function describeState(state: ReplicaState, own: string | null): string {
   const name = (node = ''): string => (node === own ? 'tu nodo' : node)
-  const names = (nodes: readonly string[]): string => and(nodes.map(name), 'y')
-  const { about, other, isRefused } = state
+  const names = (nodes: readonly string[]): string => formatList(nodes.map(name), 'y')
+  const { subject, other, isRefused } = state
   const { have, lack } = holdersOf(state)
-  const [value, otherValue] = [about.value, other?.value].map(one => `*${one ?? 'nada'}*`)
-  const stored = `${name(about.by)} dijo al cliente: *guardado*.`
-  const unserved = isRefused ? `${name(about.by)} dijo al cliente: *falló*.` : 'el cliente se quedó *sin respuesta*.'
+  const [value, otherValue] = [subject.value, other?.value].map(rawValue => `*${rawValue ?? 'nada'}*`)
+  const stored = `${name(subject.coordinator)} dijo al cliente: *guardado*.`
+  const unserved = isRefused
+    ? `${name(subject.coordinator)} dijo al cliente: *falló*.`
+    : 'el cliente se quedó *sin respuesta*.'
   const only = `${value} solo estaba en ${names(have)}.`
-  const sentences: { [kind in Kind]: string[] } = {
+  const sentences: { [kind in StateKind]: string[] } = {
     behind: [`${value} estaba en ${names(have)}; en ${names(lack)} aún no.`, stored],
     'too-few': [only, stored],
     'old-read': [
       `${value} ya estaba confirmado.`,
-      `${name(other?.by)} respondió ${otherValue} a una lectura posterior.`,
+      `${name(other?.coordinator)} respondió ${otherValue} a una lectura posterior.`,
     ],
     'half-done': [only, unserved],
     rivals: [
-      `${name(about.by)} escribió ${value}, ${name(other?.by)} escribió ${otherValue}.`,
+      `${name(subject.coordinator)} escribió ${value}, ${name(other?.coordinator)} escribió ${otherValue}.`,
       'ninguna escritura sabía de la otra.',
     ],
     'done-untold': [`${value} estaba en ${names(have)}.`, unserved],
     'under-way': [`de momento ${only}`, 'el cliente seguía esperando.'],
-    nowhere: [`${name(about.by)} debía escribir ${value}, pero no llegó a ningún disco.`, unserved],
+    nowhere: [`${name(subject.coordinator)} debía escribir ${value}, pero no llegó a ningún disco.`, unserved],
     healed: ['el corte acababa de terminar.', `${value} estaba en ${names(have)}; en ${names(lack)} todavía no.`],
   }
-  return sentences[state.kind].map(capital).join(' ')
+  return sentences[state.kind].map(capitalize).join(' ')
 }
 
 export const text: PartitionText = {
   task: 'Cuatro momentos de un corte. Marca cada fila, y di cómo la repararías, o por qué no hace falta.',
-  takes: 'De tu ronda toma las escrituras hechas durante un corte.',
+  prefillDescription: 'De tu ronda toma las escrituras hechas durante un corte.',
   rubric: {
     minimum: 'Cuatro estados distintos, cada uno con su marca.',
     target: 'Cada reparación funcionaría, y dice quién la hace y cuándo.',
     excellent: 'Una fila dice qué devuelve una lectura durante la reparación, o cuál de dos reparaciones va primero.',
   },
-  counts: {
-    marked: ({ have, want }) => `${ofNeeded(have, want, 'de')} estados marcados`,
-    explained: ({ have, want }) => `${ofNeeded(have, want, 'de')} con reparación o motivo`,
+  criteria: {
+    marked: ({ actual, required }) => `${formatProgress(actual, required, 'de')} estados marcados`,
+    explained: ({ actual, required }) => `${formatProgress(actual, required, 'de')} con reparación o motivo`,
   },
   example: {
     rows: [
       {
         state: '',
-        mark: 'safe',
-        how: 'Aún no se prometió nada. B sigue enviando 2 hasta que lo tengan tres discos, y solo entonces responde.',
+        verdict: 'safe',
+        explanation:
+          'Aún no se prometió nada. B sigue enviando 2 hasta que lo tengan tres discos, y solo entonces responde.',
       },
       {
         state: '',
-        mark: 'repair',
-        how: 'C envía 7 a un tercer nodo en cuanto puede. Hasta entonces, una lectura que pregunte a A, B y D no lo ve, y devuelve 4.',
+        verdict: 'repair',
+        explanation:
+          'C envía 7 a un tercer nodo en cuanto puede. Hasta entonces, una lectura que pregunte a A, B y D no lo ve, y devuelve 4.',
       },
       {
         state: '',
-        mark: 'safe',
-        how: 'Toda lectura da con 2, así que las copias no necesitan nada. El cliente debe leer la clave antes de volver a escribir.',
+        verdict: 'safe',
+        explanation:
+          'Toda lectura da con 2, así que las copias no necesitan nada. El cliente debe leer la clave antes de volver a escribir.',
       },
       {
         state: '',
-        mark: 'repair',
-        how: 'Las lecturas aciertan, pero si se pierde un disco solo quedan dos copias de 5. D lo envía a C y E ahora que puede.',
+        verdict: 'repair',
+        explanation:
+          'Las lecturas aciertan, pero si se pierde un disco solo quedan dos copias de 5. D lo envía a C y E ahora que puede.',
       },
     ],
   },
   describeState,
-  model: {
+  modelAnswers: {
     behind:
       'Puede quedar así si R + W > N: toda lectura da con el valor nuevo. Tras el corte, la reparación en lectura o la antientropía actualiza el resto.',
     'too-few': 'Reparar: una lectura puede no ver lo prometido. Quien lo tiene lo envía a más nodos en cuanto puede.',
@@ -90,13 +96,13 @@ export const text: PartitionText = {
   legend: 'Bajo cada nodo está el valor de su disco. El más nuevo va en un recuadro.',
   tooFew: own => `Tu ronda solo tuvo ${own} ${own === 1 ? 'momento' : 'momentos'} así; el resto son ejemplos.`,
   newest: 'el más nuevo',
-  marks: { safe: 'Puede quedar así', repair: 'Hay que repararlo' },
+  verdicts: { safe: 'Puede quedar así', repair: 'Hay que repararlo' },
   row: n => `Fila ${n}`,
   how: 'Tu reparación, o tu motivo:',
   howHint: 'Una frase: ¿por qué puede quedar así, o cómo lo reparas? Luego pulsa Intro.',
   change: 'cambiar',
-  cut: 'el corte',
-  copy: (node, value) => (value === null ? `${node} no tiene nada` : `${node} tiene ${value}`),
+  partition: 'el corte',
+  replica: (node, value) => (value === null ? `${node} no tiene nada` : `${node} tiene ${value}`),
   add: 'Añadir un estado tuyo',
   state: 'Tu estado',
   stateHint: '¿Quién tiene qué, y qué oyó el cliente?',

@@ -1,12 +1,12 @@
 import { z } from 'zod'
 import { NODE_IDS } from '../../../sim/model/types.ts'
-import { nodeId, timeMs, typed, whole } from '../shapes.ts'
+import { nodeId, timeMs, boundedText, boundedInt } from '../shapes.ts'
 
-export const ROWS_GIVEN = 4
+export const PREFILLED_ROWS = 4
 /** Maximum number of rows that a student can add. */
 export const ROWS_ADDED_MAX = 3
 export const STATE_CHARS_MAX = 120
-export const HOW_CHARS_MAX = 160
+export const EXPLANATION_CHARS_MAX = 160
 
 /**
  * The kinds of state, most instructive first. `behind`: a write was acknowledged and is on enough disks, but other
@@ -16,7 +16,7 @@ export const HOW_CHARS_MAX = 160
  * out, but is on W disks. `under-way`: a write has reached its first disk and its client is waiting. `nowhere`: a write
  * failed or timed out, and reached no disk. `healed`: the partition has just ended, and some replicas are stale.
  */
-export const KINDS = [
+export const STATE_KINDS = [
   'behind',
   'too-few',
   'old-read',
@@ -27,27 +27,27 @@ export const KINDS = [
   'nowhere',
   'healed',
 ] as const
-export type Kind = (typeof KINDS)[number]
+export type StateKind = (typeof STATE_KINDS)[number]
 
 /** Null if the key was never written. */
-const value = typed(12).nullable()
+const value = boundedText(12).nullable()
 const side = z.array(z.strictObject({ node: nodeId, value })).max(NODE_IDS.length)
-const operation = z.strictObject({ by: nodeId, value })
+const operation = z.strictObject({ coordinator: nodeId, value })
 
-const stateShape = z.strictObject({
-  kind: z.enum(KINDS),
+const stateSchema = z.strictObject({
+  kind: z.enum(STATE_KINDS),
   atMs: timeMs,
-  key: typed(12),
+  key: boundedText(12),
   /** R and W at that time. */
-  read: whole(NODE_IDS.length),
-  write: whole(NODE_IDS.length),
+  readQuorum: boundedInt(NODE_IDS.length),
+  writeQuorum: boundedInt(NODE_IDS.length),
   /** The value on each disk, on the far side of the partition and on the student's side. */
   far: side,
   near: side,
   /** The value with the highest version among these replicas. */
   newest: value,
   /** The write that the row is about, and the node that coordinated it. */
-  about: operation,
+  subject: operation,
   /** The concurrent write or the stale read. */
   other: operation.nullable(),
   /** For an unacknowledged write, whether the client received a failure instead of timing out. */
@@ -56,35 +56,35 @@ const stateShape = z.strictObject({
   isExample: z.boolean(),
 })
 /** The replicas of one key at one moment during a partition. */
-export type State = z.infer<typeof stateShape>
+export type ReplicaState = z.infer<typeof stateSchema>
 
-export const givenShape = z.strictObject({ states: z.array(stateShape).length(ROWS_GIVEN) })
-export type Given = z.infer<typeof givenShape>
+export const prefillSchema = z.strictObject({ states: z.array(stateSchema).length(PREFILLED_ROWS) })
+export type Prefill = z.infer<typeof prefillSchema>
 
-export const MARKS = ['safe', 'repair'] as const
-const rowShape = z.strictObject({
+export const VERDICTS = ['safe', 'repair'] as const
+const rowSchema = z.strictObject({
   /** Empty in prefilled rows. */
-  state: typed(STATE_CHARS_MAX),
-  mark: z.enum(MARKS).nullable(),
-  how: typed(HOW_CHARS_MAX),
+  state: boundedText(STATE_CHARS_MAX),
+  verdict: z.enum(VERDICTS).nullable(),
+  explanation: boundedText(EXPLANATION_CHARS_MAX),
 })
-export type Row = z.infer<typeof rowShape>
-export const EMPTY_ROW: Row = { state: '', mark: null, how: '' }
+export type Row = z.infer<typeof rowSchema>
+export const EMPTY_ROW: Row = { state: '', verdict: null, explanation: '' }
 
 /** One row for each prefilled state, followed by those that the student added. */
-export const answersShape = z.strictObject({
+export const answersSchema = z.strictObject({
   rows: z
-    .array(rowShape)
-    .min(ROWS_GIVEN)
-    .max(ROWS_GIVEN + ROWS_ADDED_MAX),
+    .array(rowSchema)
+    .min(PREFILLED_ROWS)
+    .max(PREFILLED_ROWS + ROWS_ADDED_MAX),
 })
-export type Answers = z.infer<typeof answersShape>
+export type Answers = z.infer<typeof answersSchema>
 
-export type Code = 'marked' | 'explained'
+export type CriterionCode = 'marked' | 'explained'
 
 /** Splits the nodes by whether their disks hold the row's write. Both lists are sorted. */
-export function holdersOf({ far, near, about }: State): { have: string[]; lack: string[] } {
+export function holdersOf({ far, near, subject }: ReplicaState): { have: string[]; lack: string[] } {
   const nodes = (has: boolean): string[] =>
-    [...far, ...near].flatMap(copy => ((copy.value === about.value) === has ? [copy.node] : [])).toSorted()
+    [...far, ...near].flatMap(replica => ((replica.value === subject.value) === has ? [replica.node] : [])).toSorted()
   return { have: nodes(true), lack: nodes(false) }
 }

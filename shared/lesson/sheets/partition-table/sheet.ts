@@ -1,63 +1,67 @@
 import type { NodeId } from '../../../sim/model/types.ts'
-import { isWritten } from '../prose.ts'
+import { hasContent } from '../prose.ts'
 import { atLeast } from '../worksheet.ts'
 import type { OwnRound, Worksheet } from '../worksheet.ts'
 import type { PartitionText } from './en.ts'
 import { EXAMPLE_STATES, PRACTICE_STATES } from './example.ts'
-import { answersShape, EMPTY_ROW, givenShape, KINDS, ROWS_GIVEN } from './shape.ts'
-import type { Answers, Given, State } from './shape.ts'
-import { statesOf } from './states.ts'
+import { answersSchema, EMPTY_ROW, prefillSchema, STATE_KINDS, PREFILLED_ROWS } from './shape.ts'
+import type { Answers, Prefill, ReplicaState } from './shape.ts'
+import { collectStates } from './states.ts'
 
 /**
  * Ranks states of one kind: first those that the student's node coordinated, then those with the most distinct values.
  */
-function interestOf({ about, other, far, near }: State, own: NodeId): number {
+function interestOf({ subject, other, far, near }: ReplicaState, own: NodeId): number {
   const values = new Set([...far, ...near].map(({ value }) => value))
-  return (about.by === own || other?.by === own ? 100 : 0) + values.size
+  return (subject.coordinator === own || other?.coordinator === own ? 100 : 0) + values.size
 }
 
-const copiesOf = ({ key, far, near }: State): string => JSON.stringify([key, far, near])
+const replicasKey = ({ key, far, near }: ReplicaState): string => JSON.stringify([key, far, near])
 
 /**
  * Picks one state of each kind that occurred, then a second of each, and so on. No two have the same replica values,
  * and they concern different writes where possible. Pads with examples of other kinds.
  */
-function givenOf(round: OwnRound): Given | null {
-  const all = statesOf(round).toSorted((a, b) => interestOf(b, round.node) - interestOf(a, round.node))
-  const own: State[] = []
-  for (const kind of Array.from({ length: ROWS_GIVEN }, () => KINDS).flat()) {
-    const ofKind = all.filter(state => state.kind === kind && !own.some(taken => copiesOf(taken) === copiesOf(state)))
-    const best = ofKind.find(({ about }) => !own.some(taken => taken.about.value === about.value)) ?? ofKind[0]
-    if (best !== undefined && own.length < ROWS_GIVEN) own.push(best)
+function prefillFromRound(round: OwnRound): Prefill | null {
+  const all = collectStates(round).toSorted((a, b) => interestOf(b, round.node) - interestOf(a, round.node))
+  const own: ReplicaState[] = []
+  for (const kind of Array.from({ length: PREFILLED_ROWS }, () => STATE_KINDS).flat()) {
+    const ofKind = all.filter(
+      state => state.kind === kind && !own.some(taken => replicasKey(taken) === replicasKey(state)),
+    )
+    const best = ofKind.find(({ subject }) => !own.some(taken => taken.subject.value === subject.value)) ?? ofKind[0]
+    if (best !== undefined && own.length < PREFILLED_ROWS) own.push(best)
   }
   if (own.length === 0) return null
   const examples = PRACTICE_STATES.filter(({ kind }) => !own.some(state => state.kind === kind))
-  return { states: [...own.toSorted((a, b) => a.atMs - b.atMs), ...examples].slice(0, ROWS_GIVEN) }
+  return { states: [...own.toSorted((a, b) => a.atMs - b.atMs), ...examples].slice(0, PREFILLED_ROWS) }
 }
 
 /**
  * Worksheet: classify replica states during a partition as safe or in need of repair. A good reason can justify either
  * verdict.
  */
-export const partitionTable: Worksheet<Given, Answers, PartitionText> = {
+export const partitionTable: Worksheet<Prefill, Answers, PartitionText> = {
   id: 'partition-table',
-  givenShape,
-  answersShape,
-  exampleGiven: { states: [...EXAMPLE_STATES] },
-  practiceGiven: { states: [...PRACTICE_STATES] },
-  given: givenOf,
+  prefillSchema,
+  answersSchema,
+  examplePrefill: { states: [...EXAMPLE_STATES] },
+  practicePrefill: { states: [...PRACTICE_STATES] },
+  prefill: prefillFromRound,
   blank: ({ states }) => ({ rows: states.map(() => EMPTY_ROW) }),
-  count({ states }, answers) {
+  evaluate({ states }, answers) {
     // Prefilled states are all distinct. Added ones are compared by their text.
-    const rows = answers.rows.flatMap((row, at) => {
-      const state = at < states.length ? at : isWritten(row.state) ? row.state.trim().toLowerCase() : null
+    const rows = answers.rows.flatMap((row, index) => {
+      const state = index < states.length ? index : hasContent(row.state) ? row.state.trim().toLowerCase() : null
       return state === null ? [] : [{ ...row, state }]
     })
-    const marked = new Set(rows.flatMap(({ mark, state }) => (mark === null ? [] : [state])))
-    const explained = new Set(rows.flatMap(({ mark, state, how }) => (mark !== null && isWritten(how) ? [state] : [])))
+    const classified = new Set(rows.flatMap(({ verdict, state }) => (verdict === null ? [] : [state])))
+    const explained = new Set(
+      rows.flatMap(({ verdict, state, explanation }) => (verdict !== null && hasContent(explanation) ? [state] : [])),
+    )
     return [
-      atLeast('marked', marked.size, ROWS_GIVEN, 'minimum'),
-      atLeast('explained', explained.size, ROWS_GIVEN, 'target'),
+      atLeast('marked', classified.size, PREFILLED_ROWS, 'minimum'),
+      atLeast('explained', explained.size, PREFILLED_ROWS, 'target'),
     ]
   },
   text: { en: () => import('./en.ts'), es: () => import('./es.ts') },

@@ -3,161 +3,181 @@ import { NOTHING } from '../../../missions/quorum-store/types.ts'
 import type { Copy, Operation, QuorumStore, Reply, Version } from '../../../missions/quorum-store/types.ts'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
 import type { NodeId, RequestId, SimMs } from '../../../sim/model/types.ts'
-import { cutsOf } from '../cuts.ts'
-import type { Cut } from '../cuts.ts'
+import { partitionsOf } from '../cuts.ts'
+import type { PartitionPeriod } from '../cuts.ts'
 import type { OwnRound } from '../worksheet.ts'
-import type { Kind, State } from './shape.ts'
+import type { StateKind, ReplicaState } from './shape.ts'
 
 /** A client's write. Values are unique within a round. */
-interface Write extends Extract<Operation, { kind: 'write' }> {
-  by: NodeId
+interface TrackedWrite extends Extract<Operation, { kind: 'write' }> {
+  coordinator: NodeId
   isWaiting: boolean
   /** When and with which version a disk first stored it. Null until then. */
   first: { atMs: SimMs; version: Version } | null
-  everOn: Set<NodeId>
+  storedOn: Set<NodeId>
 }
 
 /** A write that was acknowledged to its client. */
-interface Promised {
-  write: Write
+interface AcknowledgedWrite {
+  write: TrackedWrite
   version: Version
 }
 
 /** Tracks disks and clients through a round of `quorum-store`, and records the states that occur during partitions. */
-class Watch {
-  readonly found: State[] = []
+class StateCollector {
+  readonly states: ReplicaState[] = []
   private readonly nodes: readonly NodeId[]
-  private readonly cuts: readonly Cut[]
+  private readonly partitions: readonly PartitionPeriod[]
   private readonly disks = new Map<NodeId, QuorumStore['disk']>()
-  private readonly writes = new Map<RequestId, Write>()
-  private readonly byValue = new Map<string | null, Write>()
+  private readonly writes = new Map<RequestId, TrackedWrite>()
+  private readonly byValue = new Map<string | null, TrackedWrite>()
   /** The latest acknowledged write for each key, and for each read the write that it must reflect. */
-  private readonly promised = new Map<string, Promised>()
-  private readonly owed = new Map<RequestId, Promised | undefined>()
+  private readonly acknowledged = new Map<string, AcknowledgedWrite>()
+  private readonly readFloors = new Map<RequestId, AcknowledgedWrite | undefined>()
   private nowMs: SimMs = 0
 
   constructor(round: OwnRound) {
     this.nodes = round.header.nodes
-    this.cuts = cutsOf(round)
+    this.partitions = partitionsOf(round)
   }
 
-  take(fact: Fact): void {
+  onFact(fact: Fact): void {
     this.nowMs = fact.atMs
     if (fact.kind === 'asked') this.onRequest(fact.request, fact.operation as Operation, fact.to)
     else if (fact.kind === 'requested') this.onRequest(fact.request, fact.operation as Operation, fact.node)
-    else if (fact.kind === 'stored') this.stored(fact)
-    else if (fact.kind === 'replied') this.replied(fact)
-    else if (fact.kind === 'expired') this.unserved(fact.request, false)
-    else if (fact.kind === 'fault-ended' && fact.type === 'partition') this.healed()
+    else if (fact.kind === 'stored') this.onStored(fact)
+    else if (fact.kind === 'replied') this.onReplied(fact)
+    else if (fact.kind === 'expired') this.onUnserved(fact.request, false)
+    else if (fact.kind === 'fault-ended' && fact.type === 'partition') this.onHealed()
   }
 
-  private cutNow(): Cut | undefined {
-    return this.cuts.findLast(({ fromMs, untilMs }) => fromMs < this.nowMs && this.nowMs < untilMs)
+  private activePartition(): PartitionPeriod | undefined {
+    return this.partitions.findLast(({ fromMs, untilMs }) => fromMs < this.nowMs && this.nowMs < untilMs)
   }
 
-  private copyAt(node: NodeId, key: string): Copy {
+  private replicaAt(node: NodeId, key: string): Copy {
     return this.disks.get(node)?.copies[key] ?? NOTHING
   }
 
-  private copies(key: string): Copy[] {
-    return this.nodes.map(node => this.copyAt(node, key))
+  private replicas(key: string): Copy[] {
+    return this.nodes.map(node => this.replicaAt(node, key))
   }
 
-  private holders({ key, value }: Write): number {
-    return this.copies(key).filter(copy => copy.value === value).length
+  private holderCount({ key, value }: TrackedWrite): number {
+    return this.replicas(key).filter(replica => replica.value === value).length
   }
 
-  private note(kind: Kind, about: Write, more: Partial<State> = {}, cut = this.cutNow()): void {
-    if (cut === undefined) return
-    const { key, read, write, by, value } = about
-    const side = (isFar: boolean): State['far'] =>
+  private recordState(
+    kind: StateKind,
+    subject: TrackedWrite,
+    overrides: Partial<ReplicaState> = {},
+    partition = this.activePartition(),
+  ): void {
+    if (partition === undefined) return
+    const { key, read, write, coordinator, value } = subject
+    const side = (isFar: boolean): ReplicaState['far'] =>
       this.nodes
-        .filter(node => cut.far.includes(node) === isFar)
-        .map(node => ({ node, value: this.copyAt(node, key).value }))
-    const state = { kind, atMs: this.nowMs, key, read, write, far: side(true), near: side(false), about: { by, value } }
-    const newest = this.copies(key).reduce((best, copy) => (isNewer(copy.version, best.version) ? copy : best), NOTHING)
-    this.found.push({ ...state, newest: newest.value, other: null, isRefused: false, isExample: false, ...more })
+        .filter(node => partition.unreachable.includes(node) === isFar)
+        .map(node => ({ node, value: this.replicaAt(node, key).value }))
+    const state = {
+      kind,
+      atMs: this.nowMs,
+      key,
+      readQuorum: read,
+      writeQuorum: write,
+      far: side(true),
+      near: side(false),
+      subject: { coordinator, value },
+    }
+    const newest = this.replicas(key).reduce(
+      (best, replica) => (isNewer(replica.version, best.version) ? replica : best),
+      NOTHING,
+    )
+    this.states.push({ ...state, newest: newest.value, other: null, isRefused: false, isExample: false, ...overrides })
   }
 
-  private onRequest(request: RequestId, operation: Operation, by: NodeId): void {
+  private onRequest(request: RequestId, operation: Operation, coordinator: NodeId): void {
     // A request to a slow node appears in two facts. For its client it began with the first.
-    if (this.writes.has(request) || this.owed.has(request)) return
-    if (operation.kind === 'read') this.owed.set(request, this.promised.get(operation.key))
+    if (this.writes.has(request) || this.readFloors.has(request)) return
+    if (operation.kind === 'read') this.readFloors.set(request, this.acknowledged.get(operation.key))
     else {
-      const write: Write = { ...operation, by, isWaiting: true, first: null, everOn: new Set() }
+      const write: TrackedWrite = { ...operation, coordinator, isWaiting: true, first: null, storedOn: new Set() }
       this.writes.set(request, write)
       this.byValue.set(write.value, write)
     }
   }
 
-  private stored({ node, disk: written }: FactOf<'stored'>): void {
+  private onStored({ node, disk: written }: FactOf<'stored'>): void {
     const disk = written as QuorumStore['disk']
     this.disks.set(node, disk)
     for (const { value, version } of Object.values(disk.copies)) {
       const write = this.byValue.get(value)
-      if (write === undefined || write.everOn.has(node)) continue
-      write.everOn.add(node)
+      if (write === undefined || write.storedOn.has(node)) continue
+      write.storedOn.add(node)
       write.first ??= { atMs: this.nowMs, version }
-      if (write.everOn.size === 1 && write.isWaiting) this.note('under-way', write)
-      const rival = this.copies(write.key)
-        .flatMap(copy => this.byValue.get(copy.value) ?? [])
-        .find(other => this.areRivals(write, other))
-      if (rival !== undefined) this.note('rivals', write, { other: { by: rival.by, value: rival.value } })
+      if (write.storedOn.size === 1 && write.isWaiting) this.recordState('under-way', write)
+      const rival = this.replicas(write.key)
+        .flatMap(replica => this.byValue.get(replica.value) ?? [])
+        .find(other => this.areConcurrent(write, other))
+      if (rival !== undefined)
+        this.recordState('rivals', write, { other: { coordinator: rival.coordinator, value: rival.value } })
     }
   }
 
   /** A write increments the highest counter that it knows, so two writes with the same counter are concurrent. */
-  private areRivals(one: Write, other: Write): boolean {
-    const cut = this.cutNow()
-    if (cut === undefined || one.by === other.by || one.first === null || other.first === null) return false
+  private areConcurrent(a: TrackedWrite, other: TrackedWrite): boolean {
+    const partition = this.activePartition()
+    if (partition === undefined || a.coordinator === other.coordinator || a.first === null || other.first === null)
+      return false
     const areApart =
-      cut.far.includes(one.by) !== cut.far.includes(other.by) && Math.min(one.first.atMs, other.first.atMs) > cut.fromMs
-    return areApart || one.first.version[0] === other.first.version[0]
+      partition.unreachable.includes(a.coordinator) !== partition.unreachable.includes(other.coordinator) &&
+      Math.min(a.first.atMs, other.first.atMs) > partition.fromMs
+    return areApart || a.first.version[0] === other.first.version[0]
   }
 
-  private replied({ request, node, reply: rawReply }: FactOf<'replied'>): void {
+  private onReplied({ request, node, reply: rawReply }: FactOf<'replied'>): void {
     const reply = rawReply as Reply
-    const [write, owed] = [this.writes.get(request), this.owed.get(request)]
-    if (reply.kind === 'failed') this.unserved(request, true)
-    else if (reply.kind === 'stored' && write?.isWaiting === true) this.promise(write, reply.version)
-    else if (reply.kind === 'value' && owed !== undefined && isNewer(owed.version, reply.version))
-      this.note('old-read', owed.write, { other: { by: node, value: reply.value } })
+    const [write, readFloor] = [this.writes.get(request), this.readFloors.get(request)]
+    if (reply.kind === 'failed') this.onUnserved(request, true)
+    else if (reply.kind === 'stored' && write?.isWaiting === true) this.onAcknowledged(write, reply.version)
+    else if (reply.kind === 'value' && readFloor !== undefined && isNewer(readFloor.version, reply.version))
+      this.recordState('old-read', readFloor.write, { other: { coordinator: node, value: reply.value } })
   }
 
-  private promise(write: Write, version: Version): void {
+  private onAcknowledged(write: TrackedWrite, version: Version): void {
     write.isWaiting = false
-    if (isNewer(version, this.promised.get(write.key)?.version ?? NOTHING.version))
-      this.promised.set(write.key, { write, version })
-    const holders = this.holders(write)
-    const older = this.copies(write.key).filter(copy => isNewer(version, copy.version)).length
-    const asNew = this.nodes.length - older
-    if (holders === 0 || older === 0) return
-    if (asNew < write.write || older >= write.read) this.note('too-few', write)
-    else if (holders === asNew) this.note('behind', write)
+    if (isNewer(version, this.acknowledged.get(write.key)?.version ?? NOTHING.version))
+      this.acknowledged.set(write.key, { write, version })
+    const holderCount = this.holderCount(write)
+    const older = this.replicas(write.key).filter(replica => isNewer(version, replica.version)).length
+    const upToDate = this.nodes.length - older
+    if (holderCount === 0 || older === 0) return
+    if (upToDate < write.write || older >= write.read) this.recordState('too-few', write)
+    else if (holderCount === upToDate) this.recordState('behind', write)
   }
 
-  private unserved(request: RequestId, isRefused: boolean): void {
-    this.owed.delete(request)
+  private onUnserved(request: RequestId, isRefused: boolean): void {
+    this.readFloors.delete(request)
     const write = this.writes.get(request)
     if (write?.isWaiting !== true) return
     write.isWaiting = false
-    const holders = this.holders(write)
-    if (write.everOn.size === 0) this.note('nowhere', write, { isRefused })
-    else if (holders >= write.write) this.note('done-untold', write, { isRefused })
-    else if (holders > 0 && write.everOn.size < write.write) this.note('half-done', write, { isRefused })
+    const holderCount = this.holderCount(write)
+    if (write.storedOn.size === 0) this.recordState('nowhere', write, { isRefused })
+    else if (holderCount >= write.write) this.recordState('done-untold', write, { isRefused })
+    else if (holderCount > 0 && write.storedOn.size < write.write) this.recordState('half-done', write, { isRefused })
   }
 
-  private healed(): void {
-    if (this.cutNow() !== undefined) return
-    const cut = this.cuts.findLast(({ untilMs }) => untilMs === this.nowMs)
-    for (const { write, version } of this.promised.values()) {
-      const holders = this.holders(write)
+  private onHealed(): void {
+    if (this.activePartition() !== undefined) return
+    const partition = this.partitions.findLast(({ untilMs }) => untilMs === this.nowMs)
+    for (const { write, version } of this.acknowledged.values()) {
+      const holderCount = this.holderCount(write)
       if (
-        holders > 0 &&
-        holders < this.nodes.length &&
-        !this.copies(write.key).some(copy => isNewer(copy.version, version))
+        holderCount > 0 &&
+        holderCount < this.nodes.length &&
+        !this.replicas(write.key).some(replica => isNewer(replica.version, version))
       )
-        this.note('healed', write, {}, cut)
+        this.recordState('healed', write, {}, partition)
     }
   }
 }
@@ -166,8 +186,8 @@ class Watch {
  * Returns all states of the known kinds that occurred during partitions in a round of `quorum-store`, in chronological
  * order.
  */
-export function statesOf(round: OwnRound): State[] {
-  const watch = new Watch(round)
-  for (const fact of round.facts) watch.take(fact)
-  return watch.found
+export function collectStates(round: OwnRound): ReplicaState[] {
+  const collector = new StateCollector(round)
+  for (const fact of round.facts) collector.onFact(fact)
+  return collector.states
 }

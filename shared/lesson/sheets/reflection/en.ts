@@ -1,23 +1,23 @@
-import { secondsText } from '../../../i18n/format.ts'
+import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import type { SheetText } from '../worksheet.ts'
-import type { Answers, Code, Question } from './shape.ts'
+import type { Answers, CriterionCode, ReflectionQuestion } from './shape.ts'
 
-const common: SheetText<Answers, Code> = {
+const common: SheetText<Answers, CriterionCode> = {
   task: 'Choose one question. Answer it with one example from your round or your own work, in 50 to 150 words.',
-  takes: 'From your round it takes the worst moment: a broken guarantee, or a customer who left.',
+  prefillDescription: 'From your round it takes the worst moment: a broken guarantee, or a customer who left.',
   rubric: {
     minimum: 'An answer with a reason.',
     target: 'A concrete example, and what the choice costs.',
     excellent: 'Says what would change the answer.',
   },
-  counts: {
+  criteria: {
     question: ({ isMet }) => (isMet ? 'a question is chosen' : 'no question chosen yet'),
-    words: ({ have, want, isMet }) =>
+    words: ({ actual, required, isMet }) =>
       isMet
-        ? `${have} words`
-        : have < want
-          ? `${have} of at least ${want} words`
-          : `${have} words: ${have - want} too many`,
+        ? `${actual} words`
+        : actual < required
+          ? `${actual} of at least ${required} words`
+          : `${actual} words: ${actual - required} too many`,
   },
   example: {
     question: 'order',
@@ -25,7 +25,7 @@ const common: SheetText<Answers, Code> = {
   },
 }
 
-const questions: { [question in Question]: string } = {
+const questions: { [question in ReflectionQuestion]: string } = {
   weaken: 'A new feature opens worldwide: which promise do you weaken first, always right, always there, or fast?',
   notice: 'A cut begins and no alarm rings: how could you notice before customers do?',
   'old-value': 'Where does an old value do no harm, and where is it dangerous?',
@@ -47,6 +47,6 @@ export const text = {
     paused: (node: string) => `${node} stood still. What it had last heard from the others:`,
     crashed: (node: string) => `${node} was down. What it had last heard from the others:`,
   },
-  ago: (ms: number | null) => (ms === null ? 'nothing yet' : `${secondsText(ms, 'running')} ago`),
+  ago: (ms: number | null) => (ms === null ? 'nothing yet' : `${formatSecondsWithUnit(ms, 'running')} ago`),
 }
 export type ReflectionText = typeof text

@@ -1,22 +1,22 @@
-import { secondsText } from '../../../i18n/format.ts'
+import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import type { ReflectionText } from './en.ts'
 
 export const text: ReflectionText = {
   task: 'Elige una pregunta. Respóndela con un ejemplo de tu ronda o de tu propio trabajo, en 50 a 150 palabras.',
-  takes: 'De tu ronda toma el peor momento: una garantía rota, o un cliente que se fue.',
+  prefillDescription: 'De tu ronda toma el peor momento: una garantía rota, o un cliente que se fue.',
   rubric: {
     minimum: 'Una respuesta con un motivo.',
     target: 'Un ejemplo concreto, y lo que cuesta la decisión.',
     excellent: 'Dice qué cambiaría la respuesta.',
   },
-  counts: {
+  criteria: {
     question: ({ isMet }) => (isMet ? 'hay una pregunta elegida' : 'falta elegir la pregunta'),
-    words: ({ have, want, isMet }) =>
+    words: ({ actual, required, isMet }) =>
       isMet
-        ? `${have} palabras`
-        : have < want
-          ? `${have} de al menos ${want} palabras`
-          : `${have} palabras: ${have - want} de más`,
+        ? `${actual} palabras`
+        : actual < required
+          ? `${actual} de al menos ${required} palabras`
+          : `${actual} palabras: ${actual - required} de más`,
   },
   example: {
     question: 'order',
@@ -41,5 +41,5 @@ export const text: ReflectionText = {
     paused: node => `${node} estaba parado. Lo último que había oído de los demás:`,
     crashed: node => `${node} estaba caído. Lo último que había oído de los demás:`,
   },
-  ago: ms => (ms === null ? 'nada aún' : `hace ${secondsText(ms, 'running', ',')}`),
+  ago: ms => (ms === null ? 'nada aún' : `hace ${formatSecondsWithUnit(ms, 'running', ',')}`),
 }

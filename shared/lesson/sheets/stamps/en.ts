@@ -1,25 +1,26 @@
 import type { SheetText } from '../worksheet.ts'
-import { EXAMPLE_SOLVED } from './shape.ts'
-import type { Answers, Code } from './shape.ts'
+import { EXAMPLE_SOLUTION } from './shape.ts'
+import type { Answers, CriterionCode } from './shape.ts'
 
-const common: SheetText<Answers, Code> = {
+const common: SheetText<Answers, CriterionCode> = {
   task: 'Give each of the four requests its Lamport clock and its vector. Then mark the pairs that are concurrent.',
-  takes: 'From your round it takes four requests about one order, some of them concurrent.',
+  prefillDescription: 'From your round it takes four requests about one order, some of them concurrent.',
   rubric: {
     minimum: 'All clocks grow from cause to effect.',
     target: 'All stamps and pairs are right.',
     excellent: 'The note says what the shop should do when two requests that conflict are concurrent.',
   },
-  counts: {
-    clocks: ({ have, want }) => `${have} of ${want} clocks filled in`,
-    vectors: ({ have, want }) => `${have} of ${want} vectors filled in`,
-    pairs: ({ have }) => (have === 0 ? 'no pair marked yet' : `${have} ${have === 1 ? 'pair' : 'pairs'} marked`),
+  criteria: {
+    clocks: ({ actual, required }) => `${actual} of ${required} clocks filled in`,
+    vectors: ({ actual, required }) => `${actual} of ${required} vectors filled in`,
+    pairs: ({ actual }) =>
+      actual === 0 ? 'no pair marked yet' : `${actual} ${actual === 1 ? 'pair' : 'pairs'} marked`,
     note: ({ isMet }) => (isMet ? 'a note' : 'no note'),
     grow: ({ isMet }) => (isMet ? 'clocks grow from cause to effect' : 'not all clocks grow from cause to effect'),
-    points: ({ have, want }) => `${have} of ${want} points`,
+    points: ({ actual, required }) => `${actual} of ${required} points`,
   },
   example: {
-    ...EXAMPLE_SOLVED,
+    ...EXAMPLE_SOLUTION,
     note: 'Cancel has the lower clock, but ship did not know of it. The parcel has left: keep ship, and offer the buyer a free return.',
   },
 }
@@ -31,7 +32,7 @@ export const text = {
   again: (verb: string, nth: number) => `${['2nd', '3rd', '4th'][nth - 2]} ${verb}`,
   about: (order: number) =>
     `A shop gets four requests, all about one purchase (order no. ${order}). Time runs to the right.`,
-  stampsIt: 'stamps a request',
+  timestampsIt: 'stamps a request',
   appliesIt: 'applies it',
   rule: 'Both count as events. All counters begin at 0, and only what is drawn here counts.',
   stamped: (node: string, request: string) => `${node} stamps ${request}.`,

@@ -1,32 +1,33 @@
 import type { TimestampsText } from './en.ts'
-import { EXAMPLE_SOLVED } from './shape.ts'
+import { EXAMPLE_SOLUTION } from './shape.ts'
 
 export const text: TimestampsText = {
   task: 'Da a cada una de las cuatro peticiones su reloj de Lamport y su vector. Luego marca los pares que son concurrentes.',
-  takes: 'De tu ronda toma cuatro peticiones sobre un pedido, algunas concurrentes.',
+  prefillDescription: 'De tu ronda toma cuatro peticiones sobre un pedido, algunas concurrentes.',
   rubric: {
     minimum: 'Todos los relojes crecen de la causa al efecto.',
     target: 'Todos los sellos y los pares están bien.',
     excellent: 'La nota dice qué debe hacer la tienda cuando dos peticiones en conflicto son concurrentes.',
   },
-  counts: {
-    clocks: ({ have, want }) => `${have} de ${want} relojes escritos`,
-    vectors: ({ have, want }) => `${have} de ${want} vectores escritos`,
-    pairs: ({ have }) => (have === 0 ? 'ningún par marcado' : have === 1 ? '1 par marcado' : `${have} pares marcados`),
+  criteria: {
+    clocks: ({ actual, required }) => `${actual} de ${required} relojes escritos`,
+    vectors: ({ actual, required }) => `${actual} de ${required} vectores escritos`,
+    pairs: ({ actual }) =>
+      actual === 0 ? 'ningún par marcado' : actual === 1 ? '1 par marcado' : `${actual} pares marcados`,
     note: ({ isMet }) => (isMet ? 'hay una nota' : 'sin nota'),
     grow: ({ isMet }) =>
       isMet ? 'los relojes crecen de la causa al efecto' : 'no todos los relojes crecen de la causa al efecto',
-    points: ({ have, want }) => `${have} de ${want} puntos`,
+    points: ({ actual, required }) => `${actual} de ${required} puntos`,
   },
   example: {
-    ...EXAMPLE_SOLVED,
+    ...EXAMPLE_SOLUTION,
     note: 'Anular tiene el reloj más bajo, pero enviar no lo sabía. El paquete ya salió: vale enviar, y se ofrece una devolución gratis.',
   },
   verbs: { create: 'crear', pay: 'pagar', ship: 'enviar', cancel: 'anular' },
   again: (verb, nth) => `${nth}.º ${verb}`,
   about: order =>
     `Una tienda recibe cuatro peticiones, todas sobre una compra (pedido n.º ${order}). El tiempo avanza hacia la derecha.`,
-  stampsIt: 'sella una petición',
+  timestampsIt: 'sella una petición',
   appliesIt: 'la aplica',
   rule: 'Las dos cosas cuentan como sucesos. Todos los contadores empiezan en 0, y solo cuenta lo que está dibujado.',
   stamped: (node, request) => `${node} sella ${request}.`,

@@ -1,8 +1,8 @@
 import type { Verb } from '../../../missions/logical-clocks/types.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 
-export const REQUESTS = 4
-export const LANES = 3
+export const REQUEST_COUNT = 4
+export const LANE_COUNT = 3
 /** The six pairs of requests, the earlier one first. */
 export const PAIRS: readonly (readonly [first: number, second: number])[] = [
   [0, 1],
@@ -32,26 +32,26 @@ export interface History {
 }
 
 /** A Lamport clock and a vector clock indexed by lane. */
-export interface Stamp {
+export interface LogicalTimestamp {
   clock: number
   vector: number[]
 }
 
 /** A timestamp as the student entered it, with null for an empty box. */
-export interface WrittenStamp {
+export interface EnteredTimestamp {
   clock: number | null
   vector: (number | null)[]
 }
 
 /** Returns true if any box of the vector is filled in. */
-export const hasVector = ({ vector }: WrittenStamp): boolean => vector.some(count => count !== null)
+export const hasVector = ({ vector }: EnteredTimestamp): boolean => vector.some(count => count !== null)
 
 /** Treats the empty boxes of a partly filled vector as 0. */
-export const withZeros = (stamp: WrittenStamp): WrittenStamp =>
-  hasVector(stamp) ? { ...stamp, vector: stamp.vector.map(count => count ?? 0) } : stamp
+export const withZeros = (timestamp: EnteredTimestamp): EnteredTimestamp =>
+  hasVector(timestamp) ? { ...timestamp, vector: timestamp.vector.map(count => count ?? 0) } : timestamp
 
 /** Returns the index of the event that timestamps a request. */
-export const stampedAt = ({ events }: History, request: number): number =>
+export const creationIndexOf = ({ events }: History, request: number): number =>
   events.findIndex(event => event.request === request)
 
 /**
@@ -59,32 +59,36 @@ export const stampedAt = ({ events }: History, request: number): number =>
  * timestamping and applying are events. Values in `overrides` replace the computed ones, and later timestamps build on
  * them.
  */
-export function stampsOf({ nodes, events }: History, instead: readonly (WrittenStamp | null)[] = []): Stamp[] {
-  const zero: Stamp = { clock: 0, vector: nodes.map(() => 0) }
+export function computeTimestamps(
+  { nodes, events }: History,
+  overrides: readonly (EnteredTimestamp | null)[] = [],
+): LogicalTimestamp[] {
+  const zero: LogicalTimestamp = { clock: 0, vector: nodes.map(() => 0) }
   const latest = nodes.map(() => zero)
-  const stamps: Stamp[] = []
+  const timestamps: LogicalTimestamp[] = []
   for (const { lane, request } of events) {
     const own = latest[lane] ?? zero
-    const received = stamps[request]
-    const written = received === undefined ? instead[request] : null
+    const received = timestamps[request]
+    const entered = received === undefined ? overrides[request] : null
     const next = {
-      clock: written?.clock ?? Math.max(own.clock, received?.clock ?? 0) + 1,
+      clock: entered?.clock ?? Math.max(own.clock, received?.clock ?? 0) + 1,
       vector: own.vector.map(
-        (count, at) => written?.vector[at] ?? Math.max(count, received?.vector[at] ?? 0) + (at === lane ? 1 : 0),
+        (count, index) =>
+          entered?.vector[index] ?? Math.max(count, received?.vector[index] ?? 0) + (index === lane ? 1 : 0),
       ),
     }
     latest[lane] = next
-    stamps[request] ??= next
+    timestamps[request] ??= next
   }
-  return stamps
+  return timestamps
 }
 
-const isBelow = (low: readonly number[], high: readonly number[]): boolean =>
-  low.every((count, at) => count <= (high[at] ?? 0))
+const isDominatedBy = (low: readonly number[], high: readonly number[]): boolean =>
+  low.every((count, index) => count <= (high[index] ?? 0))
 
 /** Returns, for each of `PAIRS`, whether neither vector dominates the other. */
-export const concurrencyOf = (stamps: readonly Stamp[]): boolean[] =>
+export const concurrentPairs = (timestamps: readonly LogicalTimestamp[]): boolean[] =>
   PAIRS.map(pair => {
-    const [first = [], second = []] = pair.map(request => stamps[request]?.vector)
-    return !isBelow(first, second) && !isBelow(second, first)
+    const [first = [], second = []] = pair.map(request => timestamps[request]?.vector)
+    return !isDominatedBy(first, second) && !isDominatedBy(second, first)
   })

@@ -1,42 +1,46 @@
 import { z } from 'zod'
 import { ORDERS, VERBS } from '../../../missions/logical-clocks/types.ts'
-import { nodeId, timeMs, typed, whole } from '../shapes.ts'
-import { LANES, PAIRS, REQUESTS } from './history.ts'
+import { nodeId, timeMs, boundedText, boundedInt } from '../shapes.ts'
+import { LANE_COUNT, PAIRS, REQUEST_COUNT } from './history.ts'
 
 export const COUNTER_MAX = 99
 export const NOTE_CHARS_MAX = 160
 
 /** A `History`, with the number of the shop order and the time at which each request was timestamped. */
-export const givenShape = z
+export const prefillSchema = z
   .strictObject({
-    nodes: z.array(nodeId).length(LANES),
-    verbs: z.array(z.enum(VERBS)).length(REQUESTS),
-    events: z.array(z.strictObject({ lane: whole(LANES - 1), request: whole(REQUESTS - 1) })).max(LANES * REQUESTS),
-    order: whole(ORDERS.length),
-    stampedAtMs: z.array(timeMs).length(REQUESTS),
+    nodes: z.array(nodeId).length(LANE_COUNT),
+    verbs: z.array(z.enum(VERBS)).length(REQUEST_COUNT),
+    events: z
+      .array(z.strictObject({ lane: boundedInt(LANE_COUNT - 1), request: boundedInt(REQUEST_COUNT - 1) }))
+      .max(LANE_COUNT * REQUEST_COUNT),
+    order: boundedInt(ORDERS.length),
+    createdAtMs: z.array(timeMs).length(REQUEST_COUNT),
   })
   .refine(({ events }) => {
-    const stamped = [...new Set(events.map(({ request }) => request))]
-    return stamped.length === REQUESTS && stamped.every((request, place) => request === place)
+    const requestOrder = [...new Set(events.map(({ request }) => request))]
+    return requestOrder.length === REQUEST_COUNT && requestOrder.every((request, index) => request === index)
   }, 'expected that the four requests are stamped one after the other')
-export type Given = z.infer<typeof givenShape>
+export type Prefill = z.infer<typeof prefillSchema>
 
-const counter = whole(COUNTER_MAX).nullable()
+const counter = boundedInt(COUNTER_MAX).nullable()
 
-export const answersShape = z.strictObject({
-  stamps: z.array(z.strictObject({ clock: counter, vector: z.array(counter).length(LANES) })).length(REQUESTS),
+export const answersSchema = z.strictObject({
+  timestamps: z
+    .array(z.strictObject({ clock: counter, vector: z.array(counter).length(LANE_COUNT) }))
+    .length(REQUEST_COUNT),
   /** For each of `PAIRS`, whether the student selected it. */
   concurrent: z.array(z.boolean()).length(PAIRS.length),
-  note: typed(NOTE_CHARS_MAX),
+  note: boundedText(NOTE_CHARS_MAX),
 })
-export type Answers = z.infer<typeof answersShape>
+export type Answers = z.infer<typeof answersSchema>
 
 /** The last two are shown only to graders. */
-export type Code = 'clocks' | 'vectors' | 'pairs' | 'note' | 'grow' | 'points'
+export type CriterionCode = 'clocks' | 'vectors' | 'pairs' | 'note' | 'grow' | 'points'
 
 /** The correct answers for the example data, without the note. */
-export const EXAMPLE_SOLVED: Omit<Answers, 'note'> = {
-  stamps: [
+export const EXAMPLE_SOLUTION: Omit<Answers, 'note'> = {
+  timestamps: [
     { clock: 1, vector: [1, 0, 0] },
     { clock: 3, vector: [1, 2, 0] },
     { clock: 5, vector: [1, 2, 3] },

@@ -1,54 +1,54 @@
-import { isWritten } from '../prose.ts'
+import { hasContent } from '../prose.ts'
 import { atLeast } from '../worksheet.ts'
 import type { Worksheet } from '../worksheet.ts'
 import type { TimestampsText } from './en.ts'
-import { fourRequests } from './four-requests.ts'
-import { PAIRS, REQUESTS, hasVector } from './history.ts'
-import { judge, pointsOf } from './judge.ts'
-import { answersShape, givenShape } from './shape.ts'
-import type { Answers, Given } from './shape.ts'
+import { selectFourRequests } from './four-requests.ts'
+import { PAIRS, REQUEST_COUNT, hasVector } from './history.ts'
+import { checkTimestamps, pointsOf } from './judge.ts'
+import { answersSchema, prefillSchema } from './shape.ts'
+import type { Answers, Prefill } from './shape.ts'
 
-const events = (...all: (readonly [lane: number, request: number])[]): Given['events'] =>
+const events = (...all: (readonly [lane: number, request: number])[]): Prefill['events'] =>
   all.map(([lane, request]) => ({ lane, request }))
 
 /**
  * Worksheet: compute Lamport and vector clocks for four requests. Students see the correct answers only with their
  * grade.
  */
-export const stamps: Worksheet<Given, Answers, TimestampsText> = {
+export const timestamps: Worksheet<Prefill, Answers, TimestampsText> = {
   id: 'stamps',
-  givenShape,
-  answersShape,
-  exampleGiven: {
+  prefillSchema,
+  answersSchema,
+  examplePrefill: {
     nodes: ['A', 'B', 'C'],
     verbs: ['create', 'pay', 'ship', 'cancel'],
     events: events([0, 0], [1, 0], [2, 0], [1, 1], [2, 1], [2, 2], [0, 3]),
     order: 1,
-    stampedAtMs: [10_000, 22_000, 35_000, 37_000],
+    createdAtMs: [10_000, 22_000, 35_000, 37_000],
   },
-  practiceGiven: {
+  practicePrefill: {
     nodes: ['A', 'B', 'C'],
     verbs: ['create', 'pay', 'cancel', 'ship'],
     events: events([1, 0], [0, 0], [2, 0], [0, 1], [2, 2], [1, 1], [1, 3]),
     order: 2,
-    stampedAtMs: [10_000, 22_000, 23_000, 35_000],
+    createdAtMs: [10_000, 22_000, 23_000, 35_000],
   },
-  given: fourRequests,
+  prefill: selectFourRequests,
   blank: ({ nodes, verbs }) => ({
-    stamps: verbs.map(() => ({ clock: null, vector: nodes.map(() => null) })),
+    timestamps: verbs.map(() => ({ clock: null, vector: nodes.map(() => null) })),
     concurrent: PAIRS.map(() => false),
     note: '',
   }),
-  count: (_given, { stamps: written, concurrent, note }) => [
-    atLeast('clocks', written.filter(({ clock }) => clock !== null).length, REQUESTS, 'minimum'),
-    atLeast('vectors', written.filter(hasVector).length, REQUESTS, 'target'),
-    atLeast('pairs', concurrent.filter(isMarked => isMarked).length, 1, 'target'),
-    atLeast('note', Number(isWritten(note)), 1, 'excellent'),
+  evaluate: (_prefill, { timestamps: entered, concurrent, note }) => [
+    atLeast('clocks', entered.filter(({ clock }) => clock !== null).length, REQUEST_COUNT, 'minimum'),
+    atLeast('vectors', entered.filter(hasVector).length, REQUEST_COUNT, 'target'),
+    atLeast('pairs', concurrent.filter(isSelected => isSelected).length, 1, 'target'),
+    atLeast('note', Number(hasContent(note)), 1, 'excellent'),
   ],
-  check(given, { stamps: written, concurrent }) {
-    const judged = judge(given, written, concurrent)
-    const { earned, of } = pointsOf(judged)
-    return [atLeast('grow', Number(judged.doClocksGrow), 1, 'minimum'), atLeast('points', earned, of, 'target')]
+  check(prefill, { timestamps: entered, concurrent }) {
+    const result = checkTimestamps(prefill, entered, concurrent)
+    const { earned, of } = pointsOf(result)
+    return [atLeast('grow', Number(result.meetsClockCondition), 1, 'minimum'), atLeast('points', earned, of, 'target')]
   },
   text: { en: () => import('./en.ts'), es: () => import('./es.ts') },
 }

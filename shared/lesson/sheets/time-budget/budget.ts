@@ -1,12 +1,12 @@
-import { isWritten } from '../prose.ts'
+import { hasContent } from '../prose.ts'
 import type { BudgetStep } from './shape.ts'
 
 /** The objective is a p99: one request in this many may be late. */
 export const LATE_ONE_IN = 100
 /** Tolerance for sums of fractions such as 1/300, which are inexact in floating point. */
-const ROUNDING = 1e-12
+const EPSILON = 1e-12
 
-export interface Sums {
+export interface BudgetTotals {
   /** Null if any step has no limit. */
   limitMs: number | null
   /** An upper bound on the share of requests with a late call. Null if any step has no late rate. */
@@ -16,8 +16,8 @@ export interface Sums {
 }
 
 /** Returns true unless the row is empty. */
-export const isBegun = ({ name, limitMs, lateOneIn }: BudgetStep): boolean =>
-  isWritten(name) || limitMs !== null || lateOneIn !== null
+export const isStepUsed = ({ name, limitMs, lateOneIn }: BudgetStep): boolean =>
+  hasContent(name) || limitMs !== null || lateOneIn !== null
 
 const lateShareOf = ({ lateOneIn, calls }: BudgetStep): number => (lateOneIn === null ? 0 : (calls ?? 1) / lateOneIn)
 
@@ -25,33 +25,33 @@ const lateShareOf = ({ lateOneIn, calls }: BudgetStep): number => (lateOneIn ===
  * Sums a budget. A request without late calls takes at most the sum of the limits. By the union bound (Boole's
  * inequality), the share with a late call is at most the sum of the shares, even if late calls are correlated.
  */
-export function sumsOf(steps: readonly BudgetStep[]): Sums {
-  const begun = steps.filter(isBegun)
-  const isLacking = (field: 'limitMs' | 'lateOneIn'): boolean =>
-    begun.length === 0 || begun.some(step => step[field] === null)
-  const limitMs = isLacking('limitMs') ? null : begun.reduce((sum, step) => sum + (step.limitMs ?? 0), 0)
-  if (isLacking('lateOneIn')) return { limitMs, lateShare: null, worst: [] }
+export function budgetTotalsOf(steps: readonly BudgetStep[]): BudgetTotals {
+  const used = steps.filter(isStepUsed)
+  const isMissing = (field: 'limitMs' | 'lateOneIn'): boolean =>
+    used.length === 0 || used.some(step => step[field] === null)
+  const limitMs = isMissing('limitMs') ? null : used.reduce((sum, step) => sum + (step.limitMs ?? 0), 0)
+  if (isMissing('lateOneIn')) return { limitMs, lateShare: null, worst: [] }
   const shares = steps.map(lateShareOf)
   const max = Math.max(...shares)
   return {
     limitMs,
     lateShare: shares.reduce((sum, share) => sum + share, 0),
-    worst: shares.flatMap((share, place) => (max - share < ROUNDING ? [place] : [])),
+    worst: shares.flatMap((share, index) => (max - share < EPSILON ? [index] : [])),
   }
 }
 
 /** Returns true if a share of late requests meets the objective. */
-export const isRareEnough = (lateShare: number): boolean => lateShare <= 1 / LATE_ONE_IN + ROUNDING
+export const isRareEnough = (lateShare: number): boolean => lateShare <= 1 / LATE_ONE_IN + EPSILON
 
 /** Converts a share to per mille, rounded up to a tenth so that a share above the objective never shows as 10. */
-export const inThousand = (share: number): number => Math.ceil((share - ROUNDING) * 10_000) / 10
+export const toPerMille = (share: number): number => Math.ceil((share - EPSILON) * 10_000) / 10
 
 /**
  * If a budget is late too often, returns n such that it would fit with each call late once in n. Otherwise returns
  * null.
  */
-export function oneInThatFits(steps: readonly BudgetStep[]): number | null {
-  const { lateShare } = sumsOf(steps)
+export function requiredLateOneIn(steps: readonly BudgetStep[]): number | null {
+  const { lateShare } = budgetTotalsOf(steps)
   if (lateShare === null || isRareEnough(lateShare)) return null
-  return LATE_ONE_IN * steps.filter(isBegun).reduce((sum, { calls }) => sum + (calls ?? 1), 0)
+  return LATE_ONE_IN * steps.filter(isStepUsed).reduce((sum, { calls }) => sum + (calls ?? 1), 0)
 }

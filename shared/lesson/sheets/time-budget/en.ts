@@ -1,22 +1,23 @@
-import { secondsText } from '../../../i18n/format.ts'
+import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import type { SheetText } from '../worksheet.ts'
-import type { Answers, Code, Step } from './shape.ts'
+import type { Answers, CriterionCode, RequestPhase } from './shape.ts'
 
-const common: SheetText<Answers, Code> = {
+const common: SheetText<Answers, CriterionCode> = {
   task: 'Plan the time of a real request: its steps, a limit for each, and how often each is late. Then improve the worst step.',
-  takes: "From your round it takes your node's slowest answer to a customer.",
+  prefillDescription: "From your round it takes your node's slowest answer to a customer.",
   rubric: {
     minimum: 'Three steps with limits, and one change.',
     target: 'The limits fit the objective, at most 1 of 100 requests is late, and the change acts on the worst step.',
     excellent: 'Says what the change costs, or what happens to the other steps when one step is late.',
   },
-  counts: {
-    steps: ({ have, want, isMet }) => (isMet ? `${have} steps with limits` : `${have} of ${want} steps with limits`),
+  criteria: {
+    steps: ({ actual, required, isMet }) =>
+      isMet ? `${actual} steps with limits` : `${actual} of ${required} steps with limits`,
     change: ({ isMet }) => (isMet ? 'one change' : 'no change yet'),
-    limits: ({ have, want }) =>
-      want === 0 ? 'no objective yet' : have === 0 ? 'a limit is missing' : `limits: ${have} of ${want} ms`,
-    late: ({ have, want }) =>
-      have === 0 ? 'how often is each step late?' : `late: ${have} in 1,000 (${want} allowed)`,
+    limits: ({ actual, required }) =>
+      required === 0 ? 'no objective yet' : actual === 0 ? 'a limit is missing' : `limits: ${actual} of ${required} ms`,
+    late: ({ actual, required }) =>
+      actual === 0 ? 'how often is each step late?' : `late: ${actual} in 1,000 (${required} allowed)`,
     worst: ({ isMet }) => (isMet ? 'the worst step is found' : 'the worst step is not found yet'),
   },
   example: {
@@ -35,7 +36,7 @@ const common: SheetText<Answers, Code> = {
 
 export const text = {
   ...common,
-  slowest: (node: string, ms: number) => `The slowest answer of ${node} took ${secondsText(ms)}.`,
+  slowest: (node: string, ms: number) => `The slowest answer of ${node} took ${formatSecondsWithUnit(ms)}.`,
   gameTime: 'This shows what steps are. Do not copy its seconds: your budget is for a real request, in ms.',
   stepKinds: {
     way: (node: string) => `gets to ${node}`,
@@ -43,8 +44,8 @@ export const text = {
     disk: (node: string) => `disk of ${node}`,
     question: (node: string) => `question to ${node}`,
     answer: (node: string) => `answer from ${node}`,
-  } satisfies { [kind in Step['kind']]: unknown },
-  seconds: (ms: number) => secondsText(ms, ms < 100 ? 'hundredths' : 'tenths'),
+  } satisfies { [kind in RequestPhase['kind']]: unknown },
+  seconds: (ms: number) => formatSecondsWithUnit(ms, ms < 100 ? 'hundredths' : 'tenths'),
   objective: '99 of 100 requests within',
   guess: 'Think of opening a page of a shop. Guess the numbers.',
   columns: {

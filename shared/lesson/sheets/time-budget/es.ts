@@ -1,24 +1,25 @@
-import { secondsText } from '../../../i18n/format.ts'
+import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import type { TimeBudgetText } from './en.ts'
 
 export const text: TimeBudgetText = {
   task: 'Planifica el tiempo de una petición real: sus pasos, un límite para cada uno y cuántas veces se retrasa. Luego mejora el peor.',
-  takes: 'De tu ronda toma la respuesta más lenta de tu nodo a un cliente.',
+  prefillDescription: 'De tu ronda toma la respuesta más lenta de tu nodo a un cliente.',
   rubric: {
     minimum: 'Tres pasos con límite, y un cambio.',
     target:
       'Los límites caben en el objetivo, se retrasa 1 de 100 peticiones como mucho, y el cambio actúa sobre el peor paso.',
     excellent: 'Dice qué cuesta el cambio, o qué les pasa a los demás pasos cuando uno se retrasa.',
   },
-  counts: {
-    steps: ({ have, want, isMet }) => (isMet ? `${have} pasos con límite` : `${have} de ${want} pasos con límite`),
+  criteria: {
+    steps: ({ actual, required, isMet }) =>
+      isMet ? `${actual} pasos con límite` : `${actual} de ${required} pasos con límite`,
     change: ({ isMet }) => (isMet ? 'un cambio' : 'falta el cambio'),
-    limits: ({ have, want }) =>
-      want === 0 ? 'falta el objetivo' : have === 0 ? 'falta un límite' : `límites: ${have} de ${want} ms`,
-    late: ({ have, want }) =>
-      have === 0
+    limits: ({ actual, required }) =>
+      required === 0 ? 'falta el objetivo' : actual === 0 ? 'falta un límite' : `límites: ${actual} de ${required} ms`,
+    late: ({ actual, required }) =>
+      actual === 0
         ? '¿cuántas veces se retrasa cada paso?'
-        : `tarde: ${String(have).replace('.', ',')} de 1000 (se permiten ${want})`,
+        : `tarde: ${String(actual).replace('.', ',')} de 1000 (se permiten ${required})`,
     worst: ({ isMet }) => (isMet ? 'peor paso encontrado' : 'falta encontrar el peor paso'),
   },
   example: {
@@ -33,7 +34,7 @@ export const text: TimeBudgetText = {
     change:
       'Las cachés causan 3 de cada 7 retrasos. Vaciarlas después de responder. Alguien puede ver el precio antiguo durante un segundo.',
   },
-  slowest: (node, ms) => `La respuesta más lenta de ${node} tardó ${secondsText(ms, 'short', ',')}.`,
+  slowest: (node, ms) => `La respuesta más lenta de ${node} tardó ${formatSecondsWithUnit(ms, 'short', ',')}.`,
   gameTime: 'Así son los pasos. No copies estos segundos: tu presupuesto es para una petición real, en ms.',
   stepKinds: {
     way: node => `llega hasta ${node}`,
@@ -42,7 +43,7 @@ export const text: TimeBudgetText = {
     question: node => `pregunta a ${node}`,
     answer: node => `respuesta de ${node}`,
   },
-  seconds: ms => secondsText(ms, ms < 100 ? 'hundredths' : 'tenths', ','),
+  seconds: ms => formatSecondsWithUnit(ms, ms < 100 ? 'hundredths' : 'tenths', ','),
   objective: '99 de cada 100 peticiones en',
   guess: 'Piensa en abrir la página de una tienda. Estima los números.',
   columns: {

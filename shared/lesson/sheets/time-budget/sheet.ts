@@ -1,18 +1,18 @@
-import { isWritten } from '../prose.ts'
+import { hasContent } from '../prose.ts'
 import { atLeast } from '../worksheet.ts'
 import type { Worksheet } from '../worksheet.ts'
-import { LATE_ONE_IN, inThousand, isRareEnough, sumsOf } from './budget.ts'
+import { LATE_ONE_IN, toPerMille, isRareEnough, budgetTotalsOf } from './budget.ts'
 import type { TimeBudgetText } from './en.ts'
-import { EMPTY_STEP, STEPS, answersShape, givenShape } from './shape.ts'
-import type { Answers, Given } from './shape.ts'
+import { EMPTY_STEP, STEP_COUNT, answersSchema, prefillSchema } from './shape.ts'
+import type { Answers, Prefill } from './shape.ts'
 import { slowestRequest } from './slowest.ts'
 
 /** Worksheet: set a latency budget for the steps of one request, and improve the worst step. */
-export const timeBudget: Worksheet<Given, Answers, TimeBudgetText> = {
+export const timeBudget: Worksheet<Prefill, Answers, TimeBudgetText> = {
   id: 'time-budget',
-  givenShape,
-  answersShape,
-  exampleGiven: {
+  prefillSchema,
+  answersSchema,
+  examplePrefill: {
     node: 'C',
     atMs: 72_000,
     steps: [
@@ -23,34 +23,34 @@ export const timeBudget: Worksheet<Given, Answers, TimeBudgetText> = {
       { kind: 'wait', ms: 1_500, node: 'C' },
     ],
   },
-  given: slowestRequest,
+  prefill: slowestRequest,
   blank: () => ({
     objectiveMs: null,
-    steps: Array.from({ length: STEPS.min }, () => ({ ...EMPTY_STEP })),
+    steps: Array.from({ length: STEP_COUNT.min }, () => ({ ...EMPTY_STEP })),
     worst: null,
     change: '',
   }),
-  count(_given, { objectiveMs, steps, worst, change }) {
-    const sums = sumsOf(steps)
-    const limited = steps.filter(({ name, limitMs }) => isWritten(name) && limitMs !== null)
+  evaluate(_prefill, { objectiveMs, steps, worst, change }) {
+    const totals = budgetTotalsOf(steps)
+    const limited = steps.filter(({ name, limitMs }) => hasContent(name) && limitMs !== null)
     return [
-      atLeast('steps', limited.length, STEPS.min, 'minimum'),
-      atLeast('change', Number(isWritten(change)), 1, 'minimum'),
+      atLeast('steps', limited.length, STEP_COUNT.min, 'minimum'),
+      atLeast('change', Number(hasContent(change)), 1, 'minimum'),
       {
         code: 'limits',
-        have: sums.limitMs ?? 0,
-        want: objectiveMs ?? 0,
-        isMet: sums.limitMs !== null && sums.limitMs <= (objectiveMs ?? 0),
+        actual: totals.limitMs ?? 0,
+        required: objectiveMs ?? 0,
+        isMet: totals.limitMs !== null && totals.limitMs <= (objectiveMs ?? 0),
         level: 'target',
       },
       {
         code: 'late',
-        have: sums.lateShare === null ? 0 : inThousand(sums.lateShare),
-        want: inThousand(1 / LATE_ONE_IN),
-        isMet: sums.lateShare !== null && isRareEnough(sums.lateShare),
+        actual: totals.lateShare === null ? 0 : toPerMille(totals.lateShare),
+        required: toPerMille(1 / LATE_ONE_IN),
+        isMet: totals.lateShare !== null && isRareEnough(totals.lateShare),
         level: 'target',
       },
-      atLeast('worst', Number(worst !== null && sums.worst.includes(worst)), 1, 'target'),
+      atLeast('worst', Number(worst !== null && totals.worst.includes(worst)), 1, 'target'),
     ]
   },
   text: { en: () => import('./en.ts'), es: () => import('./es.ts') },

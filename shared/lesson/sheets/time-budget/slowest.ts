@@ -2,23 +2,23 @@ import type { Fact, FactOf } from '../../../sim/model/facts.ts'
 import type { MessageId } from '../../../sim/model/types.ts'
 import type { OwnRound } from '../worksheet.ts'
 import { EXCHANGES_MAX } from './shape.ts'
-import type { Given, Step } from './shape.ts'
+import type { Prefill, RequestPhase } from './shape.ts'
 
-interface Question {
+interface PeerRequest {
   requestSent: FactOf<'sent'>
-  heard: FactOf<'delivered'>
+  requestDelivered: FactOf<'delivered'>
 }
 
 /** A request to a peer and its reply. */
-interface Exchange extends Question {
-  answered: FactOf<'sent'>
-  back: FactOf<'delivered'>
+interface Exchange extends PeerRequest {
+  replySent: FactOf<'sent'>
+  replyDelivered: FactOf<'delivered'>
 }
 
 /** Returns a message's subject, which a request shares with its reply. */
 const subjectOf = ({ mission }: OwnRound, { body }: FactOf<'sent'>): string =>
   mission.messages[body.kind]?.subject(body) ?? ''
-const isAnswer = ({ mission }: OwnRound, { body }: FactOf<'sent'>): boolean =>
+const isReply = ({ mission }: OwnRound, { body }: FactOf<'sent'>): boolean =>
   mission.messages[body.kind]?.family === 'answer'
 
 /** Returns the local fact that released a message or reply: an action, or the completion of a disk write. */
@@ -30,25 +30,25 @@ function releaseOf(facts: readonly Fact[], leaving: Fact): Fact | undefined {
 }
 
 /** Returns the peer requests that the given decisions caused, including retransmissions. */
-function questionsOf(
+function peerRequestsOf(
   round: OwnRound,
   span: readonly Fact[],
   decisions: readonly Fact[],
 ): Map<MessageId, FactOf<'sent'>> {
   const { facts, node, header } = round
-  const decided = new Set<string>()
-  const questions = new Map<MessageId, FactOf<'sent'>>()
+  const triggeredSignatures = new Set<string>()
+  const peerRequests = new Map<MessageId, FactOf<'sent'>>()
   for (const fact of span) {
-    if (fact.kind !== 'sent' || fact.node !== node || isAnswer(round, fact)) continue
+    if (fact.kind !== 'sent' || fact.node !== node || isReply(round, fact)) continue
     const release = releaseOf(facts, fact)
-    const wording = `${fact.body.kind} ${subjectOf(round, fact)}`
-    const isDecided = decisions.some(({ n, atMs }) =>
+    const signature = `${fact.body.kind} ${subjectOf(round, fact)}`
+    const isTriggered = decisions.some(({ n, atMs }) =>
       release?.kind === 'stored' ? n < release.n && release.atMs - atMs <= header.settings.syncMs : n === release?.n,
     )
-    if (isDecided) decided.add(wording)
-    if (decided.has(wording)) questions.set(fact.message, fact)
+    if (isTriggered) triggeredSignatures.add(signature)
+    if (triggeredSignatures.has(signature)) peerRequests.set(fact.message, fact)
   }
-  return questions
+  return peerRequests
 }
 
 /**
@@ -59,76 +59,84 @@ function exchangesOf(round: OwnRound, span: readonly Fact[], request: string): E
   const { node } = round
   const decisions = span.filter(fact => fact.kind === 'acted' && fact.node === node && fact.request === request)
   const lastNo = decisions.at(-1)?.n ?? -1
-  const questions = questionsOf(round, span, decisions)
-  const arrived = new Map<MessageId | null, Question>()
+  const peerRequests = peerRequestsOf(round, span, decisions)
+  const arrived = new Map<MessageId | null, PeerRequest>()
   // By peer and subject: the request that the peer last received or handled.
-  const inHand = new Map<string, Question>()
-  const answers = new Map<MessageId, Omit<Exchange, 'back'>>()
+  const latestRequests = new Map<string, PeerRequest>()
+  const replies = new Map<MessageId, Omit<Exchange, 'replyDelivered'>>()
   const exchanges: Exchange[] = []
   for (const fact of span) {
-    if (fact.kind === 'sent' && fact.to === node && isAnswer(round, fact)) {
-      const question = inHand.get(`${fact.node} ${subjectOf(round, fact)}`)
-      if (question !== undefined) answers.set(fact.message, { ...question, answered: fact })
+    if (fact.kind === 'sent' && fact.to === node && isReply(round, fact)) {
+      const peerRequest = latestRequests.get(`${fact.node} ${subjectOf(round, fact)}`)
+      if (peerRequest !== undefined) replies.set(fact.message, { ...peerRequest, replySent: fact })
     } else if (fact.kind === 'delivered' && fact.n < lastNo) {
-      const requestSent = questions.get(fact.message)
-      const answer = answers.get(fact.message)
-      if (requestSent !== undefined) arrived.set(fact.message, { requestSent, heard: fact })
-      if (answer !== undefined) exchanges.push({ ...answer, back: fact })
+      const requestSent = peerRequests.get(fact.message)
+      const reply = replies.get(fact.message)
+      if (requestSent !== undefined) arrived.set(fact.message, { requestSent, requestDelivered: fact })
+      if (reply !== undefined) exchanges.push({ ...reply, replyDelivered: fact })
     }
     const taken = fact.kind === 'delivered' || fact.kind === 'acted' ? arrived.get(fact.message) : undefined
-    if (taken !== undefined) inHand.set(`${fact.node} ${subjectOf(round, taken.requestSent)}`, taken)
+    if (taken !== undefined) latestRequests.set(`${fact.node} ${subjectOf(round, taken.requestSent)}`, taken)
   }
   return exchanges
 }
 
 /** Splits the time between an arrival and a departure at one node into waiting and any disk write. */
-function stay({ facts, header }: OwnRound, arrived: Fact, left: FactOf<'sent' | 'replied'>): Step[] {
-  const ms = left.atMs - arrived.atMs
-  const diskMs = releaseOf(facts, left)?.kind === 'stored' ? Math.min(ms, header.settings.syncMs) : 0
+function phasesAtNode(
+  { facts, header }: OwnRound,
+  arrived: Fact,
+  outgoing: FactOf<'sent' | 'replied'>,
+): RequestPhase[] {
+  const ms = outgoing.atMs - arrived.atMs
+  const diskMs = releaseOf(facts, outgoing)?.kind === 'stored' ? Math.min(ms, header.settings.syncMs) : 0
   return [
-    { kind: 'wait', ms: ms - diskMs, node: left.node },
-    { kind: 'disk', ms: diskMs, node: left.node },
+    { kind: 'wait', ms: ms - diskMs, node: outgoing.node },
+    { kind: 'disk', ms: diskMs, node: outgoing.node },
   ]
 }
 
-function flight(round: OwnRound, sent: FactOf<'sent'>, delivered: Fact): Step {
+function flightPhase(round: OwnRound, sent: FactOf<'sent'>, delivered: Fact): RequestPhase {
   const { family = 'ask', letter: glyph = '' } = round.mission.messages[sent.body.kind] ?? {}
-  const way = isAnswer(round, sent)
+  const direction = isReply(round, sent)
     ? ({ kind: 'answer', node: sent.node } as const)
     : ({ kind: 'question', node: sent.to } as const)
-  return { ...way, ms: delivered.atMs - sent.atMs, packet: { family, letter: glyph } }
+  return { ...direction, ms: delivered.atMs - sent.atMs, packet: { family, letter: glyph } }
 }
 
 /**
  * Traces the critical path backwards from a reply: the last peer reply before the node decided, the request that it
  * answers, the last reply before that request was sent, and so on. Other traffic is ignored.
  */
-function stepsOf(round: OwnRound, replied: FactOf<'replied'>, requested: Fact): Step[] {
+function criticalPathOf(round: OwnRound, replied: FactOf<'replied'>, requested: Fact): RequestPhase[] {
   const exchanges = exchangesOf(round, round.facts.slice(requested.n, replied.n), replied.request)
-  const steps: Step[] = []
-  let left: FactOf<'sent' | 'replied'> = replied
+  const steps: RequestPhase[] = []
+  let outgoing: FactOf<'sent' | 'replied'> = replied
   for (let count = 0; count < EXCHANGES_MAX; count++) {
-    const leftNo: number = left.n
-    const last = exchanges.findLast(({ back }) => back.n < leftNo)
+    const outgoingNo: number = outgoing.n
+    const last = exchanges.findLast(({ replyDelivered }) => replyDelivered.n < outgoingNo)
     if (last === undefined) break
-    const { requestSent, heard, answered, back } = last
+    const { requestSent, requestDelivered, replySent, replyDelivered } = last
     steps.unshift(
-      flight(round, requestSent, heard),
-      ...stay(round, heard, answered),
-      flight(round, answered, back),
-      ...stay(round, back, left),
+      flightPhase(round, requestSent, requestDelivered),
+      ...phasesAtNode(round, requestDelivered, replySent),
+      flightPhase(round, replySent, replyDelivered),
+      ...phasesAtNode(round, replyDelivered, outgoing),
     )
-    left = requestSent
+    outgoing = requestSent
   }
-  const way: Step = { kind: 'way', ms: replied.tookMs - (replied.atMs - requested.atMs), node: replied.node }
-  return [way, ...stay(round, requested, left), ...steps].filter(({ ms }) => ms > 0)
+  const arrival: RequestPhase = {
+    kind: 'way',
+    ms: replied.tookMs - (replied.atMs - requested.atMs),
+    node: replied.node,
+  }
+  return [arrival, ...phasesAtNode(round, requested, outgoing), ...steps].filter(({ ms }) => ms > 0)
 }
 
 /**
  * Returns the phases of the slowest reply of the student's node. Returns null if there is no reply, or it has only one
  * phase.
  */
-export function slowestRequest(round: OwnRound): Given | null {
+export function slowestRequest(round: OwnRound): Prefill | null {
   const { facts, node } = round
   let replied: FactOf<'replied'> | null = null
   for (const fact of facts)
@@ -138,6 +146,6 @@ export function slowestRequest(round: OwnRound): Given | null {
   const requested = facts.find(
     fact => fact.kind === 'requested' && fact.node === node && fact.request === request && fact.local === local,
   )
-  const steps = requested === undefined ? [] : stepsOf(round, replied, requested)
+  const steps = requested === undefined ? [] : criticalPathOf(round, replied, requested)
   return steps.length < 2 ? null : { node, atMs: atMs - tookMs, steps }
 }

@@ -1,7 +1,7 @@
-import type { Misconception } from '../key.ts'
+import type { SurveyMisconception } from '../key.ts'
 
 /** Each misconception in one sentence, for instructors. */
-export const ideas: { readonly [Id in Misconception]: string } = {
+export const misconceptionText: { readonly [Id in SurveyMisconception]: string } = {
   'silence-is-death': 'Silence means death.',
   'network-delivers': 'The network always delivers.',
   'failures-announce': 'Failures announce themselves.',

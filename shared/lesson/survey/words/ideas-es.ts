@@ -1,6 +1,6 @@
-import type { Misconception } from '../key.ts'
+import type { SurveyMisconception } from '../key.ts'
 
-export const ideas: { readonly [Id in Misconception]: string } = {
+export const misconceptionText: { readonly [Id in SurveyMisconception]: string } = {
   'silence-is-death': 'Silencio significa muerte.',
   'network-delivers': 'La red siempre entrega.',
   'failures-announce': 'Los fallos avisan.',

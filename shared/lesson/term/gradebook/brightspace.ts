@@ -1,7 +1,7 @@
-import { columnsLike, nameColumns } from './platform.ts'
+import { findColumns, nameColumns } from './platform.ts'
 import type { Platform } from './platform.ts'
 
-const END = 'End-of-Line Indicator'
+const END_OF_LINE_HEADING = 'End-of-Line Indicator'
 
 /**
  * D2L Brightspace's grade import (community.d2l.com/brightspace/kb/articles/3538-importing-grades): `OrgDefinedId` or
@@ -9,14 +9,18 @@ const END = 'End-of-Line Indicator'
  * an exported id goes back with it.
  */
 export const brightspace: Platform = {
-  layoutOf(head) {
-    const keys = columnsLike(head, /^Org ?Defined ?Id$/i, /^Username$/i)
-    if (keys.length === 0 || !head.some(heading => heading === END || /^Org ?Defined ?Id$/i.test(heading))) return null
-    const name = nameColumns(head)
+  detectLayout(headings) {
+    const keys = findColumns(headings, /^Org ?Defined ?Id$/i, /^Username$/i)
+    if (
+      keys.length === 0 ||
+      !headings.some(heading => heading === END_OF_LINE_HEADING || /^Org ?Defined ?Id$/i.test(heading))
+    )
+      return null
+    const name = nameColumns(headings)
     return { identity: keys, keys, name: name.length > 0 ? name : keys.slice(-1) }
   },
-  rows: (head, columns, people) => [
-    [...head, ...columns.map(({ title }) => `${title} Points Grade`), END],
+  rows: (headings, columns, people) => [
+    [...headings, ...columns.map(({ title }) => `${title} Points Grade`), END_OF_LINE_HEADING],
     ...people.map(({ identity, points }) => [...identity, ...points, '#']),
   ],
 }

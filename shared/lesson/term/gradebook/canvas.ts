@@ -6,16 +6,23 @@ import type { Platform } from './platform.ts'
  * A heading that no assignment has becomes a new one.
  */
 export const canvas: Platform = {
-  layoutOf(head) {
-    const name = head[0] === 'LastName' && head[1] === 'FirstName' ? [1, 0] : [0]
-    const section = head.indexOf('Section')
-    if (section < 0 || head[name.length] !== 'ID' || (name.length === 1 && head[0]?.includes('Student') !== true))
+  detectLayout(headings) {
+    const name = headings[0] === 'LastName' && headings[1] === 'FirstName' ? [1, 0] : [0]
+    const section = headings.indexOf('Section')
+    if (
+      section < 0 ||
+      headings[name.length] !== 'ID' ||
+      (name.length === 1 && headings[0]?.includes('Student') !== true)
+    )
       return null
-    return { identity: Array.from({ length: section + 1 }, (_, at) => at), keys: [name.length], name }
+    return { identity: Array.from({ length: section + 1 }, (_, index) => index), keys: [name.length], name }
   },
-  rows: (head, columns, people) => [
-    [...head, ...columns.map(({ title }) => title)],
-    [...head.map((_, at) => (at === 0 ? 'Points Possible' : null)), ...columns.map(({ possible }) => possible)],
+  rows: (headings, columns, people) => [
+    [...headings, ...columns.map(({ title }) => title)],
+    [
+      ...headings.map((_, index) => (index === 0 ? 'Points Possible' : null)),
+      ...columns.map(({ possible }) => possible),
+    ],
     ...people.map(({ identity, points }) => [...identity, ...points]),
   ],
 }

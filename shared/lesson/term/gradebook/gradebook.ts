@@ -2,23 +2,23 @@
 // therefore supplies the platform's own export, and this module returns its identity columns unchanged, with grade
 // columns added.
 
-import { rowText } from '../../../export/csv-dialect.ts'
-import type { Item } from '../../../wire/work.ts'
+import { formatRow } from '../../../export/csv-dialect.ts'
+import type { WorkItem } from '../../../wire/work.ts'
 import { pointsFor, pointsPossible } from '../points.ts'
-import type { Points } from '../points.ts'
-import type { StudentRow, Term } from '../table.ts'
+import type { PointScale } from '../points.ts'
+import type { StudentRow, TermTableData } from '../table.ts'
 import { personOf } from './match.ts'
-import type { Match } from './match.ts'
+import type { RosterMatch } from './match.ts'
 import type { GradeColumn } from './platform.ts'
 import { platforms } from './roster.ts'
 import type { Roster } from './roster.ts'
 
-export interface Wanted {
-  points: Points
+export interface GradebookOptions {
+  points: PointScale
   /**
    * Returns an item's column heading. It must be stable, because platforms match columns by heading on later imports.
    */
-  titleOf: (item: Item) => string
+  titleOf: (item: WorkItem) => string
   /** The heading of a column that gives one point per round played. Null omits the column. */
   roundsTitle: string | null
 }
@@ -29,33 +29,36 @@ interface Column extends GradeColumn {
 }
 
 /** Removes punctuation: Brightspace rejects most of it in item names, and Canvas reads a trailing `(12)` as an id. */
-const harmless = (title: string): string =>
+const sanitizeTitle = (title: string): string =>
   title
     .replace(/[/"*<>+=|,;%()]/g, ' ')
     .replace(/\s+/g, ' ')
     .trim()
 
-function columnsOf({ items, rounds, rows: all }: Term, { points, titleOf, roundsTitle }: Wanted): Column[] {
-  const marked = items.flatMap((item, at): Column[] => {
+function columnsOf(
+  { items, rounds, rows: all }: TermTableData,
+  { points, titleOf, roundsTitle }: GradebookOptions,
+): Column[] {
+  const gradedColumns = items.flatMap((item, index): Column[] => {
     const pointsOf: Column['pointsOf'] = rows => {
-      const marks = rows.flatMap(({ pieces }) => pointsFor(pieces[at], points) ?? [])
-      return marks.length === 0 ? null : Math.max(...marks)
+      const gradePoints = rows.flatMap(({ pieces }) => pointsFor(pieces[index], points) ?? [])
+      return gradePoints.length === 0 ? null : Math.max(...gradePoints)
     }
     return pointsOf(all) === null ? [] : [{ title: titleOf(item), possible: pointsPossible(points), pointsOf }]
   })
   // An unreadable recording counts as participation.
-  const tookPart: Column['pointsOf'] = rows =>
-    rounds.filter((_, at) => rows.some(({ parts }) => parts[at]?.is !== 'absent')).length
+  const countRoundsPlayed: Column['pointsOf'] = rows =>
+    rounds.filter((_, index) => rows.some(({ participations }) => participations[index]?.status !== 'absent')).length
   const columns = [
-    ...marked,
-    ...(roundsTitle === null ? [] : [{ title: roundsTitle, possible: rounds.length, pointsOf: tookPart }]),
+    ...gradedColumns,
+    ...(roundsTitle === null ? [] : [{ title: roundsTitle, possible: rounds.length, pointsOf: countRoundsPlayed }]),
   ]
   // Make headings unique: given two equal ones, Canvas reads the first column twice.
-  const titles = columns.map(({ title }) => harmless(title))
-  return columns.map((column, at) => {
-    const title = harmless(column.title)
-    const before = titles.slice(0, at).filter(one => one === title).length
-    return { ...column, title: before === 0 ? title : `${title} #${before + 1}` }
+  const titles = columns.map(({ title }) => sanitizeTitle(title))
+  return columns.map((column, index) => {
+    const title = sanitizeTitle(column.title)
+    const duplicates = titles.slice(0, index).filter(other => other === title).length
+    return { ...column, title: duplicates === 0 ? title : `${title} #${duplicates + 1}` }
   })
 }
 
@@ -64,14 +67,19 @@ function columnsOf({ items, rounds, rows: all }: Term, { points, titleOf, rounds
  * item. A person who joined twice gets the better grade. The format is independent of the locale: UTF-8 without a byte
  * order mark, with commas and decimal points.
  */
-export function gradebookCsv(term: Term, roster: Roster, matches: ReadonlyMap<string, Match>, wanted: Wanted): string {
-  const columns = columnsOf(term, wanted)
+export function gradebookCsv(
+  term: TermTableData,
+  roster: Roster,
+  matches: ReadonlyMap<string, RosterMatch>,
+  options: GradebookOptions,
+): string {
+  const columns = columnsOf(term, options)
   const people = roster.people.flatMap(({ key, identity }) => {
     const rows = term.rows.filter(({ id }) => personOf(matches.get(id))?.key === key)
     return rows.length === 0 ? [] : [{ identity, points: columns.map(({ pointsOf }) => pointsOf(rows)) }]
   })
   return platforms[roster.platform]
-    .rows(roster.head, columns, people)
-    .map(row => `${rowText(row, { separator: ',', point: '.' })}\r\n`)
+    .rows(roster.headings, columns, people)
+    .map(row => `${formatRow(row, { separator: ',', decimalMark: '.' })}\r\n`)
     .join('')
 }

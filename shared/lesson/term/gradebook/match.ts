@@ -10,16 +10,16 @@ import type { Person } from './roster.ts'
  * means nobody. `guess`: the only plausible person, not exported until confirmed. `open`: there are no `candidates`, or
  * several.
  */
-export type Match =
+export type RosterMatch =
   | { is: 'same' | 'guess'; person: Person }
   | { is: 'chosen'; person: Person | null }
-  | { is: 'open'; fitting: readonly Person[] }
+  | { is: 'open'; candidates: readonly Person[] }
 
 /** The instructor's choices: a person's key by student id, or '' for nobody. */
-export type Choices = { readonly [student: string]: string }
+export type ManualMatches = { readonly [student: string]: string }
 
 /** ASCII spellings of letters that Unicode does not decompose. */
-const SPELLED: { readonly [char: string]: string } = { ß: 'ss', ø: 'o', æ: 'a', ł: 'l', đ: 'd', ı: 'i' }
+const TRANSLITERATIONS: { readonly [char: string]: string } = { ß: 'ss', ø: 'o', æ: 'a', ł: 'l', đ: 'd', ı: 'i' }
 
 /**
  * Splits a name into lower-case tokens without accents or punctuation. `Müller`, `Mueller` and `muller` give the same
@@ -30,7 +30,7 @@ function tokenizeName(name: string): string[] {
     .normalize('NFKD')
     .toLowerCase()
     .replace(/[\p{M}'’]/gu, '')
-    .replace(/[ßøæłđı]/g, char => SPELLED[char] ?? char)
+    .replace(/[ßøæłđı]/g, char => TRANSLITERATIONS[char] ?? char)
     .replace(/([aou])e/g, '$1')
   return plain.match(/[\p{L}\p{N}]+/gu) ?? []
 }
@@ -39,32 +39,37 @@ function tokenizeName(name: string): string[] {
  * Returns true if each typed token is a prefix of a different token of the name, and at least one is complete, as in
  * `Ana G` for Ana García.
  */
-function fits(typed: readonly string[], name: readonly string[]): boolean {
-  const left = [...name]
-  for (const word of typed.toSorted((a, b) => b.length - a.length)) {
-    const at = left.includes(word) ? left.indexOf(word) : left.findIndex(one => one.startsWith(word))
-    if (at < 0) return false
-    left.splice(at, 1)
+function isAbbreviationOf(typed: readonly string[], name: readonly string[]): boolean {
+  const remaining = [...name]
+  for (const token of typed.toSorted((a, b) => b.length - a.length)) {
+    const index = remaining.includes(token)
+      ? remaining.indexOf(token)
+      : remaining.findIndex(item => item.startsWith(token))
+    if (index < 0) return false
+    remaining.splice(index, 1)
   }
-  return typed.some(word => name.includes(word))
+  return typed.some(token => name.includes(token))
 }
 
 /** Returns a match for each student id. Two students may match one person who joined twice. */
-export function matchAll(
+export function matchStudents(
   students: readonly { id: string; name: string }[],
   people: readonly Person[],
-  choices: Choices,
-): Map<string, Match> {
-  const listed = people.map(person => ({ person, tokens: tokenizeName(person.name) }))
-  const matchOf = (id: string, name: string): Match => {
+  choices: ManualMatches,
+): Map<string, RosterMatch> {
+  const tokenized = people.map(person => ({ person, tokens: tokenizeName(person.name) }))
+  const matchOf = (id: string, name: string): RosterMatch => {
     const chosen = choices[id] === '' ? null : people.find(({ key }) => key === choices[id])
     if (chosen !== undefined) return { is: 'chosen', person: chosen }
     const tokens = tokenizeName(name)
     // Ignore the suffix that distinguishes duplicate names, as in `Ana 2`.
-    const typed = tokens.filter(word => !/^\d+$/.test(word))
-    const fitting = listed.filter(one => fits(typed, one.tokens) || (one.tokens.length > 1 && fits(one.tokens, typed)))
-    const [only] = fitting
-    if (only === undefined || fitting.length > 1) return { is: 'open', fitting: fitting.map(({ person }) => person) }
+    const typed = tokens.filter(token => !/^\d+$/.test(token))
+    const candidates = tokenized.filter(
+      item => isAbbreviationOf(typed, item.tokens) || (item.tokens.length > 1 && isAbbreviationOf(item.tokens, typed)),
+    )
+    const [only] = candidates
+    if (only === undefined || candidates.length > 1)
+      return { is: 'open', candidates: candidates.map(({ person }) => person) }
     const isSame = tokens.toSorted().join(' ') === only.tokens.toSorted().join(' ')
     return { is: isSame ? 'same' : 'guess', person: only.person }
   }
@@ -72,5 +77,5 @@ export function matchAll(
 }
 
 /** Returns the person who receives a student's grades, or null if there is no confirmed match. */
-export const personOf = (match: Match | undefined): Person | null =>
+export const personOf = (match: RosterMatch | undefined): Person | null =>
   match?.is === 'same' || match?.is === 'chosen' ? match.person : null

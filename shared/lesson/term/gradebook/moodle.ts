@@ -1,4 +1,4 @@
-import { columnsLike, nameColumns } from './platform.ts'
+import { findColumns, nameColumns } from './platform.ts'
 import type { Platform } from './platform.ts'
 
 /** Moodle's marker for "no grade". In a new grade item, an empty cell would be read as a value. */
@@ -11,22 +11,22 @@ const NO_GRADE = { verbatim: '-' }
  * addresses is parsed the same way.
  */
 export const moodle: Platform = {
-  layoutOf(head, rows) {
-    const isMail = (at: number): boolean =>
-      2 * rows.filter(row => /^[^\s@]+@[^\s@]+$/.test(row[at] ?? '')).length > rows.length
-    const columns = head.map((_, at) => at)
-    const ids = columnsLike(
-      head,
+  detectLayout(headings, rows) {
+    const isEmailColumn = (index: number): boolean =>
+      2 * rows.filter(row => /^[^\s@]+@[^\s@]+$/.test(row[index] ?? '')).length > rows.length
+    const columns = headings.map((_, index) => index)
+    const ids = findColumns(
+      headings,
       /^(ID number|Número de ID|ID-Nummer)$/i,
       /^(Username|Nombre de usuario|Anmeldename)$/i,
     )
-    const keys = [...new Set([...columns.filter(isMail), ...ids])]
-    const named = nameColumns(head)
-    const name = named.length > 0 ? named : columns.filter(at => !keys.includes(at)).slice(0, 2)
+    const keys = [...new Set([...columns.filter(isEmailColumn), ...ids])]
+    const named = nameColumns(headings)
+    const name = named.length > 0 ? named : columns.filter(index => !keys.includes(index)).slice(0, 2)
     return keys.length === 0 || name.length === 0 ? null : { identity: [...name, ...keys], keys, name }
   },
-  rows: (head, columns, people) => [
-    [...head, ...columns.map(({ title }) => title)],
-    ...people.map(({ identity, points }) => [...identity, ...points.map(one => one ?? NO_GRADE)]),
+  rows: (headings, columns, people) => [
+    [...headings, ...columns.map(({ title }) => title)],
+    ...people.map(({ identity, points }) => [...identity, ...points.map(value => value ?? NO_GRADE)]),
   ],
 }

@@ -11,7 +11,7 @@ interface Layout {
 }
 
 /** One person's row in a gradebook. `points` has an entry for each column, null if there is no grade. */
-interface Graded {
+interface GradedPerson {
   identity: readonly string[]
   points: readonly (number | null)[]
 }
@@ -24,19 +24,19 @@ export interface GradeColumn {
 /** A learning platform. Each has its own file and is registered in `roster.ts`. */
 export interface Platform {
   /** Returns null if the table is not this platform's export. */
-  layoutOf(head: readonly string[], rows: readonly (readonly string[])[]): Layout | null
+  detectLayout(headings: readonly string[], rows: readonly (readonly string[])[]): Layout | null
   /** Returns the rows of the import file. `headings` belongs to the identity columns. */
-  rows(head: readonly string[], columns: readonly GradeColumn[], people: readonly Graded[]): Cell[][]
+  rows(headings: readonly string[], columns: readonly GradeColumn[], people: readonly GradedPerson[]): Cell[][]
 }
 
 /** Returns the index of the first matching heading for each pattern that has one. */
-export const columnsLike = (head: readonly string[], ...patterns: RegExp[]): number[] =>
-  patterns.map(pattern => head.findIndex(heading => pattern.test(heading))).filter(at => at >= 0)
+export const findColumns = (headings: readonly string[], ...patterns: RegExp[]): number[] =>
+  patterns.map(pattern => headings.findIndex(heading => pattern.test(heading))).filter(index => index >= 0)
 
 /** Finds the columns for first and last name, or full name, by their English, Spanish or German headings. */
-export const nameColumns = (head: readonly string[]): number[] =>
-  columnsLike(
-    head,
+export const nameColumns = (headings: readonly string[]): number[] =>
+  findColumns(
+    headings,
     /^(first ?name|given name|full name|name|student|nombre|nombre completo|vorname|vollständiger name)$/i,
     /^(last ?name|surname|family name|apellidos?|apellido\(s\)|nachname)$/i,
   )

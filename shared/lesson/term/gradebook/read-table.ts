@@ -6,7 +6,7 @@ const SEPARATORS = [',', ';', '\t']
  * Decodes UTF-16 if there is a byte order mark, else UTF-8 if valid, else Windows-1252, which Excel uses for plain
  * "CSV".
  */
-function textOf(bytes: Uint8Array): string {
+function decodeText(bytes: Uint8Array): string {
   if (bytes[0] === 0xff && bytes[1] === 0xfe) return new TextDecoder('utf-16le').decode(bytes)
   try {
     return new TextDecoder('utf-8', { fatal: true }).decode(bytes)
@@ -19,21 +19,21 @@ function textOf(bytes: Uint8Array): string {
  * Parses RFC 4180 with any line ending. A quote inside an unquoted cell is literal, and an unclosed quote extends to
  * the end of the file.
  */
-function rowsOf(text: string, separator: string): string[][] {
+function splitRows(text: string, separator: string): string[][] {
   const rows: string[][] = []
   let row: string[] = []
   let cell = ''
   let isQuoted = false
-  for (let at = 0; at <= text.length; at++) {
-    const char = text[at]
-    if (char === '"' && isQuoted && text[at + 1] === '"') cell += text[++at]
+  for (let index = 0; index <= text.length; index++) {
+    const char = text[index]
+    if (char === '"' && isQuoted && text[index + 1] === '"') cell += text[++index]
     else if (char === '"' && (isQuoted || cell === '')) isQuoted = !isQuoted
     else if (char !== undefined && (isQuoted || ![separator, '\r', '\n'].includes(char))) cell += char
     else {
       row.push(cell.trim())
       cell = ''
       if (char === separator) continue
-      if (row.some(one => one !== '')) rows.push(row)
+      if (row.some(value => value !== '')) rows.push(row)
       row = []
     }
   }
@@ -41,12 +41,12 @@ function rowsOf(text: string, separator: string): string[][] {
 }
 
 /** Returns the non-empty rows, with trimmed cells. The separator is the most frequent candidate in the first line. */
-export function readTable(bytes: Uint8Array): string[][] {
-  const text = textOf(bytes)
-  const [head = ''] = text
+export function parseCsv(bytes: Uint8Array): string[][] {
+  const text = decodeText(bytes)
+  const [firstLine = ''] = text
     .replace(/"[^"]*"/g, '')
     .trimStart()
     .split(/[\r\n]/, 1)
-  const [separator = ','] = SEPARATORS.toSorted((a, b) => head.split(b).length - head.split(a).length)
-  return rowsOf(text, separator)
+  const [separator = ','] = SEPARATORS.toSorted((a, b) => firstLine.split(b).length - firstLine.split(a).length)
+  return splitRows(text, separator)
 }

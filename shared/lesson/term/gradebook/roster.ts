@@ -3,7 +3,7 @@ import { brightspace } from './brightspace.ts'
 import { canvas } from './canvas.ts'
 import { moodle } from './moodle.ts'
 import type { Platform } from './platform.ts'
-import { readTable } from './read-table.ts'
+import { parseCsv } from './read-table.ts'
 
 /** Platforms in detection order. Moodle is last because it accepts almost any table. */
 export const platforms = { canvas, brightspace, moodle } as const satisfies Record<string, Platform>
@@ -26,28 +26,29 @@ export interface Person {
 /** The people of a course, as exported by its learning platform. `headings` belongs to the identity columns. */
 export interface Roster {
   platform: PlatformId
-  head: readonly string[]
+  headings: readonly string[]
   people: readonly Person[]
 }
 
 /** `not-text`: e.g. an Excel workbook. `unknown`: no column identifies people. */
-export type RosterRefusal = 'too-large' | 'not-text' | 'unknown' | 'empty'
+export type RosterError = 'too-large' | 'not-text' | 'unknown' | 'empty'
 
 /** Magic numbers of ZIP files (.xlsx, .ods) and of legacy workbooks (.xls). */
-const WORKBOOKS = [
+const WORKBOOK_SIGNATURES = [
   [0x50, 0x4b, 0x03, 0x04],
   [0xd0, 0xcf, 0x11, 0xe0],
 ]
 
 /** Parses a platform's export. Ignores grades and merges duplicate rows. */
-export function readRoster(bytes: Uint8Array): { ok: true; roster: Roster } | { ok: false; why: RosterRefusal } {
-  if (bytes.length > ROSTER_BYTES_MAX) return { ok: false, why: 'too-large' }
-  if (WORKBOOKS.some(start => start.every((byte, at) => bytes[at] === byte))) return { ok: false, why: 'not-text' }
-  const [head = [], ...rows] = readTable(bytes)
-  if (rows.length === 0) return { ok: false, why: 'empty' }
-  if (rows.length > PEOPLE_MAX) return { ok: false, why: 'too-large' }
+export function parseRoster(bytes: Uint8Array): { ok: true; roster: Roster } | { ok: false; reason: RosterError } {
+  if (bytes.length > ROSTER_BYTES_MAX) return { ok: false, reason: 'too-large' }
+  if (WORKBOOK_SIGNATURES.some(start => start.every((byte, index) => bytes[index] === byte)))
+    return { ok: false, reason: 'not-text' }
+  const [headings = [], ...rows] = parseCsv(bytes)
+  if (rows.length === 0) return { ok: false, reason: 'empty' }
+  if (rows.length > PEOPLE_MAX) return { ok: false, reason: 'too-large' }
   for (const platform of Object.keys(platforms) as PlatformId[]) {
-    const layout = platforms[platform].layoutOf(head, rows)
+    const layout = platforms[platform].detectLayout(headings, rows)
     if (layout === null) continue
     const people = new Map<string, Person>()
     for (const row of rows) {
@@ -58,10 +59,13 @@ export function readRoster(bytes: Uint8Array): { ok: true; roster: Roster } | { 
       const name = cellsAt(row, layout.name).join(' ').trim()
       people.set(key, { key, name, id, identity: cellsAt(row, layout.identity) })
     }
-    if (people.size === 0) return { ok: false, why: 'empty' }
-    return { ok: true, roster: { platform, head: cellsAt(head, layout.identity), people: [...people.values()] } }
+    if (people.size === 0) return { ok: false, reason: 'empty' }
+    return {
+      ok: true,
+      roster: { platform, headings: cellsAt(headings, layout.identity), people: [...people.values()] },
+    }
   }
-  return { ok: false, why: 'unknown' }
+  return { ok: false, reason: 'unknown' }
 }
 
-const cellsAt = (row: readonly string[], columns: readonly number[]): string[] => columns.map(at => row[at] ?? '')
+const cellsAt = (row: readonly string[], columns: readonly number[]): string[] => columns.map(index => row[index] ?? '')

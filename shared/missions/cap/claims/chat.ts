@@ -1,5 +1,5 @@
-import { eachTries } from '../../../invariants/common/trials.ts'
-import { seconds } from '../../../invariants/common/words.ts'
+import { exercisedByEach } from '../../../invariants/common/trials.ts'
+import { formatSeconds } from '../../../invariants/common/words.ts'
 import type { Invariant } from '../../../sim/model/claim.ts'
 import type { FactNo, NodeId, RequestId, SimMs } from '../../../sim/model/types.ts'
 import type { Reply } from '../types.ts'
@@ -26,13 +26,13 @@ export const replyAfterParent: Invariant<object> = {
       if (showsOrphan(reply as Reply)) judge.reportViolation(request, [n], { node, atMs })
     },
   },
-  coverage: eachTries<NodeId>({
+  coverage: exercisedByEach<NodeId>({
     replied(fact) {
       const reply = fact.reply as Reply
       return reply.kind === 'thread' && (reply.held > 0 || showsOrphan(reply)) ? fact.node : null
     },
   }),
-  sentence: v => `${v['node']} showed a reply at ${seconds(v['atMs'])}, without the post that it answers.`,
+  sentence: v => `${v['node']} showed a reply at ${formatSeconds(v['atMs'])}, without the post that it answers.`,
 }
 
 interface Posting {
@@ -48,7 +48,7 @@ function excuse({ waiting }: Posting, { node }: { node: NodeId }): void {
  * refusal is no answer. A node that crashes or stands still is excused, and so is one whose customer leaves earlier.
  */
 export const chatOpen: Invariant<Posting> = {
-  statement: `A node that runs takes every post within ${seconds(POST_WITHIN_MS)}, in a cut too.`,
+  statement: `A node that runs takes every post within ${formatSeconds(POST_WITHIN_MS)}, in a cut too.`,
   severity: 'liveness',
   concept: 'availability',
   prevention: 'Take a post at once and pass it on later. It needs no word from any peer.',
@@ -73,7 +73,7 @@ export const chatOpen: Invariant<Posting> = {
     delete waiting[request]
     if (post !== undefined) judge.reportViolation(request, [post.fact], { node: post.node, atMs: post.atMs })
   },
-  coverage: eachTries<NodeId>({ requested: ({ node, operation }) => (operation.kind === 'post' ? node : null) }),
+  coverage: exercisedByEach<NodeId>({ requested: ({ node, operation }) => (operation.kind === 'post' ? node : null) }),
   sentence: v =>
-    `${v['node']} was given a post at ${seconds(v['atMs'])}, and had not taken it ${seconds(POST_WITHIN_MS)} later.`,
+    `${v['node']} was given a post at ${formatSeconds(v['atMs'])}, and had not taken it ${formatSeconds(POST_WITHIN_MS)} later.`,
 }

@@ -1,5 +1,5 @@
-import { eachTries } from '../../../invariants/common/trials.ts'
-import { seconds } from '../../../invariants/common/words.ts'
+import { exercisedByEach } from '../../../invariants/common/trials.ts'
+import { formatSeconds } from '../../../invariants/common/words.ts'
 import type { Invariant } from '../../../sim/model/claim.ts'
 import type { FactOf } from '../../../sim/model/facts.ts'
 import type { FactNo, NodeId, RequestId, SimMs } from '../../../sim/model/types.ts'
@@ -59,7 +59,7 @@ export const freshOrMarked: Invariant<State> = {
       }
     },
   },
-  coverage: eachTries<NodeId>({ replied: ({ node, reply }) => (isSure(reply as Reply) ? node : null) }),
+  coverage: exercisedByEach<NodeId>({ replied: ({ node, reply }) => (isSure(reply as Reply) ? node : null) }),
   sentence: v =>
-    `${v['node']} was asked for the balance at ${seconds(v['askedMs'])} and said "${v['amount']}, sure". It did not count money that ${v['maker']} had paid or taken at ${seconds(v['madeMs'])}.`,
+    `${v['node']} was asked for the balance at ${formatSeconds(v['askedMs'])} and said "${v['amount']}, sure". It did not count money that ${v['maker']} had paid or taken at ${formatSeconds(v['madeMs'])}.`,
 }

@@ -1,6 +1,6 @@
-import { eachTries } from '../../../invariants/common/trials.ts'
-import { inOrder } from '../../../invariants/common/witness.ts'
-import { seconds } from '../../../invariants/common/words.ts'
+import { exercisedByEach } from '../../../invariants/common/trials.ts'
+import { sortWitness } from '../../../invariants/common/witness.ts'
+import { formatSeconds } from '../../../invariants/common/words.ts'
 import type { Invariant } from '../../../sim/model/claim.ts'
 import type { FactNo, NodeId } from '../../../sim/model/types.ts'
 import { FIRST_PART, listOf, partOf } from '../account.ts'
@@ -40,7 +40,7 @@ export const noOverdraft: Invariant<{ books: { [node: NodeId]: Books } }> = {
       if (paidOut <= paidIn) return
       const debtor = all.reduce((worst, one) => (one.part < worst.part ? one : worst), own)
       const counted = all.filter(one => one === debtor || one.paid + one.deposited > 0)
-      judge.reportViolation(`${node} ${paid}`, inOrder(...counted.map(({ fact }) => fact)), {
+      judge.reportViolation(`${node} ${paid}`, sortWitness(...counted.map(({ fact }) => fact)), {
         node,
         atMs,
         paidOut,
@@ -50,7 +50,7 @@ export const noOverdraft: Invariant<{ books: { [node: NodeId]: Books } }> = {
       })
     },
   },
-  coverage: eachTries<NodeId>({ acted: ({ node, action }) => (action.kind === 'pay' ? node : null) }),
+  coverage: exercisedByEach<NodeId>({ acted: ({ node, action }) => (action.kind === 'pay' ? node : null) }),
   sentence: v =>
-    `${v['node']} paid at ${seconds(v['atMs'])}. By then ${v['paidOut']} had left the account, and only ${v['paidIn']} had come in. ${v['debtor']} was ${v['debt']} beyond its part.`,
+    `${v['node']} paid at ${formatSeconds(v['atMs'])}. By then ${v['paidOut']} had left the account, and only ${v['paidIn']} had come in. ${v['debtor']} was ${v['debt']} beyond its part.`,
 }

@@ -1,5 +1,5 @@
-import { trials } from '../../../invariants/common/trials.ts'
-import { seconds } from '../../../invariants/common/words.ts'
+import { defineCoverage } from '../../../invariants/common/trials.ts'
+import { formatSeconds } from '../../../invariants/common/words.ts'
 import type { Invariant, FactHandlers } from '../../../sim/model/claim.ts'
 import type { FactNo, NodeId, SimMs } from '../../../sim/model/types.ts'
 import { countsOf } from '../account.ts'
@@ -41,7 +41,7 @@ const dueMs = ({ heal }: Healing): SimMs[] =>
  * were told before it. Reported once a heal for each node whose entries did not get everywhere.
  */
 export const sameLists: Invariant<Healing & { stored: { [node: NodeId]: Counts } }> = {
-  statement: `Within ${seconds(RECONCILED_WITHIN_MS)} of a heal, every node has all that was done before it.`,
+  statement: `Within ${formatSeconds(RECONCILED_WITHIN_MS)} of a heal, every node has all that was done before it.`,
   severity: 'liveness',
   concept: 'convergence',
   prevention: 'Send your lists to all, again and again. Of two copies of a list keep the longer one.',
@@ -65,7 +65,7 @@ export const sameLists: Invariant<Healing & { stored: { [node: NodeId]: Counts }
       })
     }
   },
-  coverage: trials<Healing>({
+  coverage: defineCoverage<Healing>({
     init: newHealing,
     folds: {
       ...healingFolds,
@@ -77,5 +77,5 @@ export const sameLists: Invariant<Healing & { stored: { [node: NodeId]: Counts }
     pendingUntilMs: dueMs,
   }),
   sentence: v =>
-    `${v['maker']} served a customer at ${seconds(v['madeMs'])}, and all was healed at ${seconds(v['healedMs'])}. Some node still did not know of it ${seconds(RECONCILED_WITHIN_MS)} later.`,
+    `${v['maker']} served a customer at ${formatSeconds(v['madeMs'])}, and all was healed at ${formatSeconds(v['healedMs'])}. Some node still did not know of it ${formatSeconds(RECONCILED_WITHIN_MS)} later.`,
 }

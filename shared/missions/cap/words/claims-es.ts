@@ -1,11 +1,11 @@
-import { secondsText } from '../../../i18n/format.ts'
+import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import type { InvariantText } from '../../../sim/model/claim.ts'
 import type { Json } from '../../../sim/model/types.ts'
 import { POST_WITHIN_MS } from '../claims/chat.ts'
 import type { InvariantId } from '../claims/index.ts'
 import { RECONCILED_WITHIN_MS } from '../claims/same-lists.ts'
 
-const seconds = (ms: Json | undefined): string => secondsText(Number(ms), 'exact', ',')
+const seconds = (ms: Json | undefined): string => formatSecondsWithUnit(Number(ms), 'exact', ',')
 
 /** The claims of this mission in Spanish. What a breach holds is the same in every language. */
 export const spanish: { readonly [C in InvariantId]: InvariantText } = {

@@ -1,5 +1,5 @@
 import type { Translation } from '../../../i18n/catalogue.ts'
-import { and } from '../../../i18n/format.ts'
+import { formatList } from '../../../i18n/format.ts'
 import type { InvariantText } from '../../../sim/model/claim.ts'
 import type { MissionRefusalFormatters } from '../../../sim/model/scenario.ts'
 import type { Lesson, DurationFormatter } from '../../../sim/model/shown/screen.ts'
@@ -16,8 +16,8 @@ import { lesson } from './lesson-en.ts'
 const screen = {
   holds: (part: number): string => `holds ${part}`,
   held: (part: number): string => `held ${part} then`,
-  plate: { part: 'Your part', balance: 'Balance so far' },
-  silent: (peers: readonly string[]): string => `${and(peers)} ${peers.length === 1 ? 'is' : 'are'} silent`,
+  statePanel: { part: 'Your part', balance: 'Balance so far' },
+  silent: (peers: readonly string[]): string => `${formatList(peers)} ${peers.length === 1 ? 'is' : 'are'} silent`,
   noCut: 'You hear all. With no cut, CAP makes you give up nothing',
   command(operation: Operation): string {
     switch (operation.kind) {
@@ -39,8 +39,9 @@ const screen = {
   nobodyAsked: (balance: number): string => `You count ${balance}. Nobody was asked yet.`,
   allTold: (balance: number): string => `You count ${balance}. All have answered.`,
   mayTell: (balance: number, peers: readonly string[]): string =>
-    `You count ${balance}. Wait: ${and(peers)} may still answer.`,
-  notTold: (balance: number, peers: readonly string[]): string => `You count ${balance}. No answer from ${and(peers)}.`,
+    `You count ${balance}. Wait: ${formatList(peers)} may still answer.`,
+  notTold: (balance: number, peers: readonly string[]): string =>
+    `You count ${balance}. No answer from ${formatList(peers)}.`,
   hasGap: 'A reply is here, but its post is not.',
   needsNobody: 'This needs no word from any peer.',
   asksLists: (peer: string): string => `${peer} asks for your lists`,
@@ -114,7 +115,7 @@ const keys = {
   sure: 'Say “sure”',
   soFar: 'Say “so far”',
   notTold: (peers: readonly string[]): string =>
-    `${and(peers)} may have paid or taken money. Press again to say “sure” anyway.`,
+    `${formatList(peers)} may have paid or taken money. Press again to say “sure” anyway.`,
   askAll: 'Ask all',
   forLists: 'for their lists',
   post: 'Take the post',

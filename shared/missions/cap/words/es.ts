@@ -1,4 +1,4 @@
-import { and } from '../../../i18n/format.ts'
+import { formatList } from '../../../i18n/format.ts'
 import { spanish as invariants } from './claims-es.ts'
 import type { CapWords } from './en.ts'
 import { spanish as facts } from './facts-es.ts'
@@ -8,8 +8,8 @@ import { lesson } from './lesson-es.ts'
 const screen: CapWords['screen'] = {
   holds: part => `tiene ${part}`,
   held: part => `tenía ${part}`,
-  plate: { part: 'Tu parte', balance: 'Saldo por ahora' },
-  silent: peers => `${and(peers, 'y')} ${peers.length === 1 ? 'calla' : 'callan'}`,
+  statePanel: { part: 'Tu parte', balance: 'Saldo por ahora' },
+  silent: peers => `${formatList(peers, 'y')} ${peers.length === 1 ? 'calla' : 'callan'}`,
   noCut: 'Oyes a todos. Sin corte, CAP no te quita nada',
   command(operation) {
     switch (operation.kind) {
@@ -31,8 +31,8 @@ const screen: CapWords['screen'] = {
   noLoan: (lender, lack) => `Sin préstamo de ${lender}, y faltan ${lack}. Decide ya.`,
   nobodyAsked: balance => `Cuentas ${balance}. Aún no preguntaste a nadie.`,
   allTold: balance => `Cuentas ${balance}. Todos han respondido.`,
-  mayTell: (balance, peers) => `Cuentas ${balance}. Espera la respuesta de ${and(peers, 'y')}.`,
-  notTold: (balance, peers) => `Cuentas ${balance}. Sin respuesta de ${and(peers, 'y')}.`,
+  mayTell: (balance, peers) => `Cuentas ${balance}. Espera la respuesta de ${formatList(peers, 'y')}.`,
+  notTold: (balance, peers) => `Cuentas ${balance}. Sin respuesta de ${formatList(peers, 'y')}.`,
   hasGap: 'Llegó una respuesta, pero no su mensaje.',
   needsNobody: 'Para esto no hace falta ningún otro nodo.',
   asksLists: peer => `${peer} pide tus listas`,
@@ -102,7 +102,8 @@ const keys: CapWords['keys'] = {
   deposit: 'Aceptar',
   sure: '«Seguro»',
   soFar: '«Por ahora»',
-  notTold: peers => `En ${and(peers, 'y')} pudo entrar o salir dinero. Pulsa otra vez para decir «seguro» igualmente.`,
+  notTold: peers =>
+    `En ${formatList(peers, 'y')} pudo entrar o salir dinero. Pulsa otra vez para decir «seguro» igualmente.`,
   askAll: 'Pedir a todos',
   forLists: 'sus listas',
   post: 'Publicarlo',

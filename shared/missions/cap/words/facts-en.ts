@@ -1,4 +1,4 @@
-import { secondsText } from '../../../i18n/format.ts'
+import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import type { FactWords as Words } from '../../tell-facts.ts'
 import type { Action, Message } from '../types.ts'
 
@@ -42,7 +42,7 @@ export const english: FactWords = {
   decided(node, action) {
     if (action.kind === 'borrow') return `${node} asks ${action.from} for a loan.`
     return action.kind === 'set-policy'
-      ? `${node} now waits ${secondsText(action.patienceMs, 'whole')} to be sure, and pays up to ${action.credit} beyond its part.`
+      ? `${node} now waits ${formatSecondsWithUnit(action.patienceMs, 'whole')} to be sure, and pays up to ${action.credit} beyond its part.`
       : `${node} ${does[action.kind]}.`
   },
   sent: (from, to, message) => `${from} sends ${to} ${named(message)}.`,

@@ -1,4 +1,4 @@
-import { secondsText } from '../../../i18n/format.ts'
+import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import type { Action, Message } from '../types.ts'
 import type { FactWords } from './facts-en.ts'
 
@@ -39,7 +39,7 @@ export const spanish: FactWords = {
   decided(node, action) {
     if (action.kind === 'borrow') return `${node} pide un préstamo a ${action.from}.`
     return action.kind === 'set-policy'
-      ? `${node} espera ahora ${secondsText(action.patienceMs, 'whole')} para estar seguro, y paga hasta ${action.credit} más que su parte.`
+      ? `${node} espera ahora ${formatSecondsWithUnit(action.patienceMs, 'whole')} para estar seguro, y paga hasta ${action.credit} más que su parte.`
       : `${node} ${does[action.kind]}.`
   },
   sent: (from, to, message) => `${from} envía a ${to} ${named(message)}.`,

@@ -4,9 +4,9 @@ import type { SimMs } from '../../../sim/model/types.ts'
 import { leasedUntilMs } from './lease-watch.ts'
 import { recoveryFolds, watchRecovery } from './recovery-watch.ts'
 import type { RecoveryWatch } from './recovery-watch.ts'
-import { joined } from '../../../invariants/common/observed.ts'
-import { trials } from '../../../invariants/common/trials.ts'
-import { inSeconds } from '../../../i18n/format.ts'
+import { combineFolds } from '../../../invariants/common/observed.ts'
+import { defineCoverage } from '../../../invariants/common/trials.ts'
+import { formatSeconds } from '../../../i18n/format.ts'
 
 /** Longest time in ms without a leader under lease once nothing is broken any more. */
 export const LEADER_RETURNS_MS = 240_000
@@ -51,9 +51,9 @@ export const leaderReturns: Invariant<RecoveryWatch> = {
     judge.reportViolation(key, state.calmed, { sinceMs: state.calmMs })
   },
   // Everything is whole and nobody leads, from the start of the round or from a heal on; over when somebody does.
-  coverage: trials<RecoveryWatch & { countedMs: SimMs | null }>({
+  coverage: defineCoverage<RecoveryWatch & { countedMs: SimMs | null }>({
     init: () => ({ ...watchRecovery(), countedMs: null }),
-    folds: joined<RecoveryWatch & { countedMs: SimMs | null; exercisedCount: number }>(recoveryFolds, {
+    folds: combineFolds<RecoveryWatch & { countedMs: SimMs | null; exercisedCount: number }>(recoveryFolds, {
       caught(state, fact) {
         recoveryFolds.released(state, fact)
       },
@@ -68,5 +68,5 @@ export const leaderReturns: Invariant<RecoveryWatch> = {
       calmMs === null || backMs !== null || leasedUntilMs(leases) > calmMs ? [] : [calmMs + LEADER_RETURNS_MS],
   }),
   sentence: v =>
-    `Nothing was broken since ${inSeconds(Number(v['sinceMs']), 'whole')} s into the round, and 240 s later nobody had led under a lease.`,
+    `Nothing was broken since ${formatSeconds(Number(v['sinceMs']), 'whole')} s into the round, and 240 s later nobody had led under a lease.`,
 }

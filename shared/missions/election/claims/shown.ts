@@ -1,5 +1,5 @@
-import type { Leads, VoteHeard } from '../../../invariants/consensus/terms.ts'
-import type { Shows } from '../../../invariants/common/observed.ts'
+import type { LeaderEvent, VoteDelivered } from '../../../invariants/consensus/terms.ts'
+import type { Extractor } from '../../../invariants/common/observed.ts'
 import type { FactOf } from '../../../sim/model/facts.ts'
 import type { Election, Message } from '../types.ts'
 
@@ -7,7 +7,7 @@ export const bodyOf = (fact: FactOf<'sent'> | FactOf<'delivered'>): Message => f
 export const termOfReply = (reply: object): number => (reply as Election['reply']).term
 
 /** A node leads once it beats or answers as leader. */
-export const leads: Shows<Leads> = {
+export const leads: Extractor<LeaderEvent> = {
   sent(fact) {
     const body = bodyOf(fact)
     return body.kind === 'beat' ? { node: fact.node, term: body.term } : null
@@ -15,7 +15,7 @@ export const leads: Shows<Leads> = {
   replied: fact => ({ node: fact.node, term: termOfReply(fact.reply) }),
 }
 
-export const votesHeard: Shows<VoteHeard> = {
+export const votesHeard: Extractor<VoteDelivered> = {
   delivered(fact) {
     const body = bodyOf(fact)
     return body.kind === 'vote' && body.granted ? { node: fact.node, term: body.term, from: fact.from } : null

@@ -1,5 +1,5 @@
-import { joined } from '../../../invariants/common/observed.ts'
-import { trials } from '../../../invariants/common/trials.ts'
+import { combineFolds } from '../../../invariants/common/observed.ts'
+import { defineCoverage } from '../../../invariants/common/trials.ts'
 import type { Invariant, ClusterInfo, FactHandlers, Checker } from '../../../sim/model/claim.ts'
 import type { FactNo, NodeId, SimMs } from '../../../sim/model/types.ts'
 import { roleFolds } from './roles.ts'
@@ -129,9 +129,9 @@ const folds: FactHandlers<State> = {
 }
 
 /** A leader knows of a higher term; over when it has laid its role down. */
-const leadersTry = trials<State & { knew: boolean }>({
+const leadersTry = defineCoverage<State & { knew: boolean }>({
   init: () => ({ ...newState(), knew: false }),
-  folds: joined<State & { knew: boolean; exercisedCount: number }>(
+  folds: combineFolds<State & { knew: boolean; exercisedCount: number }>(
     {
       acted(state, fact) {
         state.knew = (state.led[fact.node]?.heard ?? null) !== null

@@ -1,5 +1,5 @@
-import { joined } from '../../../invariants/common/observed.ts'
-import { trials } from '../../../invariants/common/trials.ts'
+import { combineFolds } from '../../../invariants/common/observed.ts'
+import { defineCoverage } from '../../../invariants/common/trials.ts'
 import type { Invariant, Checker, CoverageState } from '../../../sim/model/claim.ts'
 import type { FactNo, NodeId, RequestId } from '../../../sim/model/types.ts'
 import { roleFolds } from './roles.ts'
@@ -37,7 +37,7 @@ function speaksOf(state: Spoken & CoverageState, node: NodeId, term: number): vo
 }
 
 /** A node that has spoken of a term hears of an older one, or wakes up; or it was asked for a vote in an older one. */
-const olderTermsTry = trials<Spoken>({
+const olderTermsTry = defineCoverage<Spoken>({
   init: () => ({ spoken: {}, asked: {} }),
   folds: {
     sent: (state, fact) => speaksOf(state, fact.node, bodyOf(fact).term),
@@ -93,9 +93,9 @@ const leave = (state: Asking, { request }: { request: RequestId }): void => {
  * A customer waits at a node that has not heard of the term in which another was answered already, whichever of the two
  * came first. Constant time a fact for so many customers as a cluster has.
  */
-const staleNodesTry = trials<Asking>({
+const staleNodesTry = defineCoverage<Asking>({
   init: () => ({ roles: {}, latest: 0, waiting: {}, stamped: {} }),
-  folds: joined<Asking & { exercisedCount: number }>(
+  folds: combineFolds<Asking & { exercisedCount: number }>(
     {
       sent: ({ roles }, fact) => void roleFolds.sent(roles, fact),
       delivered: ({ roles }, fact) => void roleFolds.delivered(roles, fact),

@@ -2,7 +2,7 @@ import type { InvariantText } from '../../../sim/model/claim.ts'
 import type { Json } from '../../../sim/model/types.ts'
 import { votingInvariants } from '../../voting/claims-es.ts'
 import type { InvariantId } from '../claims/index.ts'
-import { inSeconds } from '../../../i18n/format.ts'
+import { formatSeconds } from '../../../i18n/format.ts'
 
 /** Names that a breach holds as an English list: `A and B`, or `only its own`. */
 const voters = (said: Json | undefined): string =>
@@ -42,6 +42,6 @@ export const spanish: { readonly [C in InvariantId]: InvariantText } = {
     statement: 'En los 240 s tras la última cura, un líder tiene permiso.',
     prevention: 'Preséntate cuando no oigas a un líder en tu espera, y sortea esa espera de nuevo cada vez.',
     sentence: v =>
-      `Desde el segundo ${inSeconds(Number(v['sinceMs']), 'whole')} de la ronda no había nada roto, y 240 s después nadie había mandado con permiso.`,
+      `Desde el segundo ${formatSeconds(Number(v['sinceMs']), 'whole')} de la ronda no había nada roto, y 240 s después nadie había mandado con permiso.`,
   },
 }

@@ -8,7 +8,7 @@ import { english as facts } from './facts-en.ts'
 import type { Election } from '../types.ts'
 import type { FactWords } from './facts-en.ts'
 import { debrief } from './hindsight-en.ts'
-import { ofNeeded } from '../../../i18n/format.ts'
+import { formatProgress } from '../../../i18n/format.ts'
 
 /**
  * Everything that somebody who plays this mission reads, in English. Another language is a file beside this one, of the
@@ -115,11 +115,11 @@ const screen = {
   votesOf: (votes: number, majority: number): string => `You have ${votes} of ${majority} votes.`,
   noLease: 'You lead, but no majority has answered your latest heartbeats.',
   nobodyLed: 'Nobody has led for your whole timeout. Will you start an election?',
-  plate: { role: 'Role', term: 'Term', votedFor: 'Voted for', lease: 'Lease', votes: 'Votes', timeout: 'Timeout' },
+  statePanel: { role: 'Role', term: 'Term', votedFor: 'Voted for', lease: 'Lease', votes: 'Votes', timeout: 'Timeout' },
   nobody: 'nobody',
   none: 'none',
   left: (time: string): string => `${time} left`,
-  ofVotes: (votes: number, majority: number): string => ofNeeded(votes, majority),
+  ofVotes: (votes: number, majority: number): string => formatProgress(votes, majority),
   late: (term: number): string => `Term ${term} is over.`,
   notVoted: (term: number): string => `You have not voted in term ${term}.`,
   voted: (node: string, term: number): string => `You voted for ${node} in term ${term}.`,
@@ -150,7 +150,7 @@ const keys = {
   notAnswered: 'those who have not answered',
   lead: 'Lead',
   leadWith: (term: number, votes: number, majority: number): string =>
-    `term ${term}, ${ofNeeded(votes, majority)} votes`,
+    `term ${term}, ${formatProgress(votes, majority)} votes`,
   leadWithout: (votes: number, majority: number): string =>
     `You have ${votes} of ${majority} votes. Press again to lead anyway.`,
   beat: 'Send heartbeat',

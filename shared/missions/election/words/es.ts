@@ -2,7 +2,7 @@ import { spanish as invariants } from './claims-es.ts'
 import type { ElectionWords } from './en.ts'
 import { spanish as facts } from './facts-es.ts'
 import { debrief } from './hindsight-es.ts'
-import { ofNeeded } from '../../../i18n/format.ts'
+import { formatProgress } from '../../../i18n/format.ts'
 
 export const spanish: ElectionWords = {
   title: '¿Quién manda?',
@@ -111,7 +111,7 @@ export const spanish: ElectionWords = {
     votesOf: (votes, majority) => `Tienes ${votes} de ${majority} votos.`,
     noLease: 'Mandas, pero ninguna mayoría ha respondido a tus últimos latidos.',
     nobodyLed: 'Nadie ha mandado en toda tu espera. ¿Te presentas?',
-    plate: {
+    statePanel: {
       role: 'Papel',
       term: 'Mandato',
       votedFor: 'Votó por',
@@ -122,7 +122,7 @@ export const spanish: ElectionWords = {
     nobody: 'nadie',
     none: 'ninguno',
     left: time => `quedan ${time}`,
-    ofVotes: (votes, majority) => ofNeeded(votes, majority, 'de'),
+    ofVotes: (votes, majority) => formatProgress(votes, majority, 'de'),
     late: term => `El mandato ${term} ha acabado.`,
     notVoted: term => `No has votado en el mandato ${term}.`,
     voted: (node, term) => `Votaste por ${node} en el mandato ${term}.`,
@@ -151,7 +151,7 @@ export const spanish: ElectionWords = {
     askAgain: 'Pedir otra vez',
     notAnswered: 'a quien no respondió',
     lead: 'Mandar',
-    leadWith: (term, votes, majority) => `mandato ${term}, ${ofNeeded(votes, majority, 'de')} votos`,
+    leadWith: (term, votes, majority) => `mandato ${term}, ${formatProgress(votes, majority, 'de')} votos`,
     leadWithout: (votes, majority) => `Tienes ${votes} de ${majority} votos. Pulsa otra vez para mandar igualmente.`,
     beat: 'Enviar latido',
     iLead: term => `mando en ${term}`,

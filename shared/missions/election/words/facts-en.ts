@@ -1,6 +1,6 @@
 import type { FactWords as Words } from '../../tell-facts.ts'
 import type { Action, Message } from '../types.ts'
-import { inSeconds } from '../../../i18n/format.ts'
+import { formatSeconds } from '../../../i18n/format.ts'
 
 /** What happens in this mission, for who sees the whole cluster. */
 export type FactWords = Words<Action, Message>
@@ -19,9 +19,9 @@ export const english: FactWords = {
       case 'step-down':
         return `${node} steps down.`
       case 'set-timeout':
-        return `${node} will wait ${inSeconds(action.timeoutMs, 'whole')} s for a leader.`
+        return `${node} will wait ${formatSeconds(action.timeoutMs, 'whole')} s for a leader.`
       case 'draw-timeout':
-        return `${node} draws a timeout: ${inSeconds(action.timeoutMs, 'whole')} s.`
+        return `${node} draws a timeout: ${formatSeconds(action.timeoutMs, 'whole')} s.`
       case 'grant':
         return `${node} grants its vote.`
       case 'deny':

@@ -1,5 +1,5 @@
 import type { FactWords } from './facts-en.ts'
-import { inSeconds } from '../../../i18n/format.ts'
+import { formatSeconds } from '../../../i18n/format.ts'
 
 export const spanish: FactWords = {
   decided(node, action) {
@@ -15,9 +15,9 @@ export const spanish: FactWords = {
       case 'step-down':
         return `${node} deja el mando.`
       case 'set-timeout':
-        return `${node} esperará ${inSeconds(action.timeoutMs, 'whole')} s a un líder.`
+        return `${node} esperará ${formatSeconds(action.timeoutMs, 'whole')} s a un líder.`
       case 'draw-timeout':
-        return `${node} sortea una espera: ${inSeconds(action.timeoutMs, 'whole')} s.`
+        return `${node} sortea una espera: ${formatSeconds(action.timeoutMs, 'whole')} s.`
       case 'grant':
         return `${node} concede su voto.`
       case 'deny':

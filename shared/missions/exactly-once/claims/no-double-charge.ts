@@ -1,6 +1,6 @@
 import type { Table } from '../../../invariants/common/table.ts'
-import { trials } from '../../../invariants/common/trials.ts'
-import { inOrder } from '../../../invariants/common/witness.ts'
+import { defineCoverage } from '../../../invariants/common/trials.ts'
+import { sortWitness } from '../../../invariants/common/witness.ts'
 import type { Invariant } from '../../../sim/model/claim.ts'
 import type { Message } from '../types.ts'
 import { english } from '../words/claims-en.ts'
@@ -14,7 +14,7 @@ interface State {
 }
 
 /** The desk finishes with a purchase for the second time, one way or the other. */
-const repetitionsTry = trials<{ booked: Booked; answered: Table<true> }>({
+const repetitionsTry = defineCoverage<{ booked: Booked; answered: Table<true> }>({
   init: () => ({ booked: newBooked(), answered: {} }),
   folds: {
     stored(state, fact) {
@@ -49,7 +49,7 @@ export const noDoubleCharge: Invariant<State> = {
         if (isFirst || first === undefined) continue
         const odd = key === purchase ? first.key : key
         const made = key === first.key ? undefined : madeUp[odd]
-        judge.reportViolation(`${purchase} ${place}`, inOrder(first.fact, fact.n, made?.fact ?? fact.n), {
+        judge.reportViolation(`${purchase} ${place}`, sortWitness(first.fact, fact.n, made?.fact ?? fact.n), {
           purchase,
           bank: fact.node,
           firstMs: first.atMs,

@@ -1,5 +1,5 @@
-import { joined } from '../../../invariants/common/observed.ts'
-import { trials } from '../../../invariants/common/trials.ts'
+import { combineFolds } from '../../../invariants/common/observed.ts'
+import { defineCoverage } from '../../../invariants/common/trials.ts'
 import type { Invariant, FactHandlers, CoverageState } from '../../../sim/model/claim.ts'
 import type { FactNo, NodeId } from '../../../sim/model/types.ts'
 import { PLACES } from '../state.ts'
@@ -26,9 +26,9 @@ export const lineFolds = {
 } satisfies FactHandlers<Line>
 
 /** The bank answers a letter that finds every place taken. */
-const fullLinesTry = trials<Line>({
+const fullLinesTry = defineCoverage<Line>({
   init: newLine,
-  folds: joined<Line & CoverageState>(
+  folds: combineFolds<Line & CoverageState>(
     {
       acted(state, { action: { kind } }) {
         if ((kind === 'take' || kind === 'busy') && behindDesk(state) >= PLACES) state.exercisedCount++
@@ -47,7 +47,7 @@ export const shortLine: Invariant<Line> = {
   severity: 'minor',
   concept: 'backpressure',
   init: newLine,
-  folds: joined<Line>(lineFolds, {
+  folds: combineFolds<Line>(lineFolds, {
     acted(line, { n, node, atMs, action }, judge) {
       if (action.kind === 'take' && behindDesk(line) === PLACES + 1)
         judge.reportViolation(String(n), [...line.taken], { payer: node, waiting: PLACES + 1, atMs })

@@ -1,6 +1,6 @@
 import type { Table } from '../../../invariants/common/table.ts'
-import { eachTries } from '../../../invariants/common/trials.ts'
-import { inOrder } from '../../../invariants/common/witness.ts'
+import { exercisedByEach } from '../../../invariants/common/trials.ts'
+import { sortWitness } from '../../../invariants/common/witness.ts'
 import type { Invariant, Checker } from '../../../sim/model/claim.ts'
 import { purchaseOf } from '../state.ts'
 import type { Message, Reply } from '../types.ts'
@@ -30,7 +30,7 @@ export const noLostPayment: Invariant<Paid> = {
       const purchase = purchaseOf(reply)
       if (reply.kind !== 'paid' || booked.first[purchase] !== undefined) return
       const word = reply.booked === null ? undefined : said[reply.booked]
-      judge.reportViolation(purchase, inOrder(word?.fact ?? fact.n, fact.n), {
+      judge.reportViolation(purchase, sortWitness(word?.fact ?? fact.n, fact.n), {
         purchase,
         till: fact.node,
         atMs: fact.atMs,
@@ -38,7 +38,7 @@ export const noLostPayment: Invariant<Paid> = {
       })
     },
   },
-  coverage: eachTries({ replied: ({ reply }) => (reply.kind === 'paid' ? reply : null) }),
+  coverage: exercisedByEach({ replied: ({ reply }) => (reply.kind === 'paid' ? reply : null) }),
 }
 
 /** `denied`: by purchase. */
@@ -48,7 +48,7 @@ function compare({ booked, denied }: Unpaid, purchase: string, judge: Checker): 
   const booking = booked.first[purchase]
   const denial = denied[purchase]
   if (booking === undefined || denial === undefined) return
-  judge.reportViolation(purchase, inOrder(booking.fact, denial.fact), {
+  judge.reportViolation(purchase, sortWitness(booking.fact, denial.fact), {
     purchase,
     bank: booking.node,
     bookedMs: booking.atMs,
@@ -75,5 +75,7 @@ export const noHiddenCharge: Invariant<Unpaid> = {
     },
   },
   // A till makes something of a silence.
-  coverage: eachTries({ acted: ({ action }) => (action.kind === 'again' || action.kind === 'unpaid' ? action : null) }),
+  coverage: exercisedByEach({
+    acted: ({ action }) => (action.kind === 'again' || action.kind === 'unpaid' ? action : null),
+  }),
 }

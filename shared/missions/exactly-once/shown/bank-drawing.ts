@@ -1,5 +1,5 @@
 import { box, labelled, line, text } from '../../marks.ts'
-import { secondsText } from '../../../i18n/format.ts'
+import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import type { Canvas, Drawing, Mark } from '../../../sim/model/shown/drawing.ts'
 import { PLACES, deskMsOf, twinOf, waiting } from '../state.ts'
 import type { Charge, Self } from '../types.ts'
@@ -54,7 +54,7 @@ function deskMarks(self: Self, left: number, { place, desk, top, row, headPx, ke
     ),
   ]
   if (charge === undefined)
-    return [...around, ...labelled([left, top], desk, row, 'empty', say.deskTakes(secondsText(deskMs)))]
+    return [...around, ...labelled([left, top], desk, row, 'empty', say.deskTakes(formatSecondsWithUnit(deskMs)))]
   return [
     ...around,
     box([left, top], desk, row, 'empty'),

@@ -1,4 +1,4 @@
-import { secondsText } from '../../../i18n/format.ts'
+import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import type { BotLogLine } from '../../../sim/model/shown/screen.ts'
 import { isSound } from '../allows.ts'
 import { purchaseOf, twinOf, waiting } from '../state.ts'
@@ -20,7 +20,7 @@ function noteOf(self: Self, action: Action, say: DebriefWords['botLog']): string
     tries === undefined
       ? say.comes(purchase)
       : tries.booked === null
-        ? say.waited(purchase, secondsText(self.clockMs - tries.sinceMs, 'whole'))
+        ? say.waited(purchase, formatSecondsWithUnit(self.clockMs - tries.sinceMs, 'whole'))
         : say.heard(purchase)
   return `${heard} ${say.does[action.kind]}`
 }

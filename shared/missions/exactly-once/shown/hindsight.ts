@@ -1,5 +1,5 @@
 import { surprising } from '../../from-above.ts'
-import { secondsText } from '../../../i18n/format.ts'
+import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import type { DebriefSpec, DecisionReview, Surprise } from '../../../sim/model/shown/screen.ts'
 import { isSound } from '../allows.ts'
 import { PLACES, hasKey, isBank, purchaseOf, twinOf, unanswered, waiting } from '../state.ts'
@@ -24,7 +24,7 @@ function reviewTill(
   if (request === undefined || action.kind === 'charge') return null
   const purchase = purchaseOf(request.operation)
   const fate = fateOf(truth, purchase)
-  const waited = secondsText(self.clockMs - (tries?.sinceMs ?? request.atMs), 'whole')
+  const waited = formatSecondsWithUnit(self.clockMs - (tries?.sinceMs ?? request.atMs), 'whole')
   const review = { knowledge: did[action.kind](purchase, waited), actual: was.fate[fate] }
   switch (action.kind) {
     // After a lost answer the same key is what saves the customer's money.
@@ -71,7 +71,7 @@ function review(self: Self, action: Action, truth: Cluster, words: DebriefWords)
       }
     case 'set-backoff':
       return {
-        knowledge: did.backoff(secondsText(action.firstWaitMs), action.growth),
+        knowledge: did.backoff(formatSecondsWithUnit(action.firstWaitMs), action.growth),
         actual: messages,
         suitedActual: isSound(self, action),
         weight: 9,

@@ -1,5 +1,5 @@
 import { labelled, line, text } from '../../marks.ts'
-import { secondsText } from '../../../i18n/format.ts'
+import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import type { Canvas, Drawing, Mark, Point, BoxStyle } from '../../../sim/model/shown/drawing.ts'
 import type { PendingRequest } from '../../../sim/model/types.ts'
 import { bankIn, purchaseOf } from '../state.ts'
@@ -114,7 +114,10 @@ function knownOf(self: Self, request: PendingRequest<Operation> | null, say: Say
   if (tries.booked !== null) return knownBooked(self, purchase, tries, say)
   if (tries.isBusy) return [say.busy(purchase), ['busy']]
   if (self.clockMs - tries.firstAtMs < ANSWER_MS_MIN) return [say.sent(purchase), ['sent']]
-  return [say.silence(secondsText(self.clockMs - tries.sinceMs, 'whole')), ['chargeLost', 'answerLost', 'inLine']]
+  return [
+    say.silence(formatSecondsWithUnit(self.clockMs - tries.sinceMs, 'whole')),
+    ['chargeLost', 'answerLost', 'inLine'],
+  ]
 }
 
 /** `request`: the customer in the student's hand; without one, the first who waits. */

@@ -1,8 +1,8 @@
-import { secondsText } from '../../../i18n/format.ts'
+import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import type { Json } from '../../../sim/model/types.ts'
 import type { InvariantsWords } from './claims-en.ts'
 
-const at = (ms: Json | undefined): string => `a los ${secondsText(Number(ms), 'exact', ',')}`
+const at = (ms: Json | undefined): string => `a los ${formatSecondsWithUnit(Number(ms), 'exact', ',')}`
 
 export const spanish: InvariantsWords = {
   'no-double-charge': {

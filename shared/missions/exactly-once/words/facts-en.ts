@@ -1,4 +1,4 @@
-import { secondsText } from '../../../i18n/format.ts'
+import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import type { FactWords as Words } from '../../tell-facts.ts'
 import type { Action, Message } from '../types.ts'
 
@@ -20,7 +20,7 @@ const does = {
 export const english: FactWords = {
   decided: (node, action) =>
     action.kind === 'set-backoff'
-      ? `${node} sets its first wait to ${secondsText(action.firstWaitMs)}, and each next one to ${action.growth} times the last.`
+      ? `${node} sets its first wait to ${formatSecondsWithUnit(action.firstWaitMs)}, and each next one to ${action.growth} times the last.`
       : action.kind === 'set-places'
         ? `${node} lets ${action.places} wait in its line from now on.`
         : `${node} ${does[action.kind]}.`,

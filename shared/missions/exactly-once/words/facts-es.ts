@@ -1,4 +1,4 @@
-import { secondsText } from '../../../i18n/format.ts'
+import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import type { FactWords } from './facts-en.ts'
 
 const does = {
@@ -16,7 +16,7 @@ const does = {
 export const spanish: FactWords = {
   decided: (node, action) =>
     action.kind === 'set-backoff'
-      ? `${node} fija su primera espera en ${secondsText(action.firstWaitMs, 'short', ',')}, y cada una de las siguientes en ${action.growth} veces la anterior.`
+      ? `${node} fija su primera espera en ${formatSecondsWithUnit(action.firstWaitMs, 'short', ',')}, y cada una de las siguientes en ${action.growth} veces la anterior.`
       : action.kind === 'set-places'
         ? `${node} deja esperar a ${action.places} en su cola desde ahora.`
         : `${node} ${does[action.kind]}.`,

@@ -1,12 +1,12 @@
-import { joined } from '../../../invariants/common/observed.ts'
-import { trials } from '../../../invariants/common/trials.ts'
+import { combineFolds } from '../../../invariants/common/observed.ts'
+import { defineCoverage } from '../../../invariants/common/trials.ts'
 import type { Invariant, ClusterInfo, Checker } from '../../../sim/model/claim.ts'
 import type { FactNo, NodeId, SimMs } from '../../../sim/model/types.ts'
 import { foldActed, foldCrashed, foldDelivered, foldRestarted, newWatch } from './watch.ts'
 import type { Watch } from './watch.ts'
 import { isKept, newWork, workFolds } from './work.ts'
 import type { Work } from './work.ts'
-import { clockText, inSeconds } from '../../../i18n/format.ts'
+import { formatClock, formatSeconds } from '../../../i18n/format.ts'
 
 /** A beat that said something new while its sender was suspected, and how long the observer has been running since. */
 interface Heard {
@@ -27,7 +27,7 @@ const limit = (cluster: ClusterInfo): number => cluster.timings['forgiveMs'] as 
 const later = (judge: Checker, cluster: ClusterInfo, observer: NodeId, peer: NodeId, one: Heard): void =>
   judge.checkAt(one.sinceMs + limit(cluster) - one.runsMs, `${observer} ${peer}`)
 
-const folds = joined<State>(
+const folds = combineFolds<State>(
   workFolds(
     (state, node, atMs) => {
       for (const one of Object.values(state.open[node] ?? {})) {
@@ -71,9 +71,9 @@ const folds = joined<State>(
 )
 
 /** A new beat comes from a node that is suspected; over when it is trusted again. */
-const returnsTry = trials<State & { heard: number }>({
+const returnsTry = defineCoverage<State & { heard: number }>({
   init: () => ({ ...newState(), heard: 0 }),
-  folds: joined<State & { heard: number; exercisedCount: number }>(
+  folds: combineFolds<State & { heard: number; exercisedCount: number }>(
     {
       acted(state, fact) {
         state.heard = Object.keys(state.open[fact.node] ?? {}).length
@@ -125,5 +125,5 @@ export const accuracyReturns: Invariant<State> = {
     })
   },
   sentence: v =>
-    `${v['node']} suspected ${v['peer']} at ${clockText(Number(v['suspectedMs']), 'm:ss')}, then heard its heartbeat, and ${inSeconds(Number(v['withinMs']), 'whole')} s later still suspected it.`,
+    `${v['node']} suspected ${v['peer']} at ${formatClock(Number(v['suspectedMs']), 'm:ss')}, then heard its heartbeat, and ${formatSeconds(Number(v['withinMs']), 'whole')} s later still suspected it.`,
 }

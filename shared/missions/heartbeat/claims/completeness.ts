@@ -1,6 +1,6 @@
-import { joined } from '../../../invariants/common/observed.ts'
-import { inOrder } from '../../../invariants/common/witness.ts'
-import { trials } from '../../../invariants/common/trials.ts'
+import { combineFolds } from '../../../invariants/common/observed.ts'
+import { sortWitness } from '../../../invariants/common/witness.ts'
+import { defineCoverage } from '../../../invariants/common/trials.ts'
 import type { Invariant, ClusterInfo, Checker } from '../../../sim/model/claim.ts'
 import type { NodeId, SimMs } from '../../../sim/model/types.ts'
 import { foldActed, foldCrashed, foldDelivered, foldRestarted, newWatch } from './watch.ts'
@@ -8,7 +8,7 @@ import type { Mark, Watch } from './watch.ts'
 import { isKept, newWork, workFolds } from './work.ts'
 import type { Work } from './work.ts'
 import type { Action } from '../types.ts'
-import { clockText, inSeconds } from '../../../i18n/format.ts'
+import { formatClock, formatSeconds } from '../../../i18n/format.ts'
 
 /** `owed`: what an observer has to notice: a crash, and since when the peer has been silent. */
 interface State {
@@ -34,7 +34,7 @@ function owe(
 }
 
 // Who is kept from its work, for a moment or for good, owes nothing of what is going on.
-const folds = joined<State>(
+const folds = combineFolds<State>(
   workFolds(
     (state, node) => {
       delete state.owed[node]
@@ -66,9 +66,9 @@ const folds = joined<State>(
 )
 
 /** A node that runs has a peer that is down; over when it suspects that peer. */
-const crashesTry = trials<State>({
+const crashesTry = defineCoverage<State>({
   init: newState,
-  folds: joined<State & { exercisedCount: number }>(
+  folds: combineFolds<State & { exercisedCount: number }>(
     {
       acted(state, fact) {
         const action = fact.action as Action
@@ -115,7 +115,7 @@ export const strongCompleteness: Invariant<State> = {
     const heard = last === undefined || last.fact < crash.fact ? null : last
     judge.reportViolation(
       `${observer} ${peer} ${crash.fact}`,
-      heard === null ? [crash.fact] : inOrder(heard.fact, crash.fact),
+      heard === null ? [crash.fact] : sortWitness(heard.fact, crash.fact),
       {
         node: observer,
         peer,
@@ -126,5 +126,5 @@ export const strongCompleteness: Invariant<State> = {
     )
   },
   sentence: v =>
-    `${v['peer']} crashed at ${clockText(Number(v['crashMs']), 'm:ss')}${v['heardMs'] === null ? '' : `, its last heartbeat reached ${v['node']} at ${clockText(Number(v['heardMs']), 'm:ss')}`}, and ${inSeconds(Number(v['withinMs']), 'whole')} s later ${v['node']} still believed that it was alive.`,
+    `${v['peer']} crashed at ${formatClock(Number(v['crashMs']), 'm:ss')}${v['heardMs'] === null ? '' : `, its last heartbeat reached ${v['node']} at ${formatClock(Number(v['heardMs']), 'm:ss')}`}, and ${formatSeconds(Number(v['withinMs']), 'whole')} s later ${v['node']} still believed that it was alive.`,
 }

@@ -1,13 +1,13 @@
-import { joined } from '../../../invariants/common/observed.ts'
-import { inOrder } from '../../../invariants/common/witness.ts'
-import { trials } from '../../../invariants/common/trials.ts'
+import { combineFolds } from '../../../invariants/common/observed.ts'
+import { sortWitness } from '../../../invariants/common/witness.ts'
+import { defineCoverage } from '../../../invariants/common/trials.ts'
 import type { Invariant } from '../../../sim/model/claim.ts'
 import { foldActed, foldCrashed, foldDelivered, foldRestarted, newWatch } from './watch.ts'
 import type { Watch } from './watch.ts'
 import { isBelated, newWork, workFolds } from './work.ts'
 import type { Work } from './work.ts'
 import type { Action } from '../types.ts'
-import { inSeconds, secondsText } from '../../../i18n/format.ts'
+import { formatSeconds, formatSecondsWithUnit } from '../../../i18n/format.ts'
 
 interface State {
   watch: Watch
@@ -16,7 +16,7 @@ interface State {
 
 const newState = (): State => ({ watch: newWatch(), work: newWork() })
 
-const folds = joined<State>(
+const folds = combineFolds<State>(
   workFolds(
     () => undefined,
     () => undefined,
@@ -30,7 +30,7 @@ const folds = joined<State>(
       const intervalMs = state.watch.intervalMs[change.peer] ?? beatIntervalMs
       const min = earnedMs - Math.max(0, beatIntervalMs - intervalMs)
       if (heard !== undefined && fact.atMs - heard.atMs < min) {
-        judge.reportViolation(`${change.observer} ${change.peer} ${fact.n}`, inOrder(heard.fact, fact.n), {
+        judge.reportViolation(`${change.observer} ${change.peer} ${fact.n}`, sortWitness(heard.fact, fact.n), {
           node: change.observer,
           peer: change.peer,
           afterMs: fact.atMs - heard.atMs,
@@ -47,9 +47,9 @@ const folds = joined<State>(
 )
 
 /** Somebody begins to suspect a peer that it has heard from. */
-const suspicionsTry = trials<State>({
+const suspicionsTry = defineCoverage<State>({
   init: newState,
-  folds: joined<State & { exercisedCount: number }>(
+  folds: combineFolds<State & { exercisedCount: number }>(
     {
       acted(state, fact) {
         const action = fact.action as Action
@@ -82,5 +82,5 @@ export const suspicionEarned: Invariant<State> = {
   folds,
   coverage: suspicionsTry,
   sentence: v =>
-    `${v['node']} suspected ${v['peer']} only ${secondsText(Number(v['afterMs']), 'tenths')} after it had heard its heartbeat. A gap of up to ${inSeconds(Number(v['leastMs']), 'whole')} s is usual.`,
+    `${v['node']} suspected ${v['peer']} only ${formatSecondsWithUnit(Number(v['afterMs']), 'tenths')} after it had heard its heartbeat. A gap of up to ${formatSeconds(Number(v['leastMs']), 'whole')} s is usual.`,
 }

@@ -1,4 +1,4 @@
-import { and } from '../../../i18n/format.ts'
+import { formatList } from '../../../i18n/format.ts'
 import type { Translation } from '../../../i18n/catalogue.ts'
 import type { InvariantText } from '../../../sim/model/claim.ts'
 import type { Lesson, DurationFormatter } from '../../../sim/model/shown/screen.ts'
@@ -107,14 +107,14 @@ const screen = {
   nobody: 'nobody',
   sameForAll: 'the same for all',
   byHand: (peers: string): string => `${peers} by hand`,
-  plate: { suspected: 'You suspect', timeout: 'Timeouts', interval: 'You beat every', beats: 'Beats sent' },
+  statePanel: { suspected: 'You suspect', timeout: 'Timeouts', interval: 'You beat every', beats: 'Beats sent' },
   panel: { title: 'The last silences', earlier: 'earlier', now: 'now', limit: 'your timeout' },
   waits: (time: string): string => `you wait ${time}`,
   doubt: (peer: string): string => `suspect ${peer}`,
   ranOut: (peers: readonly string[]): string =>
     peers.length === 1
-      ? `${and(peers)} has been silent for your whole timeout. Will you suspect it?`
-      : `${and(peers)} have been silent for longer than you wait. Will you suspect them?`,
+      ? `${formatList(peers)} has been silent for your whole timeout. Will you suspect it?`
+      : `${formatList(peers)} have been silent for longer than you wait. Will you suspect them?`,
   beats: (peer: string, beat: number): string => `${peer} beats (${beat})`,
   beatsAgain: (peer: string): string => `${peer} beats again. Will you trust it?`,
   youSuspect: (peer: string): string => `You suspect ${peer}. It lived when it sent this.`,

@@ -1,4 +1,4 @@
-import { and } from '../../../i18n/format.ts'
+import { formatList } from '../../../i18n/format.ts'
 import { spanish as invariants } from './claims-es.ts'
 import type { HeartbeatWords } from './en.ts'
 import { spanish as facts } from './facts-es.ts'
@@ -99,14 +99,14 @@ export const spanish: HeartbeatWords = {
     nobody: 'nadie',
     sameForAll: 'igual para todos',
     byHand: peers => `${peers} a mano`,
-    plate: { suspected: 'Sospechas de', timeout: 'Esperas', interval: 'Lates cada', beats: 'Latidos enviados' },
+    statePanel: { suspected: 'Sospechas de', timeout: 'Esperas', interval: 'Lates cada', beats: 'Latidos enviados' },
     panel: { title: 'Los últimos silencios', earlier: 'antes', now: 'ahora', limit: 'tu espera' },
     waits: time => `esperas ${time}`,
     doubt: peer => `duda de ${peer}`,
     ranOut: peers =>
       peers.length === 1
-        ? `${and(peers, 'y')} lleva callado toda tu espera. ¿Sospechas?`
-        : `${and(peers, 'y')} llevan callados más de lo que esperas. ¿Sospechas?`,
+        ? `${formatList(peers, 'y')} lleva callado toda tu espera. ¿Sospechas?`
+        : `${formatList(peers, 'y')} llevan callados más de lo que esperas. ¿Sospechas?`,
     beats: (peer, beat) => `${peer} late (${beat})`,
     beatsAgain: peer => `${peer} vuelve a latir. ¿Te fías?`,
     youSuspect: peer => `Sospechas de ${peer}. Vivía cuando lo envió.`,

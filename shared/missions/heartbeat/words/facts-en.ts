@@ -1,7 +1,7 @@
 import type { FactWords as Words } from '../../tell-facts.ts'
 import { doubted } from '../state.ts'
 import type { Action, Message } from '../types.ts'
-import { inSeconds } from '../../../i18n/format.ts'
+import { formatSeconds } from '../../../i18n/format.ts'
 
 /** What happens in this mission, for who sees the whole cluster. */
 export type FactWords = Words<Action, Message>
@@ -16,13 +16,13 @@ export const english: FactWords = {
       case 'trust':
         return `${node} takes its suspicion back.`
       case 'set-timeout':
-        return `${node} will wait ${inSeconds(action.timeoutMs, 'whole')} s for ${action.peer}.`
+        return `${node} will wait ${formatSeconds(action.timeoutMs, 'whole')} s for ${action.peer}.`
       case 'set-all':
-        return `${node} will wait ${inSeconds(action.timeoutMs, 'whole')} s for everybody.`
+        return `${node} will wait ${formatSeconds(action.timeoutMs, 'whole')} s for everybody.`
       case 'tune':
-        return `${node} waits ${inSeconds(action.timeoutMs, 'whole')} s for ${action.peer} now, by the gaps that it has seen.`
+        return `${node} waits ${formatSeconds(action.timeoutMs, 'whole')} s for ${action.peer} now, by the gaps that it has seen.`
       case 'set-interval':
-        return `${node} will beat every ${inSeconds(action.intervalMs, 'whole')} s.`
+        return `${node} will beat every ${formatSeconds(action.intervalMs, 'whole')} s.`
     }
   },
   sent: (from, to, message) => `${from} tells ${to} that it is there (heartbeat ${message.beat}).`,

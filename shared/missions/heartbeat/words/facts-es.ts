@@ -1,6 +1,6 @@
 import { doubted } from '../state.ts'
 import type { FactWords } from './facts-en.ts'
-import { inSeconds } from '../../../i18n/format.ts'
+import { formatSeconds } from '../../../i18n/format.ts'
 
 export const spanish: FactWords = {
   decided(node, action) {
@@ -12,13 +12,13 @@ export const spanish: FactWords = {
       case 'trust':
         return `${node} retira su sospecha.`
       case 'set-timeout':
-        return `${node} esperará ${inSeconds(action.timeoutMs, 'whole')} s a ${action.peer}.`
+        return `${node} esperará ${formatSeconds(action.timeoutMs, 'whole')} s a ${action.peer}.`
       case 'set-all':
-        return `${node} esperará ${inSeconds(action.timeoutMs, 'whole')} s a todos.`
+        return `${node} esperará ${formatSeconds(action.timeoutMs, 'whole')} s a todos.`
       case 'tune':
-        return `${node} espera ahora ${inSeconds(action.timeoutMs, 'whole')} s a ${action.peer}, según los huecos que ha visto.`
+        return `${node} espera ahora ${formatSeconds(action.timeoutMs, 'whole')} s a ${action.peer}, según los huecos que ha visto.`
       case 'set-interval':
-        return `${node} latirá cada ${inSeconds(action.intervalMs, 'whole')} s.`
+        return `${node} latirá cada ${formatSeconds(action.intervalMs, 'whole')} s.`
     }
   },
   sent: (from, to, message) => `${from} dice a ${to} que está ahí (latido ${message.beat}).`,

@@ -1,5 +1,5 @@
 import type { Translation } from '../../../i18n/catalogue.ts'
-import { and } from '../../../i18n/format.ts'
+import { formatList } from '../../../i18n/format.ts'
 
 /** Bets, what is said when the fog lifts, and the diaries of bots. */
 export const debrief = {
@@ -27,9 +27,10 @@ export const debrief = {
     open: (peer: string): string => `${peer} was running, and its link was open.`,
     late: (peer: string): string => `${peer} was running at that moment.`,
     alive: (peer: string): string => `${peer} was alive.`,
-    suspectedBy: (peers: readonly string[]): string => `${peers.length === 0 ? 'Nobody' : and(peers)} suspected you.`,
+    suspectedBy: (peers: readonly string[]): string =>
+      `${peers.length === 0 ? 'Nobody' : formatList(peers)} suspected you.`,
     disagreed: (peers: readonly string[]): string =>
-      `${peers.length === 0 ? 'Nobody' : and(peers)} had another list of suspects.`,
+      `${peers.length === 0 ? 'Nobody' : formatList(peers)} had another list of suspects.`,
     suspectedYou: 'It suspected you.',
     trustedYou: 'It trusted you.',
   },

@@ -1,5 +1,5 @@
 import type { DebriefWords } from './hindsight-en.ts'
-import { and } from '../../../i18n/format.ts'
+import { formatList } from '../../../i18n/format.ts'
 
 export const debrief: DebriefWords = {
   bets: {
@@ -26,9 +26,9 @@ export const debrief: DebriefWords = {
     late: peer => `${peer} estaba en marcha en ese momento.`,
     alive: peer => `${peer} vivía.`,
     suspectedBy: peers =>
-      `${peers.length === 0 ? 'Nadie' : and(peers, 'y')} sospechaba${peers.length > 1 ? 'n' : ''} de ti.`,
+      `${peers.length === 0 ? 'Nadie' : formatList(peers, 'y')} sospechaba${peers.length > 1 ? 'n' : ''} de ti.`,
     disagreed: peers =>
-      `${peers.length === 0 ? 'Nadie' : and(peers, 'y')} tenía${peers.length > 1 ? 'n' : ''} otra lista de sospechosos.`,
+      `${peers.length === 0 ? 'Nadie' : formatList(peers, 'y')} tenía${peers.length > 1 ? 'n' : ''} otra lista de sospechosos.`,
     suspectedYou: 'Sospechaba de ti.',
     trustedYou: 'Se fiaba de ti.',
   },

@@ -1,4 +1,4 @@
-import { eachTries } from '../../../invariants/common/trials.ts'
+import { exercisedByEach } from '../../../invariants/common/trials.ts'
 import type { Invariant } from '../../../sim/model/claim.ts'
 import type { FactNo, NodeId } from '../../../sim/model/types.ts'
 import type { Operation } from '../types.ts'
@@ -45,6 +45,6 @@ export const boundedWait: Invariant<State> = {
         judge.reportViolation(fact.request, [asked.fact, fact.n], { node: asked.node, page: asked.page })
     },
   },
-  coverage: eachTries({ replied: ({ node }) => node, expired: ({ node }) => node }),
+  coverage: exercisedByEach({ replied: ({ node }) => node, expired: ({ node }) => node }),
   sentence: v => `${v['node']} was running, and let the customer of page ${v['page']} leave without any answer.`,
 }

@@ -1,5 +1,5 @@
-import { trials } from '../../../invariants/common/trials.ts'
-import { inOrder } from '../../../invariants/common/witness.ts'
+import { defineCoverage } from '../../../invariants/common/trials.ts'
+import { sortWitness } from '../../../invariants/common/witness.ts'
 import type { Invariant, ClusterInfo, FactHandlers, Checker, CoverageState } from '../../../sim/model/claim.ts'
 import type { FactOf } from '../../../sim/model/facts.ts'
 import type { FactNo, NodeId } from '../../../sim/model/types.ts'
@@ -46,13 +46,13 @@ export const shortLine: Invariant<Lines> = {
   init,
   folds: following(({ places, setBy }, { n, node, action }, line, judge) => {
     if (action.kind === 'take')
-      judge.reportViolation(String(n), inOrder(...line, n, ...(setBy === null ? [] : [setBy])), {
+      judge.reportViolation(String(n), sortWitness(...line, n, ...(setBy === null ? [] : [setBy])), {
         node,
         count: line.length + 1,
         places,
       })
   }),
-  coverage: trials({
+  coverage: defineCoverage({
     init,
     folds: following<Lines & CoverageState>(state => {
       state.exercisedCount++

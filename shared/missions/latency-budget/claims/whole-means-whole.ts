@@ -1,5 +1,5 @@
-import { eachTries } from '../../../invariants/common/trials.ts'
-import { inOrder } from '../../../invariants/common/witness.ts'
+import { exercisedByEach } from '../../../invariants/common/trials.ts'
+import { sortWitness } from '../../../invariants/common/witness.ts'
 import type { Invariant } from '../../../sim/model/claim.ts'
 import type { FactNo, NodeId } from '../../../sim/model/types.ts'
 import { PARTS } from '../types.ts'
@@ -33,13 +33,13 @@ export const wholeMeansWhole: Invariant<State> = {
       if (asked === undefined || kind !== 'whole') return
       const came = Object.values(asked.came)
       if (came.length < PARTS.length)
-        judge.reportViolation(fact.request, inOrder(asked.fact, ...came, fact.n), {
+        judge.reportViolation(fact.request, sortWitness(asked.fact, ...came, fact.n), {
           node: fact.node,
           page,
           had: came.length,
         })
     },
   },
-  coverage: eachTries({ replied: ({ node }) => node }),
+  coverage: exercisedByEach({ replied: ({ node }) => node }),
   sentence: v => `${v['node']} told a customer that page ${v['page']} was whole. It had ${v['had']} of the 3 parts.`,
 }

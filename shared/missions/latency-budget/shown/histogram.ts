@@ -1,4 +1,4 @@
-import { inSeconds } from '../../../i18n/format.ts'
+import { formatSeconds } from '../../../i18n/format.ts'
 import { box, line, text } from '../../marks.ts'
 import type { Canvas, Chart, Drawing, Mark, Point } from '../../../sim/model/shown/drawing.ts'
 import type { Panel } from '../../../sim/model/shown/screen.ts'
@@ -60,7 +60,7 @@ function outlineOf(before: Spread, pages: number, { top, floor, rowHeight, xOf }
 }
 
 /** An upright line at a wait, with its words on the side that has room. */
-function flagOf(ms: number, y: number, words: string, ink: 'strong' | 'own', layout: Layout): Mark[] {
+function flagOf(ms: number, y: number, words: string, color: 'strong' | 'own', layout: Layout): Mark[] {
   const x = layout.xOf(ms)
   const isLeft = ms > 0.6 * DEADLINE_MS
   return [
@@ -69,7 +69,7 @@ function flagOf(ms: number, y: number, words: string, ink: 'strong' | 'own', lay
         [x, y - 7],
         [x, layout.floor],
       ],
-      { color: ink },
+      { color },
     ),
     text([x + (isLeft ? -6 : 6), y], words, {
       anchor: isLeft ? 'end' : 'start',
@@ -93,9 +93,9 @@ function scaleOf({ top, floor, xOf }: Layout, say: Say): Mark[] {
       ],
       { dash: 'dotted' },
     ),
-    ...[0, 10_000, 20_000, 40_000, 50_000].map(ms => text([xOf(ms), y], inSeconds(ms))),
-    text([xOf(BUDGET_MS), y], say.objective(inSeconds(BUDGET_MS)), { color: 'strong' }),
-    text([xOf(DEADLINE_MS), y], `${inSeconds(DEADLINE_MS)} s`, { anchor: 'end' }),
+    ...[0, 10_000, 20_000, 40_000, 50_000].map(ms => text([xOf(ms), y], formatSeconds(ms))),
+    text([xOf(BUDGET_MS), y], say.objective(formatSeconds(BUDGET_MS)), { color: 'strong' }),
+    text([xOf(DEADLINE_MS), y], `${formatSeconds(DEADLINE_MS)} s`, { anchor: 'end' }),
   ]
 }
 
@@ -105,7 +105,7 @@ function draw(tail: Tail, canvas: Canvas, say: Say): Drawing {
   const { isCompact, top } = layout
   const titleY = isCompact ? 9 : 13
   const stepY = isCompact ? 22 : 34
-  const seconds = (ms: number): string => inSeconds(ms, 'whole')
+  const seconds = (ms: number): string => formatSeconds(ms, 'whole')
   const title = say.title(now?.pages ?? 0)
   const marks = [
     text([2, titleY], title, { anchor: 'start', color: 'strong', sizePx: isCompact ? 15 : 18 }),
@@ -142,9 +142,9 @@ const triedOf = ({ tried }: Tail, { tried: say }: Say): Panel => ({
   rows: tried.map(({ policy, pages, p99Ms }, at) => ({
     key: String(at),
     cells: [
-      `${inSeconds(p99Ms, 'whole')}${pages < P99_PAGES_MIN ? '?' : ''}`,
-      inSeconds(policy.hedgeMs),
-      inSeconds(policy.giveUpMs),
+      `${formatSeconds(p99Ms, 'whole')}${pages < P99_PAGES_MIN ? '?' : ''}`,
+      formatSeconds(policy.hedgeMs),
+      formatSeconds(policy.giveUpMs),
       String(policy.places),
     ],
   })),
@@ -152,7 +152,7 @@ const triedOf = ({ tried }: Tail, { tried: say }: Say): Panel => ({
 
 /** The histogram of L3, in the words of a language. */
 export const chartIn = (say: Say): Chart<TailState, Tail> => ({
-  task: say.task(inSeconds(BUDGET_MS)),
+  task: say.task(formatSeconds(BUDGET_MS)),
   init: newTail,
   fold: foldTail,
   data: tailOf,

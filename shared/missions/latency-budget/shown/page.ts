@@ -1,4 +1,4 @@
-import { inSeconds } from '../../../i18n/format.ts'
+import { formatSeconds } from '../../../i18n/format.ts'
 import { box, labelled, line, text } from '../../marks.ts'
 import type { Canvas, Drawing, Mark } from '../../../sim/model/shown/drawing.ts'
 import { closedForMs, placesOf } from '../desk.ts'
@@ -40,7 +40,7 @@ function statusOf(self: Self, request: Request, part: Part, say: Say): string {
   const fetch = pageOf(self, request)?.[part]
   const [first, second] = holdersOf(self, request.operation.page, part)
   if (fetch === undefined) return say.heldBy(first, second)
-  if (fetch.got !== null) return say.came(fetch.got.from, inSeconds(fetch.got.atMs - beganAtMs(request), 'whole'))
+  if (fetch.got !== null) return say.came(fetch.got.from, formatSeconds(fetch.got.atMs - beganAtMs(request), 'whole'))
   const owing = owingOf(fetch)
   if (fetch.asks.length > 1) return owing.length === 0 ? say.bothBusy : say.waitsFor(owing)
   return `${owing.length === 0 ? say.isBusy(first) : say.waitsFor(owing)} ${say.hasItToo(second)}`
@@ -102,8 +102,8 @@ function scaleOf({ top, bottom, left, right, xOf }: Layout, say: Say): Mark[] {
     upright(BUDGET_MS),
     upright(DEADLINE_MS),
     text([left, bottom + 9], '0', { anchor: 'start' }),
-    text([xOf(BUDGET_MS), bottom + 9], say.budget(inSeconds(BUDGET_MS))),
-    text([right, bottom + 9], say.leaves(inSeconds(DEADLINE_MS)), { anchor: 'end' }),
+    text([xOf(BUDGET_MS), bottom + 9], say.budget(formatSeconds(BUDGET_MS))),
+    text([right, bottom + 9], say.leaves(formatSeconds(DEADLINE_MS)), { anchor: 'end' }),
   ]
 }
 
@@ -125,7 +125,7 @@ function deskOf(self: Self, { isCompact, left }: Layout, { height }: Canvas, say
     }).flat(),
     text(
       [left + count * (size + 3) + 6, y + size / 2],
-      closedMs > 0 ? say.closed(inSeconds(closedMs, 'left')) : say.open,
+      closedMs > 0 ? say.closed(formatSeconds(closedMs, 'left')) : say.open,
       {
         anchor: 'start',
         ...(closedMs > 0 ? { color: 'strong' } : {}),
@@ -146,7 +146,7 @@ export const drawingIn =
         : (isAgain(self, request) ? say.titleAgain : say.title)(
             request.operation.page,
             PARTS.length - missingOf(self, request).length,
-            inSeconds(waitedMs(self, request), 'whole'),
+            formatSeconds(waitedMs(self, request), 'whole'),
           )
     const statuses =
       request === null ? [] : PARTS.map(part => `${say.names[part]}: ${statusOf(self, request, part, say)}`)

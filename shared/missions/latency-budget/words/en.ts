@@ -1,5 +1,5 @@
 import type { Translation } from '../../../i18n/catalogue.ts'
-import { and } from '../../../i18n/format.ts'
+import { formatList } from '../../../i18n/format.ts'
 import type { InvariantText } from '../../../sim/model/claim.ts'
 import type { MissionRefusalFormatters } from '../../../sim/model/scenario.ts'
 import type { Lesson, DurationFormatter } from '../../../sim/model/shown/screen.ts'
@@ -28,16 +28,16 @@ const screen = {
   lineMoves: 'Your desk is working on your line.',
   notAsked: 'Nobody was asked yet.',
   lacks: (missing: readonly Part[]): string =>
-    missing.length === 0 ? 'All three parts are here.' : `Missing: ${and(missing)}.`,
+    missing.length === 0 ? 'All three parts are here.' : `Missing: ${formatList(missing)}.`,
   isWhole: (page: number): string => `Page ${page} has all its parts.`,
-  isLate: (page: number, parts: readonly Part[]): string => `Late for page ${page}: ${and(parts)}.`,
+  isLate: (page: number, parts: readonly Part[]): string => `Late for page ${page}: ${formatList(parts)}.`,
   leavesSoon: (page: number): string => `The customer of page ${page} leaves soon.`,
   asks: (peer: string, part: Part): string => `${peer} wants ${theParts([part])}`,
   inLine: (count: number, places: number): string => `In your line: ${count}. Places: ${places}.`,
   sends: (peer: string, part: Part, page: number): string => `${peer} sends ${part}, page ${page}`,
   isBusy: (peer: string, part: Part, page: number): string => `${peer} is busy: no ${part} for page ${page}`,
   replied: (page: number, missing: readonly Part[]): string =>
-    missing.length === 0 ? `page ${page}, whole` : `page ${page} without ${and(missing)}`,
+    missing.length === 0 ? `page ${page}, whole` : `page ${page} without ${formatList(missing)}`,
 }
 
 /** In the drawing of a page. Times are numbers of seconds. */
@@ -51,7 +51,7 @@ const page = {
   ticks: 'ticks: earlier waits',
   heldBy: (first: string, second: string): string => `${first} and ${second} have it.`,
   came: (peer: string, seconds: string): string => `From ${peer}, after ${seconds} s.`,
-  waitsFor: (peers: readonly string[]): string => `No answer from ${and(peers, 'or')}.`,
+  waitsFor: (peers: readonly string[]): string => `No answer from ${formatList(peers, 'or')}.`,
   isBusy: (peer: string): string => `${peer} is busy.`,
   bothBusy: 'Both are busy.',
   hasItToo: (peer: string): string => `${peer} has it too.`,

@@ -1,4 +1,4 @@
-import { and } from '../../../i18n/format.ts'
+import { formatList } from '../../../i18n/format.ts'
 import type { Part } from '../types.ts'
 import type { LatencyWords } from './en.ts'
 import { facts } from './facts-es.ts'
@@ -7,7 +7,7 @@ import { lesson } from './lesson-es.ts'
 import { NAMES, theParts } from './parts-es.ts'
 
 const named = (parts: readonly Part[]): string =>
-  and(
+  formatList(
     parts.map(part => NAMES[part]),
     'y',
   )

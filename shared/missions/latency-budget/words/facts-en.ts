@@ -1,4 +1,4 @@
-import { secondsText } from '../../../i18n/format.ts'
+import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import type { FactWords as Words } from '../../tell-facts.ts'
 import type { Action, Message, Wanted } from '../types.ts'
 import { theParts } from './parts-en.ts'
@@ -30,9 +30,9 @@ export const facts: FactWords = {
       case 'serve':
         return `${node} hands out a part.`
       case 'set-hedge':
-        return `${node} sets for all: ask the other after ${secondsText(action.hedgeMs)}.`
+        return `${node} sets for all: ask the other after ${formatSecondsWithUnit(action.hedgeMs)}.`
       case 'set-give-up':
-        return `${node} sets for all: give up after ${secondsText(action.giveUpMs)}.`
+        return `${node} sets for all: give up after ${formatSecondsWithUnit(action.giveUpMs)}.`
       case 'set-line':
         return `${node} sets for all: a line is full at ${action.places}.`
     }

@@ -1,4 +1,4 @@
-import { secondsText } from '../../../i18n/format.ts'
+import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import type { Wanted } from '../types.ts'
 import type { FactWords } from './facts-en.ts'
 import { theParts } from './parts-es.ts'
@@ -27,9 +27,9 @@ export const facts: FactWords = {
       case 'serve':
         return `${node} entrega una parte.`
       case 'set-hedge':
-        return `${node} fija para todos: pedir al otro tras ${secondsText(action.hedgeMs, 'short', ',')}.`
+        return `${node} fija para todos: pedir al otro tras ${formatSecondsWithUnit(action.hedgeMs, 'short', ',')}.`
       case 'set-give-up':
-        return `${node} fija para todos: desistir tras ${secondsText(action.giveUpMs, 'short', ',')}.`
+        return `${node} fija para todos: desistir tras ${formatSecondsWithUnit(action.giveUpMs, 'short', ',')}.`
       case 'set-line':
         return `${node} fija para todos: una fila se llena con ${action.places}.`
     }

@@ -1,4 +1,4 @@
-import { and } from '../../../i18n/format.ts'
+import { formatList } from '../../../i18n/format.ts'
 import type { Part } from '../types.ts'
 
 export const NAMES = { picture: 'foto', text: 'texto', prices: 'precios' } as const
@@ -6,7 +6,7 @@ const ARTICLES = { picture: 'la', text: 'el', prices: 'los' } as const
 
 /** Parts as a sentence names them: `la foto y los precios`. */
 export const theParts = (parts: readonly Part[]): string =>
-  and(
+  formatList(
     parts.map(part => `${ARTICLES[part]} ${NAMES[part]}`),
     'y',
   )

@@ -10,13 +10,13 @@ import { onCard, onSlider } from './on-card.ts'
 const isNew = (self: Self, call: Call): boolean => answerBefore(self, call) === null
 
 /** Disk before word: a file that forgot its highest token in a crash would let an old holder in. */
-function tell({ disk }: Self, { from, body: message }: Call, isServed: boolean, out: Effects<Lease>): void {
-  const { token } = message
+function tell({ disk }: Self, { from, body }: Call, isServed: boolean, out: Effects<Lease>): void {
+  const { token } = body
   out.sync()
   if (!isServed) out.send(from, { kind: 'too-old', token, fence: disk.fence })
-  else if (message.kind === 'read')
+  else if (body.kind === 'read')
     out.send(from, { kind: 'copy', token, count: disk.count, yours: disk.lastOf[from] ?? null })
-  else out.send(from, { kind: 'stored', token, count: message.count })
+  else out.send(from, { kind: 'stored', token, count: body.count })
 }
 
 /**
@@ -25,21 +25,21 @@ function tell({ disk }: Self, { from, body: message }: Call, isServed: boolean, 
  */
 function decide(self: Self, call: Call, isServed: boolean, out: Effects<Lease>): void {
   const { disk, memory } = self
-  const { from, body: message } = call
-  const { token } = message
+  const { from, body } = call
+  const { token } = body
   const n = (memory.visits.at(-1)?.n ?? 0) + 1
   memory.visits = withLatest(memory.visits, {
     n,
     from,
     token,
-    count: countIn(message),
+    count: countIn(body),
     isServed,
     fence: disk.fence,
     before: disk.count,
   })
-  if (isServed && message.kind === 'write' && !hasStored(self, message)) {
-    Object.assign(disk, { count: message.count, writtenUnder: token })
-    disk.lastOf = { ...disk.lastOf, [from]: { token, count: message.count } }
+  if (isServed && body.kind === 'write' && !hasStored(self, body)) {
+    Object.assign(disk, { count: body.count, writtenUnder: token })
+    disk.lastOf = { ...disk.lastOf, [from]: { token, count: body.count } }
   }
   disk.fence = Math.max(disk.fence, token)
   tell(self, call, isServed, out)
@@ -60,7 +60,7 @@ export function fileActionsIn(say: LeaseWords['keys']): Pick<Mission<Lease>['act
     accept: {
       ...onCard<'write'>('file', ['write'], {
         fits: isNew,
-        consequence: ({ disk }, { body: message }) => say.changes(disk.count, message.count),
+        consequence: ({ disk }, { body }) => say.changes(disk.count, body.count),
         perform: (self, write, out) => decide(self, write, true, out),
       }),
       shortcut: 1,

@@ -25,13 +25,13 @@ function tellGrant(self: Self, isRepeated: boolean, out: Effects<Lease>): void {
 }
 
 /** Each grant has a higher token than all before it: Chubby's sequencer (Burrows, 2006, section 2.4). */
-function grant(self: Self, asker: Asker, out: Effects<Lease>): void {
-  const { node } = asker
+function grant(self: Self, requester: Asker, out: Effects<Lease>): void {
+  const { node } = requester
   const token = nextToken(self)
   const before = running(self)
   const cut =
     before === null || before.node === node ? null : { node: before.node, leftMs: endOf(before) - self.clockMs }
-  self.disk.grant = { ...asker, token, fromMs: self.clockMs, leaseMs: self.disk.leaseMs, backMs: null }
+  self.disk.grant = { ...requester, token, fromMs: self.clockMs, leaseMs: self.disk.leaseMs, backMs: null }
   self.memory.line = lineOf(self).filter(one => one.node !== node)
   self.memory.granted = withLatest(self.memory.granted, { token, node, cut })
   tellGrant(self, false, out)
@@ -85,7 +85,7 @@ export function lockActionsIn(say: LeaseWords['keys']): Pick<Mission<Lease>['act
     },
     'take-back': {
       ...onCard('lock', ['free'], {
-        fits: ({ disk }, { body: message }) => disk.grant?.token === message.token && disk.grant.backMs === null,
+        fits: ({ disk }, { body }) => disk.grant?.token === body.token && disk.grant.backMs === null,
         consequence: () => say.isFree,
         perform(self, _free, out) {
           self.disk.grant = { ...(self.disk.grant ?? fail('refused before')), backMs: self.clockMs }

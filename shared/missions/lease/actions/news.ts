@@ -9,13 +9,12 @@ import { onCard } from './on-card.ts'
 import { heldBy, jobOf, leave, sendOpen } from './worker.ts'
 
 /** Only the grant of the open ask is taken: a late copy of another may be of a lease that was given back. */
-const isWanted = ({ memory, requests }: Self, { body: message }: LetterOf<'granted'>): boolean =>
-  message.ask === memory.ask && requests.length > 0
-const isOwn = ({ memory: { held } }: Self, { body: message }: { body: { token: number } }): boolean =>
-  held?.token === message.token
+const isWanted = ({ memory, requests }: Self, { body }: LetterOf<'granted'>): boolean =>
+  body.ask === memory.ask && requests.length > 0
+const isOwn = ({ memory: { held } }: Self, { body }: { body: { token: number } }): boolean => held?.token === body.token
 
-function noteAnswer({ memory: { late } }: Self, { body: message }: LetterOf<'stored' | 'too-old'>): void {
-  if (late?.token === message.token) late.answer = message.kind
+function noteAnswer({ memory: { late } }: Self, { body }: LetterOf<'stored' | 'too-old'>): void {
+  if (late?.token === body.token) late.answer = body.kind
 }
 
 /** Tells each customer of a stored write, who still waits, the count that its add has made. */
@@ -73,10 +72,10 @@ export function newsActionsIn(say: LeaseWords['keys']): Pick<Mission<Lease>['act
     note: {
       ...onCard('worker', ['copy'], {
         fits: (self, copy) => isOwn(self, copy) && heldBy(self).copy === null,
-        consequence: (_self, { body: message }) => say.fileSays(message.count),
-        perform(self, { body: message }, out) {
-          settle(self, message.yours, out)
-          heldBy(self).copy = message.count
+        consequence: (_self, { body }) => say.fileSays(body.count),
+        perform(self, { body }, out) {
+          settle(self, body.yours, out)
+          heldBy(self).copy = body.count
           self.memory.sinceMs = self.clockMs
         },
       }),

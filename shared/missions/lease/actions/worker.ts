@@ -1,4 +1,4 @@
-import { secondsText, unbroken } from '../../../i18n/format.ts'
+import { formatSecondsWithUnit, nonBreaking } from '../../../i18n/format.ts'
 import { fail } from '../../../sim/model/assert.ts'
 import { integerField } from '../../../sim/model/fields.ts'
 import type { Effects, Mission } from '../../../sim/model/scenario.ts'
@@ -63,7 +63,7 @@ export function workerActionsIn(say: LeaseWords['keys']): Pick<Mission<Lease>['a
       ...whileSo(self => isAt(self, 'ready') && self.requests.length > 0),
       shortcut: 1,
       label: () => say.begin,
-      consequence: self => say.takes(self.requests.length, unbroken(secondsText(timeOf(self, 'workMs')))),
+      consequence: self => say.takes(self.requests.length, nonBreaking(formatSecondsWithUnit(timeOf(self, 'workMs')))),
       perform(self) {
         const held = heldBy(self)
         const requests = self.requests.map(({ n }) => n)

@@ -1,5 +1,5 @@
 import type { Table } from '../../../invariants/common/table.ts'
-import { eachTries } from '../../../invariants/common/trials.ts'
+import { exercisedByEach } from '../../../invariants/common/trials.ts'
 import type { Invariant } from '../../../sim/model/claim.ts'
 import type { FactNo, SimMs } from '../../../sim/model/types.ts'
 import type { Message } from '../types.ts'
@@ -36,5 +36,5 @@ export const leaseKept: Invariant<State> = {
         judge.reportViolation(String(token), [...lease.facts, n], { node, token, atMs, endsMs: lease.endsMs })
     },
   },
-  coverage: eachTries({ sent: ({ body }) => (body.kind === 'write' ? body : null) }),
+  coverage: exercisedByEach({ sent: ({ body }) => (body.kind === 'write' ? body : null) }),
 }

@@ -1,5 +1,5 @@
 import type { Table } from '../../../invariants/common/table.ts'
-import { eachTries } from '../../../invariants/common/trials.ts'
+import { exercisedByEach } from '../../../invariants/common/trials.ts'
 import type { Invariant } from '../../../sim/model/claim.ts'
 import type { FactNo, NodeId, SimMs } from '../../../sim/model/types.ts'
 import { nodeIn } from '../state.ts'
@@ -27,5 +27,5 @@ export const noLostUpdate: Invariant<State> = {
       judge.reportViolation(String(n), [first.fact, n], values)
     },
   },
-  coverage: eachTries({ replied: ({ reply }) => reply }),
+  coverage: exercisedByEach({ replied: ({ reply }) => reply }),
 }

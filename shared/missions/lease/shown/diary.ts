@@ -1,4 +1,4 @@
-import { secondsText } from '../../../i18n/format.ts'
+import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import type { BotLogLine } from '../../../sim/model/shown/screen.ts'
 import { isSound } from '../allows.ts'
 import { endOf, leftMs, messageOf, running } from '../state.ts'
@@ -21,14 +21,15 @@ function noteOf(self: Self, action: Action, say: DebriefWords['botLog']): string
     case 'begin':
     case 'write':
     case 'release': {
-      const time = secondsText(Math.abs(leftMs(self)), 'whole')
+      const time = formatSecondsWithUnit(Math.abs(leftMs(self)), 'whole')
       return `${leftMs(self) > 0 ? say.left(time) : say.over(time)}${counted} ${say.does[action.kind]}`
     }
     case 'grant':
     case 'next':
     case 'queue': {
       const grant = running(self)
-      const seen = grant === null ? say.free : say.held(grant.node, secondsText(endOf(grant) - self.clockMs, 'left'))
+      const seen =
+        grant === null ? say.free : say.held(grant.node, formatSecondsWithUnit(endOf(grant) - self.clockMs, 'left'))
       return `${seen} ${say.does[action.kind]}`
     }
     case 'accept':

@@ -1,4 +1,4 @@
-import { secondsText } from '../../../i18n/format.ts'
+import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import type { DebriefSpec, DecisionReview } from '../../../sim/model/shown/screen.ts'
 import { enoughMsOf, isSound } from '../allows.ts'
 import { leftMs, messageOf, roleOf, running, stageOf } from '../state.ts'
@@ -19,7 +19,7 @@ function reviewWorker(
   const { did, was } = words
   if (held === null || stageOf(self) !== 'done') return null
   const isOver = leftMs(self) <= 0
-  const time = secondsText(Math.abs(leftMs(self)), 'whole')
+  const time = formatSecondsWithUnit(Math.abs(leftMs(self)), 'whole')
   const holder = holderIn(truth)
   const { fence } = keeperOf(truth, 'file').disk
   const isStillOwn = holder === self.id && fence <= held.token
@@ -46,7 +46,7 @@ function reviewLock(self: Self, action: Action, truth: Cluster, { did, was }: De
 
 function review(self: Self, action: Action, truth: Cluster, words: DebriefWords): DecisionReview | null {
   const { did, was } = words
-  const fitted = isSound(self, action)
+  const suitedActual = isSound(self, action)
   const holder = was.holder(holderIn(truth))
   switch (action.kind) {
     case 'write':
@@ -55,13 +55,13 @@ function review(self: Self, action: Action, truth: Cluster, words: DebriefWords)
       return reviewWorker(self, action.kind, truth, words)
     case 'begin':
       return {
-        knowledge: did.begin(secondsText(Math.max(0, leftMs(self)), 'whole')),
+        knowledge: did.begin(formatSecondsWithUnit(Math.max(0, leftMs(self)), 'whole')),
         actual: holder,
         suitedActual: leftMs(self) >= enoughMsOf(self),
         weight: 1,
       }
     case 'take':
-      return { knowledge: did.counted[action.start], actual: was.lockCountedFirst, suitedActual: fitted, weight: 1 }
+      return { knowledge: did.counted[action.start], actual: was.lockCountedFirst, suitedActual, weight: 1 }
     case 'grant':
     case 'next':
     case 'queue':
@@ -78,16 +78,16 @@ function review(self: Self, action: Action, truth: Cluster, words: DebriefWords)
       return {
         knowledge: did[action.kind](token, self.disk.fence),
         actual: holder,
-        suitedActual: fitted,
+        suitedActual,
         weight: token < self.disk.fence && call.body.kind === 'write' ? 9 : 1,
       }
     }
     case 'set-margin':
-      return { knowledge: did.margin(secondsText(action.marginMs)), actual: holder, suitedActual: fitted, weight: 9 }
+      return { knowledge: did.margin(formatSecondsWithUnit(action.marginMs)), actual: holder, suitedActual, weight: 9 }
     case 'set-lease':
-      return { knowledge: did.lease(secondsText(action.leaseMs)), actual: holder, suitedActual: fitted, weight: 9 }
+      return { knowledge: did.lease(formatSecondsWithUnit(action.leaseMs)), actual: holder, suitedActual, weight: 9 }
     case 'set-slack':
-      return { knowledge: did.slack(action.slack), actual: holder, suitedActual: fitted, weight: 9 }
+      return { knowledge: did.slack(action.slack), actual: holder, suitedActual, weight: 9 }
     default:
       return null
   }

@@ -1,5 +1,5 @@
 import { text } from '../../marks.ts'
-import { secondsText } from '../../../i18n/format.ts'
+import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import type { Canvas, Mark, Point, BoxStyle } from '../../../sim/model/shown/drawing.ts'
 import type { LeaseWords } from '../words/en.ts'
 
@@ -75,7 +75,7 @@ export type Middle = readonly [big: string, small: string]
 
 /** What a ring's middle says of a lease of which so much is left; below 0 it is over. */
 export const middleOf = (leftMs: number, say: LeaseWords['drawn']): Middle =>
-  leftMs > 0 ? [secondsText(leftMs, 'whole'), say.left] : [secondsText(-leftMs, 'whole'), say.over]
+  leftMs > 0 ? [formatSecondsWithUnit(leftMs, 'whole'), say.left] : [formatSecondsWithUnit(-leftMs, 'whole'), say.over]
 
 /** Beside the ring: a headline, and lines below it. */
 export function beside([head = '', ...rows]: readonly string[], canvas: Canvas): Mark[] {

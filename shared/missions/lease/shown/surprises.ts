@@ -1,5 +1,5 @@
 import { surprising } from '../../from-above.ts'
-import { secondsText } from '../../../i18n/format.ts'
+import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import type { Surprise } from '../../../sim/model/shown/screen.ts'
 import { roleOf, running } from '../state.ts'
 import type { Self, Visit } from '../types.ts'
@@ -38,7 +38,7 @@ function workerSurprise(self: Self, truth: Cluster, words: DebriefWords): Surpri
   const slow = slowWriteOf(self, truth)
   if (late !== null && late.answer !== null) {
     const isOld = late.token < file.disk.fence
-    const headline = say.late[late.answer](secondsText(late.byMs, 'whole'))
+    const headline = say.late[late.answer](formatSecondsWithUnit(late.byMs, 'whole'))
     if (late.answer === 'stored') return staged(98, headline, isOld ? captions.letIn : captions.lucky)
     return isOld ? staged(98, headline, harmOf(file, late.token, words)) : surprising(98, headline)
   }
@@ -57,7 +57,7 @@ function lockSurprise(self: Self, truth: Cluster, { headlines: say }: DebriefWor
   const believers = believersIn(truth)
   const other = believers.find(one => one.self.id !== holder)
   if (early !== undefined && early.cut !== null)
-    return surprising(100, say.early(early.node, early.cut.node, secondsText(early.cut.leftMs, 'left')))
+    return surprising(100, say.early(early.node, early.cut.node, formatSecondsWithUnit(early.cut.leftMs, 'left')))
   if (holder !== undefined && other !== undefined) return surprising(75, say.twoBelieve(holder, other.self.id))
   return holder !== undefined && believers[0]?.state === 'paused' ? surprising(65, say.asleep(holder)) : null
 }

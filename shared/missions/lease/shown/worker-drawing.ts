@@ -1,4 +1,4 @@
-import { secondsText } from '../../../i18n/format.ts'
+import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import type { Canvas, Drawing } from '../../../sim/model/shown/drawing.ts'
 import { leftMs, nodeIn, stageOf, timeOf } from '../state.ts'
 import type { Held, Self } from '../types.ts'
@@ -35,7 +35,7 @@ function stretchesOf(self: Self, { endsMs, leaseMs, cameMs, job }: Held, say: Sa
 function stageWords(self: Self, { copy, job }: Held, say: Say): string {
   if (job === null) return copy === null ? say.reading : say.ready
   const workLeftMs = job.beganMs + timeOf(self, 'workMs') - self.clockMs
-  if (job.doneMs === null) return say.working(job.count, secondsText(Math.max(0, workLeftMs), 'left'))
+  if (job.doneMs === null) return say.working(job.count, formatSecondsWithUnit(Math.max(0, workLeftMs), 'left'))
   return job.isSent ? say.sent(job.count) : say.done(job.count)
 }
 
@@ -48,7 +48,7 @@ function withoutLease(self: Self, say: Say): string[] {
       : [ended.refusedBy === null ? say.gaveBack(ended.token) : say.stopped(ended.token, ended.refusedBy)]
   if (stageOf(self) === 'idle') return [say.noLock, ...before]
   if (place === null) return [say.asked(lock), say.noAnswer, ...before]
-  return [say.asked(lock), say.inLine(place), say.asksAgain(secondsText(timeOf(self, 'againMs')))]
+  return [say.asked(lock), say.inLine(place), say.asksAgain(formatSecondsWithUnit(timeOf(self, 'againMs')))]
 }
 
 export function workerDrawing(self: Self, canvas: Canvas, say: Say): Drawing {

@@ -1,8 +1,8 @@
-import { secondsText } from '../../../i18n/format.ts'
+import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import type { Json } from '../../../sim/model/types.ts'
 import type { InvariantsWords } from './claims-en.ts'
 
-const time = (ms: Json | undefined): string => `los ${secondsText(Number(ms), 'exact', ',')}`
+const time = (ms: Json | undefined): string => `los ${formatSecondsWithUnit(Number(ms), 'exact', ',')}`
 
 export const spanish: InvariantsWords = {
   'no-lost-update': {

@@ -1,4 +1,4 @@
-import { secondsText } from '../../../i18n/format.ts'
+import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import type { FactWords as Words } from '../../tell-facts.ts'
 import type { Action, Message } from '../types.ts'
 
@@ -45,9 +45,9 @@ function deed(action: Action): string {
     case 'take':
       return `takes the lock, and counts ${starts[action.start]}`
     case 'set-margin':
-      return `begins only with ${secondsText(action.marginMs)} left from now on`
+      return `begins only with ${formatSecondsWithUnit(action.marginMs)} left from now on`
     case 'set-lease':
-      return `grants leases of ${secondsText(action.leaseMs)} from now on`
+      return `grants leases of ${formatSecondsWithUnit(action.leaseMs)} from now on`
     case 'set-slack':
       return `lets tokens pass that are up to ${action.slack} below the highest`
     default:

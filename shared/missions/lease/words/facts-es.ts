@@ -1,4 +1,4 @@
-import { secondsText } from '../../../i18n/format.ts'
+import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import type { Action, Message } from '../types.ts'
 import type { FactWords } from './facts-en.ts'
 
@@ -42,9 +42,9 @@ function deed(action: Action): string {
     case 'take':
       return `toma el cerrojo y cuenta ${starts[action.start]}`
     case 'set-margin':
-      return `desde ahora empieza solo si quedan ${secondsText(action.marginMs)}`
+      return `desde ahora empieza solo si quedan ${formatSecondsWithUnit(action.marginMs)}`
     case 'set-lease':
-      return `desde ahora da permisos de ${secondsText(action.leaseMs)}`
+      return `desde ahora da permisos de ${formatSecondsWithUnit(action.leaseMs)}`
     case 'set-slack':
       return `deja pasar números hasta ${action.slack} por debajo del más alto`
     default:

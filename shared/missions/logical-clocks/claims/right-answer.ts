@@ -1,7 +1,7 @@
-import { foldsOf, joined } from '../../../invariants/common/observed.ts'
-import type { VectorStamped } from '../../../invariants/causality/vector-exactness.ts'
-import { inOrder } from '../../../invariants/common/witness.ts'
-import { trials } from '../../../invariants/common/trials.ts'
+import { foldEvents, combineFolds } from '../../../invariants/common/observed.ts'
+import type { VectorEvent } from '../../../invariants/causality/vector-exactness.ts'
+import { sortWitness } from '../../../invariants/common/witness.ts'
+import { defineCoverage } from '../../../invariants/common/trials.ts'
 import type { Invariant } from '../../../sim/model/claim.ts'
 import type { FactNo, NodeId } from '../../../sim/model/types.ts'
 import { relationOf } from '../state.ts'
@@ -68,8 +68,8 @@ export const rightAnswer: Invariant<State> = {
   concept: 'happened before',
   prevention: 'Compare the vectors. A lower Lamport stamp does not mean that it happened before.',
   init: () => ({ logs: {}, named: {} }),
-  folds: joined<State>(
-    foldsOf<State, VectorStamped>(vectors, (state, { name, node, after, vector }, fact) => {
+  folds: combineFolds<State>(
+    foldEvents<State, VectorEvent>(vectors, (state, { name, node, after, vector }, fact) => {
       if (state.named[name] !== undefined) return
       const log = (state.logs[node] ??= [])
       const past: Mark['past'] = { ...log.at(-1)?.past }
@@ -98,7 +98,7 @@ export const rightAnswer: Invariant<State> = {
               : [first.fact, second.fact]
         judge.reportViolation(
           `${fact.node} ${reply.first} ${reply.second} ${reply.relation}`,
-          inOrder(...shown, fact.n),
+          sortWitness(...shown, fact.n),
           {
             node: fact.node,
             first: reply.first,
@@ -110,7 +110,7 @@ export const rightAnswer: Invariant<State> = {
       },
     },
   ),
-  coverage: trials({
+  coverage: defineCoverage({
     init: () => ({}),
     folds: {
       replied(state, fact) {

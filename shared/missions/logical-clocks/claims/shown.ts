@@ -1,8 +1,8 @@
 import type { Delivery } from '../../../invariants/causality/causal-delivery.ts'
-import type { Stamped } from '../../../invariants/causality/clock-condition.ts'
+import type { LamportEvent } from '../../../invariants/causality/clock-condition.ts'
 import type { Replica } from '../../../invariants/replication/convergence.ts'
-import type { Shows } from '../../../invariants/common/observed.ts'
-import type { VectorStamped } from '../../../invariants/causality/vector-exactness.ts'
+import type { Extractor } from '../../../invariants/common/observed.ts'
+import type { VectorEvent } from '../../../invariants/causality/vector-exactness.ts'
 import type { FactOf } from '../../../sim/model/facts.ts'
 import { statusOf } from '../state.ts'
 import { ORDERS } from '../types.ts'
@@ -44,7 +44,7 @@ function seenIn(fact: FactOf<'acted'>): Event | null {
   return last.event
 }
 
-const shown = <E>(of: (event: Event) => E): Shows<E> => ({
+const shown = <E>(of: (event: Event) => E): Extractor<E> => ({
   acted: fact => {
     const event = seenIn(fact)
     return event === null ? null : of(event)
@@ -52,13 +52,13 @@ const shown = <E>(of: (event: Event) => E): Shows<E> => ({
 })
 const after = ({ applies }: Event): string[] => (applies === null ? [] : [applies])
 
-export const clocks: Shows<Stamped> = shown(event => ({
+export const clocks: Extractor<LamportEvent> = shown(event => ({
   name: event.name,
   node: event.node,
   after: after(event),
   clock: event.stamp[0],
 }))
-export const vectors: Shows<VectorStamped> = shown(event => ({
+export const vectors: Extractor<VectorEvent> = shown(event => ({
   name: event.name,
   node: event.node,
   after: after(event),
@@ -67,14 +67,14 @@ export const vectors: Shows<VectorStamped> = shown(event => ({
 export const replyOf = (fact: { reply: object }): Reply => fact.reply as Reply
 
 /** Operations made and applied. */
-export const deliveries: Shows<Delivery> = shown(({ name, node, applies }) =>
+export const deliveries: Extractor<Delivery> = shown(({ name, node, applies }) =>
   applies === null
     ? { change: 'made', operation: name, node, after: [], held: false }
     : { change: 'applied', operation: applies, node },
 )
 
 /** The book that comes of a log. */
-export const books: Shows<Replica> = {
+export const books: Extractor<Replica> = {
   stored(fact) {
     const { log } = fact.disk as LogicalClocks['disk']
     return {

@@ -1,12 +1,12 @@
 import type { InvariantText } from '../../../sim/model/claim.ts'
 import type { Json } from '../../../sim/model/types.ts'
 import type { InvariantId } from '../claims/index.ts'
-import { secondsText } from '../../../i18n/format.ts'
+import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 
 /** An event's name: `A3`, or `A3 at B` for the applying of it. */
 const event = (name: Json | undefined): string => String(name).replace(' at ', ' en ')
 const at = (v: { readonly [name: string]: Json }, which: 'first' | 'second'): string =>
-  `«${event(v[which])}» en ${v[`${which}Node`]} (${secondsText(Number(v[`${which}Ms`]), 'exact', ',')})`
+  `«${event(v[which])}» en ${v[`${which}Node`]} (${formatSecondsWithUnit(Number(v[`${which}Ms`]), 'exact', ',')})`
 const relations: { readonly [said: string]: string } = { before: 'antes que', after: 'después que' }
 
 /** The claims of this mission in Spanish. What a breach holds is the same in every language. */
@@ -32,19 +32,19 @@ export const spanish: { readonly [C in InvariantId]: InvariantText } = {
     statement: 'Ninguna operación se aplica en un nodo antes que otra de su pasado causal.',
     prevention: 'Retén una operación hasta que aquí se haya aplicado todo lo que conocía quien la hizo.',
     sentence: v =>
-      `«${event(v['lacks'])}» (${secondsText(Number(v['knownMs']), 'exact', ',')}) fue antes de que ${v['maker']} hiciera «${event(v['operation'])}» (${secondsText(Number(v['madeMs']), 'exact', ',')}), y ${v['node']} aplicó «${event(v['operation'])}» a los ${secondsText(Number(v['atMs']), 'exact', ',')} sin haber aplicado «${event(v['lacks'])}».`,
+      `«${event(v['lacks'])}» (${formatSecondsWithUnit(Number(v['knownMs']), 'exact', ',')}) fue antes de que ${v['maker']} hiciera «${event(v['operation'])}» (${formatSecondsWithUnit(Number(v['madeMs']), 'exact', ',')}), y ${v['node']} aplicó «${event(v['operation'])}» a los ${formatSecondsWithUnit(Number(v['atMs']), 'exact', ',')} sin haber aplicado «${event(v['lacks'])}».`,
   },
   'same-outcome': {
     statement: 'Los nodos que recibieron las mismas operaciones tienen el mismo libro.',
     prevention: 'Une de modo que no importe el orden en que llegan las operaciones, ni cuántas veces.',
     sentence: v =>
-      `${v['first']} a los ${secondsText(Number(v['firstMs']), 'exact', ',')} y ${v['second']} a los ${secondsText(Number(v['secondMs']), 'exact', ',')} tenían las mismas operaciones (${v['updates'] === '' ? 'ninguna' : v['updates']}), pero no el mismo libro.`,
+      `${v['first']} a los ${formatSecondsWithUnit(Number(v['firstMs']), 'exact', ',')} y ${v['second']} a los ${formatSecondsWithUnit(Number(v['secondMs']), 'exact', ',')} tenían las mismas operaciones (${v['updates'] === '' ? 'ninguna' : v['updates']}), pero no el mismo libro.`,
   },
   'applied-everywhere': {
     statement: 'Todo nodo aplica toda operación en 60 s, o en ese tiempo desde la última cura.',
     prevention: 'Envía una operación otra vez hasta que todos la confirmen, o compara de vez en cuando con los demás.',
     sentence: v =>
-      `${v['maker']} hizo «${event(v['operation'])}» a los ${secondsText(Number(v['madeMs']), 'exact', ',')}${v['healedMs'] === null ? '' : `, y todo se curó a los ${secondsText(Number(v['healedMs']), 'exact', ',')}`}; ${secondsText(Number(v['withinMs']), 'exact', ',')} después ${v['node']} no la había aplicado.`,
+      `${v['maker']} hizo «${event(v['operation'])}» a los ${formatSecondsWithUnit(Number(v['madeMs']), 'exact', ',')}${v['healedMs'] === null ? '' : `, y todo se curó a los ${formatSecondsWithUnit(Number(v['healedMs']), 'exact', ',')}`}; ${formatSecondsWithUnit(Number(v['withinMs']), 'exact', ',')} después ${v['node']} no la había aplicado.`,
   },
   'right-answer': {
     statement:

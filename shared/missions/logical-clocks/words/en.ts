@@ -102,7 +102,7 @@ const screen = {
   /** In the book, where a line has to hold a whole stamp. */
   entry: (verb: string, order: number): string => `${verb} ${order}`,
   statuses: { none: 'none', open: 'open', paid: 'paid', shipped: 'shipped', cancelled: 'cancelled' },
-  plate: { clock: 'Your clock', order: (order: number): string => `Order ${order}`, outbox: 'Not everywhere' },
+  statePanel: { clock: 'Your clock', order: (order: number): string => `Order ${order}`, outbox: 'Not everywhere' },
   vector: 'Your vector',
   log: { title: 'Your book, newest first', name: 'Name', what: 'What, order', stamp: 'Stamp', none: 'Nothing yet.' },
   mayLack: (count: number): string => `may lack ${count}`,

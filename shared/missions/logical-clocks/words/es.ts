@@ -90,7 +90,7 @@ export const spanish: ClockWords = {
     did: (verb, order) => `${verb} el pedido ${order}`,
     entry: (verb, order) => `${verb} ${order}`,
     statuses: { none: 'nada', open: 'abierto', paid: 'pagado', shipped: 'enviado', cancelled: 'anulado' },
-    plate: { clock: 'Tu reloj', order: order => `Pedido ${order}`, outbox: 'No en todos' },
+    statePanel: { clock: 'Tu reloj', order: order => `Pedido ${order}`, outbox: 'No en todos' },
     vector: 'Tu vector propio',
     log: {
       title: 'Tu libro, lo último primero',

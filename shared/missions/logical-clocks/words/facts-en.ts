@@ -1,6 +1,6 @@
 import type { FactWords as Words } from '../../tell-facts.ts'
 import type { Action, Message } from '../types.ts'
-import { inSeconds } from '../../../i18n/format.ts'
+import { formatSeconds } from '../../../i18n/format.ts'
 
 /** What happens in this mission, for who sees the whole cluster. */
 export type FactWords = Words<Action, Message>
@@ -19,7 +19,7 @@ export const english: FactWords = {
       case 'repeat':
         return `${node} sends again what was not acknowledged.`
       case 'set-repeat':
-        return `${node} will send again every ${inSeconds(action.repeatMs, 'whole')} s.`
+        return `${node} will send again every ${formatSeconds(action.repeatMs, 'whole')} s.`
       case 'answer':
         return `${node} answers: ${action.relation}.`
       case 'too-few':

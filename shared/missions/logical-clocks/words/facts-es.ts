@@ -1,6 +1,6 @@
 import type { Verb } from '../types.ts'
 import type { FactWords } from './facts-en.ts'
-import { inSeconds } from '../../../i18n/format.ts'
+import { formatSeconds } from '../../../i18n/format.ts'
 
 export const verbs: { readonly [V in Verb]: string } = {
   create: 'crear',
@@ -24,7 +24,7 @@ export const spanish: FactWords = {
       case 'repeat':
         return `${node} envía otra vez lo que no se confirmó.`
       case 'set-repeat':
-        return `${node} enviará otra vez cada ${inSeconds(action.repeatMs, 'whole')} s.`
+        return `${node} enviará otra vez cada ${formatSeconds(action.repeatMs, 'whole')} s.`
       case 'answer':
         return `${node} responde: ${relations[action.relation]}.`
       case 'too-few':

@@ -1,6 +1,6 @@
 import type { Table } from '../../../invariants/common/table.ts'
-import { eachTries } from '../../../invariants/common/trials.ts'
-import { inOrder } from '../../../invariants/common/witness.ts'
+import { exercisedByEach } from '../../../invariants/common/trials.ts'
+import { sortWitness } from '../../../invariants/common/witness.ts'
 import type { Invariant } from '../../../sim/model/claim.ts'
 import type { FactNo, NodeId } from '../../../sim/model/types.ts'
 import { highestOf, isAllowedBy, ownerOf } from '../proposals.ts'
@@ -47,7 +47,7 @@ export const adoptHighest: Invariant<State> = {
       const reports = promises.map(({ report }) => report)
       if (isAllowedBy(reports, gate, majority)) return
       const highest = reports.length < majority ? null : highestOf(reports)
-      judge.reportViolation(`${flight} ${number}`, inOrder(...promises.map(({ fact }) => fact), n), {
+      judge.reportViolation(`${flight} ${number}`, sortWitness(...promises.map(({ fact }) => fact), n), {
         node,
         flight,
         number,
@@ -59,5 +59,5 @@ export const adoptHighest: Invariant<State> = {
       })
     },
   },
-  coverage: eachTries({ acted: ({ action }) => (action.kind === 'propose' ? action : null) }),
+  coverage: exercisedByEach({ acted: ({ action }) => (action.kind === 'propose' ? action : null) }),
 }

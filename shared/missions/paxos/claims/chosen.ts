@@ -1,6 +1,6 @@
 import type { Table } from '../../../invariants/common/table.ts'
-import { eachTries, trials } from '../../../invariants/common/trials.ts'
-import { inOrder } from '../../../invariants/common/witness.ts'
+import { exercisedByEach, defineCoverage } from '../../../invariants/common/trials.ts'
+import { sortWitness } from '../../../invariants/common/witness.ts'
 import type { Invariant, ClusterInfo } from '../../../sim/model/claim.ts'
 import type { FactOf } from '../../../sim/model/facts.ts'
 import type { FactNo, NodeId } from '../../../sim/model/types.ts'
@@ -53,7 +53,7 @@ export const agreement: Invariant<Tally> = {
         const { flight } = second
         const [first = second] = tally.chosen[flight] ?? []
         if (first === second) continue
-        judge.reportViolation(`${flight} ${second.gate}`, inOrder(...first.facts, ...second.facts), {
+        judge.reportViolation(`${flight} ${second.gate}`, sortWitness(...first.facts, ...second.facts), {
           flight,
           first: first.gate,
           firstNumber: first.number,
@@ -66,7 +66,7 @@ export const agreement: Invariant<Tally> = {
     },
   },
   // A second number of a flight gets a gate.
-  coverage: trials<{ numbers: { [flight: number]: number[] } }>({
+  coverage: defineCoverage<{ numbers: { [flight: number]: number[] } }>({
     init: () => ({ numbers: {} }),
     folds: {
       sent(state, fact) {
@@ -92,7 +92,7 @@ export const chosenBeforeSaid: Invariant<Tally> = {
         judge.reportViolation(fact.request, [fact.n], { node: fact.node, flight, gate, atMs: fact.atMs })
     },
   },
-  coverage: eachTries({ replied: ({ reply }) => reply }),
+  coverage: exercisedByEach({ replied: ({ reply }) => reply }),
 }
 
 /**
@@ -119,7 +119,7 @@ export const validity: Invariant<Tally & { wishes: { [flight: number]: Gate[] } 
         if (state.wishes[flight]?.includes(gate) === true) continue
         const { number, facts } =
           Object.values(state.votes).find(one => one?.flight === flight && one.gate === gate) ?? chosen
-        judge.reportViolation(`${flight} ${gate}`, inOrder(...facts.slice(0, 1), ...chosen.facts), {
+        judge.reportViolation(`${flight} ${gate}`, sortWitness(...facts.slice(0, 1), ...chosen.facts), {
           node: ownerOf(number),
           flight,
           number,
@@ -128,5 +128,5 @@ export const validity: Invariant<Tally & { wishes: { [flight: number]: Gate[] } 
       }
     },
   },
-  coverage: eachTries({ acted: ({ action }) => (action.kind === 'propose' ? action : null) }),
+  coverage: exercisedByEach({ acted: ({ action }) => (action.kind === 'propose' ? action : null) }),
 }

@@ -1,5 +1,5 @@
 import type { Table } from '../../../invariants/common/table.ts'
-import { trials } from '../../../invariants/common/trials.ts'
+import { defineCoverage } from '../../../invariants/common/trials.ts'
 import type { Invariant, FactHandlers, Checker } from '../../../sim/model/claim.ts'
 import type { FactOf } from '../../../sim/model/facts.ts'
 import type { FactNo } from '../../../sim/model/types.ts'
@@ -63,5 +63,5 @@ export const promiseKept: Invariant<Promises> = {
         promised: given.number,
       })
   }),
-  coverage: trials<Promises>({ init: newPromises, folds: answersBelow(state => void state.exercisedCount++) }),
+  coverage: defineCoverage<Promises>({ init: newPromises, folds: answersBelow(state => void state.exercisedCount++) }),
 }

@@ -1,4 +1,4 @@
-import { clockText } from '../../../i18n/format.ts'
+import { formatClock } from '../../../i18n/format.ts'
 import type { ClosingQuestion } from '../../../sim/model/shown/position.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { slotOf } from '../state.ts'
@@ -30,7 +30,7 @@ export function closingOf(
         if (fact.kind === 'stored') gates.set(fact.node, slotOf(fact.disk as Disk, FLIGHT).accepted?.gate)
         if (fact.kind !== 'sent' || fact.node !== 'A') return
         const message = fact.body as Message
-        if (message.flight === FLIGHT && isKey(message)) key ??= say.key(message, clockText(fact.atMs, 'm:ss'))
+        if (message.flight === FLIGHT && isKey(message)) key ??= say.key(message, formatClock(fact.atMs, 'm:ss'))
       },
       outcome: () => ({
         verdict:

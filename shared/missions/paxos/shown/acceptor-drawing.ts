@@ -22,9 +22,8 @@ function rungsOf({ inbox }: Self, { flight, promised, accepted }: Slot): Rung[] 
   }
   if (promised > 0) add(promised, null, false)
   if (accepted !== null) add(accepted.number, accepted.gate, false)
-  for (const { body: message, handled } of inbox)
-    if (isAsk(message) && message.flight === flight)
-      add(message.number, message.kind === 'accept' ? message.gate : null, !handled)
+  for (const { body, handled } of inbox)
+    if (isAsk(body) && body.flight === flight) add(body.number, body.kind === 'accept' ? body.gate : null, !handled)
   const weight = ({ number, isOpen }: Rung): number => (number === promised ? 2 : isOpen ? 1 : 0)
   return [...rungs.values()]
     .toSorted((a, b) => weight(b) - weight(a) || b.number - a.number)

@@ -1,4 +1,4 @@
-import { secondsText } from '../../../i18n/format.ts'
+import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import type { DebriefSpec, DecisionReview } from '../../../sim/model/shown/screen.ts'
 import { isSound } from '../allows.ts'
 import { notesOf, slotOf } from '../state.ts'
@@ -11,45 +11,48 @@ import type { Cluster } from './truth.ts'
 
 function review(self: Self, action: Action, truth: Cluster, words: DebriefWords): DecisionReview | null {
   const { was } = words
-  const fitted = isSound(self, action)
+  const suitedActual = isSound(self, action)
   if (action.kind === 'set-rest') {
-    const did = words.rests(secondsText(action.restMs), secondsText(action.restMs + action.jitterMs))
-    return { knowledge: did, actual: was.tryTakes, suitedActual: fitted, weight: 9 }
+    const knowledge = words.rests(
+      formatSecondsWithUnit(action.restMs),
+      formatSecondsWithUnit(action.restMs + action.jitterMs),
+    )
+    return { knowledge, actual: was.tryTakes, suitedActual, weight: 9 }
   }
   const deed = deedOf(self, action)
   if (deed === null) return null
   const { flight } = deed
-  const did = words.did(deed)
+  const knowledge = words.did(deed)
   const chosen = surelyChosen(truth, flight)
   switch (deed.kind) {
     case 'propose':
       return {
-        knowledge: did,
+        knowledge,
         actual: chosen === null ? was.anyGate(holders(truth, flight)) : was.chosen(chosen),
-        suitedActual: chosen === null ? fitted : chosen === deed.gate,
+        suitedActual: chosen === null ? suitedActual : chosen === deed.gate,
         weight: deed.highest === null ? 3 : 9,
       }
     case 'answer':
       return {
-        knowledge: did,
+        knowledge,
         actual: chosen === null ? was.held(holders(truth, flight, deed.gate)) : was.chosen(chosen),
         suitedActual: chosen === deed.gate,
         weight: 1,
       }
     case 'again':
       return {
-        knowledge: did,
+        knowledge,
         actual: chosen === null ? was.highest(highestPromise(truth, flight)) : was.chosen(chosen),
-        suitedActual: fitted,
+        suitedActual,
         weight: 5,
       }
     default:
       return {
-        knowledge: did,
-        actual: fitted
+        knowledge,
+        actual: suitedActual
           ? was.promised(deed.promised)
           : `${was.promised(deed.promised)} ${deed.kind === 'no' ? was.onlyLower : was.lower}`,
-        suitedActual: fitted,
+        suitedActual,
         weight: deed.kind === 'no' ? 6 : 1,
       }
   }

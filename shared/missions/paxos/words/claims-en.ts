@@ -1,5 +1,5 @@
-import { and } from '../../../i18n/format.ts'
-import { seconds } from '../../../invariants/common/words.ts'
+import { formatList } from '../../../i18n/format.ts'
+import { formatSeconds } from '../../../invariants/common/words.ts'
 import type { InvariantText } from '../../../sim/model/claim.ts'
 
 export type InvariantsWords = {
@@ -11,13 +11,13 @@ export const english: InvariantsWords = {
     statement: 'At most one gate is chosen for a flight.',
     prevention: 'Keep your promises, and propose the reported gate with the highest number.',
     sentence: v =>
-      `Flight ${v['flight']} has two gates. ${and(v['firstNodes'] as string[])} accepted ${v['first']} #${v['firstNumber']}. Then ${and(v['secondNodes'] as string[])} accepted ${v['second']} #${v['secondNumber']}.`,
+      `Flight ${v['flight']} has two gates. ${formatList(v['firstNodes'] as string[])} accepted ${v['first']} #${v['firstNumber']}. Then ${formatList(v['secondNodes'] as string[])} accepted ${v['second']} #${v['secondNumber']}.`,
   },
   'chosen-before-said': {
     statement: 'A customer is told a gate only after a majority had it on disk, with the same number.',
     prevention: 'Wait until a majority has said "accepted". Say "accepted" only when it is on your disk.',
     sentence: v =>
-      `${v['node']} told a customer ${v['gate']} for flight ${v['flight']} at ${seconds(v['atMs'])}. No majority had written that gate to disk with the same number.`,
+      `${v['node']} told a customer ${v['gate']} for flight ${v['flight']} at ${formatSeconds(v['atMs'])}. No majority had written that gate to disk with the same number.`,
   },
   'promise-kept': {
     statement: 'No node accepts a number below its promise, crashes included.',

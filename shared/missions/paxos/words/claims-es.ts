@@ -1,4 +1,4 @@
-import { and, secondsText } from '../../../i18n/format.ts'
+import { formatList, formatSecondsWithUnit } from '../../../i18n/format.ts'
 import type { Json } from '../../../sim/model/types.ts'
 import type { Gate } from '../types.ts'
 import type { InvariantsWords } from './claims-en.ts'
@@ -11,13 +11,13 @@ export const spanish: InvariantsWords = {
     statement: 'Para un vuelo se elige una puerta como máximo.',
     prevention: 'Cumple tus promesas, y propón la puerta aceptada con el número más alto.',
     sentence: v =>
-      `El vuelo ${v['flight']} tiene dos puertas. ${and(v['firstNodes'] as string[], 'y')} aceptaron ${gate(v['first'])} con el ${v['firstNumber']}. Luego ${and(v['secondNodes'] as string[], 'y')} aceptaron ${gate(v['second'])} con el ${v['secondNumber']}.`,
+      `El vuelo ${v['flight']} tiene dos puertas. ${formatList(v['firstNodes'] as string[], 'y')} aceptaron ${gate(v['first'])} con el ${v['firstNumber']}. Luego ${formatList(v['secondNodes'] as string[], 'y')} aceptaron ${gate(v['second'])} con el ${v['secondNumber']}.`,
   },
   'chosen-before-said': {
     statement: 'Un cliente oye una puerta solo después de que una mayoría la tuviera en disco, con un mismo número.',
     prevention: 'Espera a que una mayoría diga «aceptada». Di «aceptada» solo cuando esté en tu disco.',
     sentence: v =>
-      `${v['node']} dijo ${gate(v['gate'])} a un cliente del vuelo ${v['flight']} a los ${secondsText(Number(v['atMs']), 'exact', ',')}. Ninguna mayoría había escrito esa puerta en disco con un mismo número.`,
+      `${v['node']} dijo ${gate(v['gate'])} a un cliente del vuelo ${v['flight']} a los ${formatSecondsWithUnit(Number(v['atMs']), 'exact', ',')}. Ninguna mayoría había escrito esa puerta en disco con un mismo número.`,
   },
   'promise-kept': {
     statement: 'Ningún nodo acepta un número menor que su promesa, ni tras una caída.',

@@ -1,5 +1,5 @@
 import type { Translation } from '../../../i18n/catalogue.ts'
-import { and } from '../../../i18n/format.ts'
+import { formatList } from '../../../i18n/format.ts'
 import type { MissionRefusalFormatters } from '../../../sim/model/scenario.ts'
 import type { Lesson, DurationFormatter } from '../../../sim/model/shown/screen.ts'
 import { english as positions } from '../positions/words-en.ts'
@@ -85,7 +85,7 @@ const drawing = {
   silent: 'no answer',
   no: 'no',
   has: (promised: number): string => `has ${promised}`,
-  inBoth: (nodes: readonly string[]): string => `${and(nodes)}: in both majorities`,
+  inBoth: (nodes: readonly string[]): string => `${formatList(nodes)}: in both majorities`,
   unseen: 'Those who have not promised may have chosen a gate already.',
   noneAccepted: 'A majority had accepted nothing, so no lower number can win.',
   tooFew: 'Too few had accepted to choose a gate before you.',
@@ -123,7 +123,7 @@ const keys = {
   again: 'Ask again',
   againWith: (flight: number, number: number): string => `flight ${flight}, with ${number}`,
   tell: 'Say: chosen',
-  toRivals: (nodes: readonly string[]): string => `to ${and(nodes)}`,
+  toRivals: (nodes: readonly string[]): string => `to ${formatList(nodes)}`,
   setRest: 'Set your rest',
   rest: 'Rest between tries',
   jitter: 'Random extra, up to',

@@ -1,4 +1,4 @@
-import { and } from '../../../i18n/format.ts'
+import { formatList } from '../../../i18n/format.ts'
 import { spanish as positions } from '../positions/words-es.ts'
 import type { Message, Report } from '../types.ts'
 import { spanish as invariants } from './claims-es.ts'
@@ -81,7 +81,7 @@ const drawing: PaxosWords['drawing'] = {
   silent: 'calla',
   no: 'no',
   has: promised => `tiene ${promised}`,
-  inBoth: nodes => `${and(nodes, 'y')}: en ambas mayorías`,
+  inBoth: nodes => `${formatList(nodes, 'y')}: en ambas mayorías`,
   unseen: 'Quienes no han prometido quizá ya eligieron una puerta.',
   noneAccepted: 'Una mayoría no había aceptado nada: ningún número menor gana.',
   tooFew: 'Muy pocos habían aceptado para elegir una puerta antes que tú.',
@@ -118,7 +118,7 @@ const keys: PaxosWords['keys'] = {
   again: 'Pedir otra vez',
   againWith: (flight, number) => `vuelo ${flight}, con el ${number}`,
   tell: 'Decir: elegida',
-  toRivals: nodes => `a ${and(nodes, 'y')}`,
+  toRivals: nodes => `a ${formatList(nodes, 'y')}`,
   setRest: 'Ajusta tu descanso',
   rest: 'Descanso entre intentos',
   jitter: 'Extra al azar, hasta',

@@ -1,4 +1,4 @@
-import { secondsText } from '../../../i18n/format.ts'
+import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import type { FactWords as Words } from '../../tell-facts.ts'
 import type { Action, Message, Slot } from '../types.ts'
 
@@ -36,7 +36,7 @@ function named(message: Message): string {
 export const english: FactWords = {
   decided: (node, action) =>
     action.kind === 'set-rest'
-      ? `${node} rests ${secondsText(action.restMs)} between tries from now on, and up to ${secondsText(action.jitterMs)} more.`
+      ? `${node} rests ${formatSecondsWithUnit(action.restMs)} between tries from now on, and up to ${formatSecondsWithUnit(action.jitterMs)} more.`
       : action.kind === 'propose'
         ? `${node} proposes ${action.gate}.`
         : `${node} ${does[action.kind]}${'durable' in action && !action.durable ? ', and writes nothing to disk' : ''}.`,

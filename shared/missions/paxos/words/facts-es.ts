@@ -1,4 +1,4 @@
-import { secondsText } from '../../../i18n/format.ts'
+import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import type { Message } from '../types.ts'
 import type { FactWords } from './facts-en.ts'
 import { gates, proposal } from './gates-es.ts'
@@ -35,7 +35,7 @@ function named(message: Message): string {
 export const spanish: FactWords = {
   decided: (node, action) =>
     action.kind === 'set-rest'
-      ? `${node} descansa desde ahora ${secondsText(action.restMs)} entre intentos, y hasta ${secondsText(action.jitterMs)} más.`
+      ? `${node} descansa desde ahora ${formatSecondsWithUnit(action.restMs)} entre intentos, y hasta ${formatSecondsWithUnit(action.jitterMs)} más.`
       : action.kind === 'propose'
         ? `${node} propone ${gates[action.gate]}.`
         : `${node} ${does[action.kind]}${'durable' in action && !action.durable ? ', sin escribir en disco' : ''}.`,

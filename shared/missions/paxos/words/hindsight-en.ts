@@ -1,12 +1,12 @@
 import type { Translation } from '../../../i18n/catalogue.ts'
-import { and, capital, secondsText } from '../../../i18n/format.ts'
+import { formatList, capitalize, formatSecondsWithUnit } from '../../../i18n/format.ts'
 import type { Deed, Gate, Proposal, Slot } from '../types.ts'
 
 /** A proposal, and the majority that chose it. */
 type Choice = Proposal & { nodes: readonly string[] }
 
 const named = ({ gate, number }: Proposal): string => `${gate} #${number}`
-const who = (nodes: readonly string[]): string => (nodes.length === 0 ? 'Nobody' : and(nodes))
+const who = (nodes: readonly string[]): string => (nodes.length === 0 ? 'Nobody' : formatList(nodes))
 
 function did(deed: Deed): string {
   const flight = `flight ${deed.flight}`
@@ -26,7 +26,7 @@ function did(deed: Deed): string {
     case 'answer':
       return `You said ${deed.gate} for ${flight}.`
     case 'again':
-      return `After ${secondsText(deed.waitedMs, 'whole')} you asked again for ${flight}.`
+      return `After ${formatSecondsWithUnit(deed.waitedMs, 'whole')} you asked again for ${flight}.`
   }
 }
 
@@ -39,7 +39,7 @@ function note(deed: Deed): string {
     case 'answer':
       return `${deed.isTold ? 'A peer told me what is chosen' : `${deed.accepted} accepted`}. I say ${deed.gate}.`
     case 'again':
-      return `No majority after ${secondsText(deed.waitedMs, 'whole')}. I ask again.`
+      return `No majority after ${formatSecondsWithUnit(deed.waitedMs, 'whole')}. I ask again.`
     default:
       return `${deed.promised === 0 ? 'I have no promise' : `My promise is ${deed.promised}`}. I ${
         deed.kind === 'no' ? 'say no to' : deed.kind
@@ -60,7 +60,7 @@ export const debrief = {
   did,
   rests: (min: string, max: string): string => `You set a rest of ${min} to ${max}.`,
   was: {
-    chosen: (gate: Gate): string => `${capital(gate)} was chosen.`,
+    chosen: (gate: Gate): string => `${capitalize(gate)} was chosen.`,
     anyGate: (nodes: readonly string[]): string => `${who(nodes)} had accepted a gate.`,
     held: (nodes: readonly string[]): string => `${who(nodes)} had accepted it.`,
     highest: (number: number): string => `The highest promise was ${number}.`,
@@ -76,7 +76,7 @@ export const debrief = {
   scene: {
     disks: (flight: number): string => `what each node had accepted for flight ${flight}.`,
     majorities: (first: Choice, second: Choice): string =>
-      `${and(first.nodes)} had chosen ${named(first)}. Then ${and(second.nodes)} chose ${named(second)}.`,
+      `${formatList(first.nodes)} had chosen ${named(first)}. Then ${formatList(second.nodes)} chose ${named(second)}.`,
     part: (choices: readonly Proposal[]): string =>
       choices.length === 0
         ? 'In neither majority.'
@@ -89,7 +89,10 @@ export const debrief = {
     tooSoon: (gate: Gate, promises: number) => [`You proposed ${gate}.`, `Only ${promises} had promised.`],
     broken: (promised: number, number: number) => [`You promised ${promised}.`, `Then you accepted ${number}.`],
     guessed: (gate: Gate) => [`You told a customer ${gate}.`, 'You had heard no majority.'],
-    tooLate: (wish: Gate, chosen: Gate) => [`Your customer wanted ${wish}.`, `${capital(chosen)} was chosen already.`],
+    tooLate: (wish: Gate, chosen: Gate) => [
+      `Your customer wanted ${wish}.`,
+      `${capitalize(chosen)} was chosen already.`,
+    ],
   },
   botLog: { note, inMemory: 'I keep it in memory.' },
 }

@@ -1,11 +1,11 @@
-import { and, secondsText } from '../../../i18n/format.ts'
+import { formatList, formatSecondsWithUnit } from '../../../i18n/format.ts'
 import type { Deed } from '../types.ts'
 import { gates, proposal } from './gates-es.ts'
 import type { DebriefWords } from './hindsight-en.ts'
 
 /** Some nodes and their verb, which takes an n where they are several. */
 const who = (nodes: readonly string[], verb: string): string =>
-  `${nodes.length === 0 ? 'Nadie' : and(nodes, 'y')} ${verb}${nodes.length > 1 ? 'n' : ''}`
+  `${nodes.length === 0 ? 'Nadie' : formatList(nodes, 'y')} ${verb}${nodes.length > 1 ? 'n' : ''}`
 
 function did(deed: Deed): string {
   const flight = `para el vuelo ${deed.flight}`
@@ -25,7 +25,7 @@ function did(deed: Deed): string {
     case 'answer':
       return `Dijiste ${gates[deed.gate]} ${flight}.`
     case 'again':
-      return `Tras ${secondsText(deed.waitedMs, 'whole')} pediste otra vez ${flight}.`
+      return `Tras ${formatSecondsWithUnit(deed.waitedMs, 'whole')} pediste otra vez ${flight}.`
   }
 }
 
@@ -40,7 +40,7 @@ function note(deed: Deed): string {
     case 'answer':
       return `${deed.isTold ? 'Otro nodo me dijo qué se eligió' : `Han aceptado ${deed.accepted}`}. Digo ${gates[deed.gate]}.`
     case 'again':
-      return `Sin mayoría tras ${secondsText(deed.waitedMs, 'whole')}. Pido otra vez.`
+      return `Sin mayoría tras ${formatSecondsWithUnit(deed.waitedMs, 'whole')}. Pido otra vez.`
     default:
       return `${deed.promised === 0 ? 'No tengo promesa' : `Mi promesa es el ${deed.promised}`}. ${answers[deed.kind]} ${deed.number}.`
   }
@@ -71,7 +71,7 @@ export const debrief: DebriefWords = {
   scene: {
     disks: flight => `lo que cada nodo había aceptado para el vuelo ${flight}.`,
     majorities: (first, second) =>
-      `${and(first.nodes, 'y')} habían elegido ${proposal(first)}. Luego ${and(second.nodes, 'y')} eligieron ${proposal(second)}.`,
+      `${formatList(first.nodes, 'y')} habían elegido ${proposal(first)}. Luego ${formatList(second.nodes, 'y')} eligieron ${proposal(second)}.`,
     part: choices =>
       choices.length === 0
         ? 'En ninguna de las dos mayorías.'

@@ -6,7 +6,7 @@ import {
   writesFollowReads,
 } from '../../../invariants/index.ts'
 import type { SessionStep } from '../../../invariants/replication/session-step.ts'
-import type { Shows } from '../../../invariants/common/observed.ts'
+import type { Extractor } from '../../../invariants/common/observed.ts'
 import { clientName } from '../../../invariants/common/words.ts'
 import type { Invariant } from '../../../sim/model/claim.ts'
 import type { HistorySpec } from '../../../sim/model/scenario.ts'
@@ -35,7 +35,7 @@ export const history: HistorySpec<QuorumStore> = {
 }
 
 /** What a customer's answers show of the versions that it read and made. */
-const steps: Shows<SessionStep> = {
+const steps: Extractor<SessionStep> = {
   replied(fact) {
     const reply = fact.reply as Reply
     return reply.kind === 'failed'

@@ -1,6 +1,6 @@
-import { joined } from '../../../invariants/common/observed.ts'
-import { inOrder } from '../../../invariants/common/witness.ts'
-import { trials } from '../../../invariants/common/trials.ts'
+import { combineFolds } from '../../../invariants/common/observed.ts'
+import { sortWitness } from '../../../invariants/common/witness.ts'
+import { defineCoverage } from '../../../invariants/common/trials.ts'
 import type { Invariant } from '../../../sim/model/claim.ts'
 import type { FactNo, SimMs } from '../../../sim/model/types.ts'
 import { compareVersions } from '../../../invariants/replication/session-step.ts'
@@ -29,9 +29,9 @@ function settle(state: Cuts & { exercisedCount: number }, nowMs: SimMs): void {
 }
 
 /** Power fails at a node after a customer was told "stored"; over a few seconds into the calm that follows. */
-const powerCutsTry = trials<Cuts>({
+const powerCutsTry = defineCoverage<Cuts>({
   init: () => ({ calm: newCalm(), stored: false, cut: false }),
-  folds: joined<Cuts & { exercisedCount: number }>(
+  folds: combineFolds<Cuts & { exercisedCount: number }>(
     {
       'fault-started': (state, fact) => settle(state, fact.atMs),
       crashed(state, fact) {
@@ -60,7 +60,7 @@ export const noLostWrite: Invariant<State> = {
   concept: 'durability',
   prevention: 'Acknowledge a write only when it is on your disk, and answer only when enough disks have it.',
   init: () => ({ copies: newCopies(), calm: newCalm(), acked: {} }),
-  folds: joined<State>(copyFolds, calmFolds, {
+  folds: combineFolds<State>(copyFolds, calmFolds, {
     replied(state, fact) {
       const write = acknowledged(fact.reply)
       if (write === null) return
@@ -77,7 +77,7 @@ export const noLostWrite: Invariant<State> = {
         .flatMap(kept => kept[name] ?? [])
         .toSorted((a, b) => compareVersions(b.version, a.version))[0]
       if (newest !== undefined && compareVersions(newest.version, version) >= 0) continue
-      judge.reportViolation(`${name} ${version.join(' ')}`, inOrder(fact, state.calm.fact), {
+      judge.reportViolation(`${name} ${version.join(' ')}`, sortWitness(fact, state.calm.fact), {
         key: name,
         version: version[0],
         node,

@@ -1,6 +1,6 @@
-import { joined } from '../../../invariants/common/observed.ts'
-import { inOrder } from '../../../invariants/common/witness.ts'
-import { trials } from '../../../invariants/common/trials.ts'
+import { combineFolds } from '../../../invariants/common/observed.ts'
+import { sortWitness } from '../../../invariants/common/witness.ts'
+import { defineCoverage } from '../../../invariants/common/trials.ts'
 import type { Invariant } from '../../../sim/model/claim.ts'
 import type { FactNo } from '../../../sim/model/types.ts'
 import { isNewer } from '../state.ts'
@@ -24,7 +24,7 @@ export const quorumBeforeAck: Invariant<State> = {
   concept: 'quorum',
   prevention: 'Count acknowledgements, your own disk among them, and answer at W, not before.',
   init: () => ({ copies: newCopies(), asked: {} }),
-  folds: joined<State>(copyFolds, {
+  folds: combineFolds<State>(copyFolds, {
     requested(state, fact) {
       state.asked[fact.request] ??= { write: (fact.operation as Operation).write, fact: fact.n }
     },
@@ -43,7 +43,7 @@ export const quorumBeforeAck: Invariant<State> = {
       if (having.length >= asked.write) return
       judge.reportViolation(
         `${fact.node} ${write.version.join(' ')}`,
-        inOrder(asked.fact, ...having.map(one => one.fact), fact.n),
+        sortWitness(asked.fact, ...having.map(one => one.fact), fact.n),
         {
           node: fact.node,
           key: write.key,
@@ -55,7 +55,7 @@ export const quorumBeforeAck: Invariant<State> = {
       )
     },
   }),
-  coverage: trials({
+  coverage: defineCoverage({
     init: () => ({}),
     folds: {
       replied(state, fact) {

@@ -2,7 +2,7 @@ import type { InvariantText } from '../../../sim/model/claim.ts'
 import type { Json } from '../../../sim/model/types.ts'
 import type { InvariantId } from '../claims/index.ts'
 import { linearizableInSpanish } from '../../linearizable-es.ts'
-import { capital, inSeconds } from '../../../i18n/format.ts'
+import { capitalize, formatSeconds } from '../../../i18n/format.ts'
 
 const version = (said: Json | undefined): string =>
   Array.isArray(said) ? (said.length === 0 ? 'ninguna' : said.join('-')) : String(said)
@@ -12,10 +12,10 @@ const client = (said: Json | undefined): string => String(said).replace(/^custom
 const wentBack =
   (first: string, then: string) =>
   (v: { readonly [name: string]: Json }): string =>
-    capital(
+    capitalize(
       'reader' in v
-        ? `${client(v['session'])} ${first} la versión ${version(v['newest'])} de ${v['key']} y luego escribió ${v['written']}. ${capital(client(v['reader']))} leyó esa escritura, y después la versión ${version(v['version'])} de ${v['key']}, anterior, a los ${inSeconds(Number(v['atMs']), 'exact', ',')} s.`
-        : `${client(v['session'])} ${first} la versión ${version(v['newest'])} de ${v['key']} a los ${inSeconds(Number(v['newestMs']), 'exact', ',')} s y luego ${then} la versión ${version(v['version'])}, ${JSON.stringify(v['version']) === JSON.stringify(v['newest']) ? 'la misma' : 'anterior'}, a los ${inSeconds(Number(v['atMs']), 'exact', ',')} s.`,
+        ? `${client(v['session'])} ${first} la versión ${version(v['newest'])} de ${v['key']} y luego escribió ${v['written']}. ${capitalize(client(v['reader']))} leyó esa escritura, y después la versión ${version(v['version'])} de ${v['key']}, anterior, a los ${formatSeconds(Number(v['atMs']), 'exact', ',')} s.`
+        : `${client(v['session'])} ${first} la versión ${version(v['newest'])} de ${v['key']} a los ${formatSeconds(Number(v['newestMs']), 'exact', ',')} s y luego ${then} la versión ${version(v['version'])}, ${JSON.stringify(v['version']) === JSON.stringify(v['newest']) ? 'la misma' : 'anterior'}, a los ${formatSeconds(Number(v['atMs']), 'exact', ',')} s.`,
     )
 
 /** The claims of this mission in Spanish. What a breach holds is the same in every language. */

@@ -9,7 +9,7 @@ import type { Operation, Refusal, Reply } from '../types.ts'
 import { english as facts } from './facts-en.ts'
 import type { FactWords } from './facts-en.ts'
 import { debrief } from './hindsight-en.ts'
-import { ofNeeded } from '../../../i18n/format.ts'
+import { formatProgress } from '../../../i18n/format.ts'
 
 /**
  * Everything that somebody who plays this mission reads, in English. Another language is a file beside this one, of the
@@ -108,7 +108,7 @@ const lesson: Lesson = {
 const screen = {
   keeps: 'keeps copies',
   coordinates: (count: number): string => `coordinates ${count} ${count === 1 ? 'request' : 'requests'}`,
-  plate: { read: 'R, to read', write: 'W, to write', copy: (key: string): string => `Your ${key}` },
+  statePanel: { read: 'R, to read', write: 'W, to write', copy: (key: string): string => `Your ${key}` },
   of: (count: number, all: number): string => `${count} of ${all}`,
   overlap: 'overlap',
   noOverlap: 'do not overlap',
@@ -119,8 +119,8 @@ const screen = {
     operation.kind === 'write' ? `write ${operation.key} = ${operation.value}` : `read ${operation.key}`,
   notStarted: 'Nobody was asked yet.',
   asking: (count: number, wanted: number, holding: number | null): string =>
-    `${ofNeeded(count, wanted)} answered${holding === null ? '' : `, ${holding} ${holding === 1 ? 'has' : 'have'} the newest`}`,
-  storing: (count: number, wanted: number): string => `${ofNeeded(count, wanted)} stored`,
+    `${formatProgress(count, wanted)} answered${holding === null ? '' : `, ${holding} ${holding === 1 ? 'has' : 'have'} the newest`}`,
+  storing: (count: number, wanted: number): string => `${formatProgress(count, wanted)} stored`,
   repeat: 'ask again',
   asks: (peer: string, key: string): string => `${peer} asks for your copy of ${key}`,
   yours: (value: string | null): string => `Yours is ${value ?? 'nothing'}.`,

@@ -3,7 +3,7 @@ import type { QuorumWords } from './en.ts'
 import { spanish as invariants } from './claims-es.ts'
 import { spanish as facts } from './facts-es.ts'
 import { debrief } from './hindsight-es.ts'
-import { ofNeeded } from '../../../i18n/format.ts'
+import { formatProgress } from '../../../i18n/format.ts'
 
 export const spanish: QuorumWords = {
   title: '¿Cuántas copias bastan?',
@@ -93,7 +93,7 @@ export const spanish: QuorumWords = {
   screen: {
     keeps: 'guarda copias',
     coordinates: count => `coordina ${count} ${count === 1 ? 'petición' : 'peticiones'}`,
-    plate: { read: 'R, para leer', write: 'W, para escribir', copy: key => `Tu ${key}` },
+    statePanel: { read: 'R, para leer', write: 'W, para escribir', copy: key => `Tu ${key}` },
     of: (count, all) => `${count} de ${all}`,
     overlap: 'se cruzan',
     noOverlap: 'no se cruzan',
@@ -104,8 +104,8 @@ export const spanish: QuorumWords = {
       operation.kind === 'write' ? `escribir ${operation.key} = ${operation.value}` : `leer ${operation.key}`,
     notStarted: 'Aún no se preguntó a nadie.',
     asking: (count, wanted, holding) =>
-      `${ofNeeded(count, wanted, 'de')} respondieron${holding === null ? '' : `, ${holding} con la más nueva`}`,
-    storing: (count, wanted) => `${ofNeeded(count, wanted, 'de')} guardaron`,
+      `${formatProgress(count, wanted, 'de')} respondieron${holding === null ? '' : `, ${holding} con la más nueva`}`,
+    storing: (count, wanted) => `${formatProgress(count, wanted, 'de')} guardaron`,
     repeat: 'preguntar otra vez',
     asks: (peer, key) => `${peer} pide tu copia de ${key}`,
     yours: value => `La tuya es ${value ?? 'nada'}.`,

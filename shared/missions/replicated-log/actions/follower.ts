@@ -25,22 +25,17 @@ function cutOff(self: Self, append: Append): void {
   for (const [peer, match] of Object.entries(memory.match)) memory.match[peer] = Math.min(match, kept)
 }
 
-function accept(
-  self: Self,
-  { from, body: message }: AppendMessage,
-  isDurable: boolean,
-  out: Effects<ReplicatedLog>,
-): void {
+function accept(self: Self, { from, body }: AppendMessage, isDurable: boolean, out: Effects<ReplicatedLog>): void {
   const { disk, memory } = self
-  const known = Math.max(0, disk.log.length - message.prev.index)
-  for (const command of message.commands.slice(known)) write(disk, message.of, command)
-  if (message.commands.length > 0) memory.refused = null
+  const known = Math.max(0, disk.log.length - body.prev.index)
+  for (const command of body.commands.slice(known)) write(disk, body.of, command)
+  if (body.commands.length > 0) memory.refused = null
   // What lies beyond the letter may be left over from another leader: the commit index says nothing of it.
-  const same = Math.min(endOf(message), disk.log.length)
-  commitUpTo(self, Math.min(message.commit, same))
+  const same = Math.min(endOf(body), disk.log.length)
+  commitUpTo(self, Math.min(body.commit, same))
   if (!isLeader(self)) memory.match[from] = Math.max(memory.match[from] ?? 0, same)
   if (isDurable) out.sync()
-  out.send(from, { kind: 'ok', term: message.term, match: endOf(message) })
+  out.send(from, { kind: 'ok', term: body.term, match: endOf(body) })
 }
 
 /** What a node does with a leader's letter. None of the three looks whether it is right to. */
@@ -54,9 +49,9 @@ export function followerActionsIn(say: LogWords['keys']): Specs<'take' | 'refuse
       label: () => say.take,
       isOffered: (_self, on) => isOpen(on),
       warning(self, action) {
-        const { body: message } = messageOf(self, action.letter, 'append')
-        const conflict = conflictIn(self.disk.log, message)
-        return misfit(self, message) ?? (conflict === null ? null : say.keepsOther(conflict))
+        const { body } = messageOf(self, action.letter, 'append')
+        const conflict = conflictIn(self.disk.log, body)
+        return misfit(self, body) ?? (conflict === null ? null : say.keepsOther(conflict))
       },
       perform: (self, action, out) => accept(self, messageOf(self, action.letter, 'append'), action.durable, out),
     },
@@ -66,12 +61,12 @@ export function followerActionsIn(say: LogWords['keys']): Specs<'take' | 'refuse
       label: () => say.refuse,
       isOffered: (_self, on) => isOpen(on),
       perform(self, action, out) {
-        const { from, body: message } = messageOf(self, action.letter, 'append')
+        const { from, body } = messageOf(self, action.letter, 'append')
         const { term, log } = self.disk
-        if (message.term === term && !fits(log, message))
+        if (body.term === term && !fits(log, body))
           self.memory.refused = { term, letter: self.inbox.at(-1)?.n ?? action.letter }
         out.sync()
-        out.send(from, { kind: 'no', term, prev: message.prev.index, back: backFrom(log, message) })
+        out.send(from, { kind: 'no', term, prev: body.prev.index, back: backFrom(log, body) })
       },
     },
     cut: {

@@ -51,11 +51,11 @@ function append(self: Self, command: Command, out: Effects<ReplicatedLog>): void
  */
 export function callsForMore(self: Self, on: On<ReplicatedLog>): boolean {
   if (!isMessage(on, 'ok') && !isMessage(on, 'no')) return false
-  const { from, body: message } = on
+  const { from, body } = on
   const sent = self.memory.sent[from] ?? Infinity
-  if (on.handled || message.term !== self.disk.term || sent >= self.disk.log.length) return false
-  if (message.kind === 'no') return message.back < message.prev
-  return message.match === sent && termAt(self.disk.log, sent + 1) !== termAt(self.disk.log, sent)
+  if (on.handled || body.term !== self.disk.term || sent >= self.disk.log.length) return false
+  if (body.kind === 'no') return body.back < body.prev
+  return body.match === sent && termAt(self.disk.log, sent + 1) !== termAt(self.disk.log, sent)
 }
 
 /**
@@ -75,7 +75,7 @@ function toCommit(self: Self): (string | null)[] {
 /** The verbs of a leader. */
 export function leaderActionsIn(say: LogWords['keys']): Specs<'commit' | 'lead' | 'append' | 'beat' | 'catch-up'> {
   const refusal = (self: Self): { code: 'not-leading' } | null => (isLeader(self) ? null : { code: 'not-leading' })
-  const noted = ({ disk }: Self): { term: number } => ({ term: disk.term })
+  const extraFactFields = ({ disk }: Self): { term: number } => ({ term: disk.term })
   return {
     commit: {
       shortcut: 5,
@@ -109,7 +109,7 @@ export function leaderActionsIn(say: LogWords['keys']): Specs<'commit' | 'lead' 
       isOffered: self => self.memory.role === 'candidate',
       refusal: self => (self.memory.role === 'candidate' ? null : { code: 'not-standing' }),
       warning: self => (hasWon(self) ? null : say.leadWithout(votesOf(self), majority(self))),
-      extraFactFields: noted,
+      extraFactFields,
       // With an empty entry of its own term it can commit what it has inherited, though no customer comes (section 8).
       perform(self, _action, out) {
         const { memory } = self
@@ -138,7 +138,7 @@ export function leaderActionsIn(say: LogWords['keys']): Specs<'commit' | 'lead' 
       consequence: () => say.withEntries,
       isOffered: isLeader,
       refusal,
-      extraFactFields: noted,
+      extraFactFields,
       perform(self, _action, out) {
         self.memory.spokeAtMs = self.clockMs
         for (const to of self.peers) replicate(self, to, out)

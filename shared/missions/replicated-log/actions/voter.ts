@@ -35,11 +35,11 @@ export const voterActionsIn = (
       return term < self.disk.term ? say.termOver(term) : other === null ? null : say.voteTwice(other, term)
     },
     perform(self, action, out) {
-      const { from, body: message } = messageOf(self, action.letter, 'ask-vote')
-      if (message.term === self.disk.term) self.disk.votedFor = from
+      const { from, body } = messageOf(self, action.letter, 'ask-vote')
+      if (body.term === self.disk.term) self.disk.votedFor = from
       self.memory.waitsSinceMs = self.clockMs
       out.sync()
-      out.send(from, { kind: 'vote', term: message.term, granted: true })
+      out.send(from, { kind: 'vote', term: body.term, granted: true })
     },
   },
   deny: {

@@ -2,7 +2,7 @@
 // take 2 s or 20 s for a step. Node A is partitioned where the paper crashes it, so that it still remembers what it
 // committed when the entry is overwritten.
 
-import { clockText } from '../../../i18n/format.ts'
+import { formatClock } from '../../../i18n/format.ts'
 import type { PlanStep } from '../../../sim/model/plan.ts'
 import type { ClosingQuestion, StartPosition } from '../../../sim/model/shown/position.ts'
 import type { NodeId, SimMs } from '../../../sim/model/types.ts'
@@ -101,7 +101,7 @@ const state: StartPosition<ReplicatedLog>['state'] = (id, { memory, clockMs, tim
 function watch(say: PositionWords['figure8']): ReturnType<ClosingQuestion['watch']> {
   const logs = new LogsWatch(LOGS)
   const holders = (): NodeId[] => logs.holders(OLD.index, OLD.term)
-  const time = (atMs: SimMs): string => clockText(atMs, 'm:ss')
+  const time = (atMs: SimMs): string => formatClock(atMs, 'm:ss')
   /** The first commit of the old entry. It is sound if it came with a newer entry that a majority had. */
   let commit: { node: NodeId; atMs: SimMs; isSound: boolean } | null = null
   let cutAtMs: SimMs | null = null

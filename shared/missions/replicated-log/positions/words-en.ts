@@ -1,5 +1,5 @@
 import type { Translation } from '../../../i18n/catalogue.ts'
-import { and } from '../../../i18n/format.ts'
+import { formatList } from '../../../i18n/format.ts'
 
 /** All that is said of the start positions, in English. No brief tells what its position is a trap for. */
 
@@ -34,12 +34,12 @@ export const english = {
     nobody: 'Nobody was elected.',
     won: (node: string): string => `${node} was elected first.`,
     wonWrongly: (node: string): string => `${node} was elected first, against the rules.`,
-    inVain: (nodes: readonly string[]): string => `${and(nodes)} asked for votes, and did not win.`,
+    inVain: (nodes: readonly string[]): string => `${formatList(nodes)} asked for votes, and did not win.`,
     later: (nodes: readonly string[]): string => `Later leaders: ${nodes.join(', ')}.`,
     cut: (cuts: readonly Cut[]): string =>
       cuts.length === 0
         ? 'Nothing was cut.'
-        : `Entries cut: ${and(cuts.map(({ node, count }) => `${count} at ${node}`))}.`,
+        : `Entries cut: ${formatList(cuts.map(({ node, count }) => `${count} at ${node}`))}.`,
     commonKept: 'Entries 1 to 9 of the majority survived.',
     commonCut: 'Even some of the majority’s entries 1 to 9 were cut.',
   },

@@ -1,4 +1,4 @@
-import { and } from '../../../i18n/format.ts'
+import { formatList } from '../../../i18n/format.ts'
 import type { PositionWords } from './words-en.ts'
 
 export const spanish: PositionWords = {
@@ -34,12 +34,12 @@ export const spanish: PositionWords = {
     nobody: 'Nadie fue elegido.',
     won: node => `${node} ganó primero.`,
     wonWrongly: node => `${node} ganó primero, contra las reglas.`,
-    inVain: nodes => `${and(nodes, 'y')} ${nodes.length > 1 ? 'se presentaron' : 'se presentó'} sin ganar.`,
+    inVain: nodes => `${formatList(nodes, 'y')} ${nodes.length > 1 ? 'se presentaron' : 'se presentó'} sin ganar.`,
     later: nodes => `Líderes posteriores: ${nodes.join(', ')}.`,
     cut: cuts =>
       cuts.length === 0
         ? 'No se cortó nada.'
-        : `Entradas cortadas: ${and(
+        : `Entradas cortadas: ${formatList(
             cuts.map(({ node, count }) => `${count} en ${node}`),
             'y',
           )}.`,

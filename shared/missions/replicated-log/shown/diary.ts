@@ -12,15 +12,15 @@ function noteOf(self: Self, action: Action, say: DebriefWords['botLog']): string
   switch (action.kind) {
     case 'grant':
     case 'deny': {
-      const { from, body: message } = messageOf(self, action.letter, 'ask-vote')
-      return message.term < self.disk.term ? null : `${say.logs(from, message.last, lastOf(log))} ${say[action.kind]}`
+      const { from, body } = messageOf(self, action.letter, 'ask-vote')
+      return body.term < self.disk.term ? null : `${say.logs(from, body.last, lastOf(log))} ${say[action.kind]}`
     }
     case 'take':
     case 'cut':
     case 'refuse': {
-      const { body: message } = messageOf(self, action.letter, 'append')
-      const dropped = action.kind === 'cut' ? log.length - keptBy(log, message) : 0
-      if (message.commands.length === 0 && dropped === 0) return null
+      const { body } = messageOf(self, action.letter, 'append')
+      const dropped = action.kind === 'cut' ? log.length - keptBy(log, body) : 0
+      if (body.commands.length === 0 && dropped === 0) return null
       const does =
         action.kind === 'refuse'
           ? say.refuse
@@ -29,7 +29,7 @@ function noteOf(self: Self, action: Action, say: DebriefWords['botLog']): string
             : action.durable
               ? say.take
               : say.takeUnsaved
-      return `${say.letter(message.prev, endOf(message), lastOf(log))} ${does}`
+      return `${say.letter(body.prev, endOf(body), lastOf(log))} ${does}`
     }
     case 'commit':
       return say.commit(spotIn(self, action.index), copiesOf(self, action.index), self.disk.term)

@@ -1,4 +1,4 @@
-import { secondsText } from '../../../i18n/format.ts'
+import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import { isDeepEqual } from '../../../sim/engine/disk.ts'
 import type { DebriefSpec, DecisionReview, Surprise } from '../../../sim/model/shown/screen.ts'
 import { surprising } from '../../from-above.ts'
@@ -56,7 +56,7 @@ function reviewMessage(
   const { log } = self.disk
   const conflict = conflictIn(log, body)
   const kept = keptBy(log, body)
-  const fitted = isSound(self, action)
+  const suitedActual = isSound(self, action)
   const what =
     action.kind === 'cut' && kept < log.length
       ? did.cut(kept + 1, log.length)
@@ -64,7 +64,7 @@ function reviewMessage(
   const told = (truly: string, weight: number): DecisionReview => ({
     knowledge: what,
     actual: truly,
-    suitedActual: fitted,
+    suitedActual,
     weight,
   })
   if (body.term < self.disk.term) return told(was.termOver(body.term), 4)
@@ -97,7 +97,7 @@ function review(self: Self, action: Action, truth: Cluster, words: DebriefWords)
   const { did, was } = words
   const leader = leaderIn(truth)
   const led = leader === undefined ? was.nobodyLed : was.led(leader.id, leader.disk.term)
-  const fitted = isSound(self, action)
+  const suitedActual = isSound(self, action)
   switch (action.kind) {
     case 'grant':
     case 'deny':
@@ -113,24 +113,24 @@ function review(self: Self, action: Action, truth: Cluster, words: DebriefWords)
     case 'lead':
       return {
         knowledge: did.lead(self.disk.term),
-        actual: fitted ? was.elected : was.notElected,
-        suitedActual: fitted,
+        actual: suitedActual ? was.elected : was.notElected,
+        suitedActual,
         weight: 3,
       }
     case 'answer': {
       const { operation } = requestOf(self, action.request)
       return {
         knowledge: did.answer(operation),
-        actual: fitted ? was.applied : was.notApplied,
-        suitedActual: fitted,
+        actual: suitedActual ? was.applied : was.notApplied,
+        suitedActual,
         weight: 1,
       }
     }
     case 'set-timing':
       return {
-        knowledge: did.timing(secondsText(action.timeoutMs), secondsText(action.beatMs)),
+        knowledge: did.timing(formatSecondsWithUnit(action.timeoutMs), formatSecondsWithUnit(action.beatMs)),
         actual: led,
-        suitedActual: fitted,
+        suitedActual,
         weight: 9,
       }
     default:
@@ -168,10 +168,10 @@ export const debriefIn = (words: DebriefWords): DebriefSpec<ReplicatedLog> => ({
   temptation(self, truth) {
     if (!isTempted(self)) return null
     const index = copiedUpTo(self)
-    const { actual: was } = reviewCommit(self, { kind: 'commit', index }, truth, words)
+    const { actual } = reviewCommit(self, { kind: 'commit', index }, truth, words)
     return {
       action: 'commit',
-      review: { knowledge: words.did.waited(spotIn(self, index)), actual: was, suitedActual: true, weight: 9 },
+      review: { knowledge: words.did.waited(spotIn(self, index)), actual, suitedActual: true, weight: 9 },
     }
   },
   surprise: (self, truth) => surprise(self, truth, words.headlines),

@@ -1,5 +1,5 @@
 import type { Translation } from '../../../i18n/catalogue.ts'
-import { ofNeeded } from '../../../i18n/format.ts'
+import { formatProgress } from '../../../i18n/format.ts'
 import type { InvariantText } from '../../../sim/model/claim.ts'
 import type { MissionRefusalFormatters } from '../../../sim/model/scenario.ts'
 import type { Lesson, DurationFormatter } from '../../../sim/model/shown/screen.ts'
@@ -24,10 +24,10 @@ const screen = {
     follower: (term: number): string => `in term ${term}`,
   },
   badge: (role: Role, length: number): string => `${role}, ${count(length)}`,
-  plate: { term: 'Term', entries: 'Entries', committed: 'Committed' },
+  statePanel: { term: 'Term', entries: 'Entries', committed: 'Committed' },
   election: (term: number): string => `term ${term} ends`,
   nobodyLeads: 'You have heard no leader for your whole timeout.',
-  votesOf: (votes: number, majority: number): string => `You have ${ofNeeded(votes, majority)} votes.`,
+  votesOf: (votes: number, majority: number): string => `You have ${formatProgress(votes, majority)} votes.`,
   waitsForCommit: (isEmpty: boolean, { index, term }: Spot, copies: number, nodes: number): string =>
     `${isEmpty ? 'The empty entry' : 'Entry'} ${index} of term ${term} is known to be on ${copies} of ${nodes} disks.`,
   oldTerm: (index: number, term: number): string =>
@@ -100,7 +100,7 @@ const keys = {
   misfit: ({ index, term }: Spot): string => `You have no entry ${index} of term ${term}. Press again to take anyway.`,
   keepsOther: (index: number): string => `Your entry ${index} is another one. Press again to keep it and say ok.`,
   lead: 'Lead',
-  leadWith: (votes: number, majority: number): string => `with ${ofNeeded(votes, majority)} votes`,
+  leadWith: (votes: number, majority: number): string => `with ${formatProgress(votes, majority)} votes`,
   leadWithout: (votes: number, majority: number): string =>
     `You have ${votes} of ${majority} votes. Press again to lead anyway.`,
   append: 'Append',

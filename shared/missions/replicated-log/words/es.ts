@@ -1,4 +1,4 @@
-import { ofNeeded } from '../../../i18n/format.ts'
+import { formatProgress } from '../../../i18n/format.ts'
 import { spanish as positions } from '../positions/words-es.ts'
 import { spanish as invariants } from './claims-es.ts'
 import type { LogWords } from './en.ts'
@@ -17,10 +17,10 @@ const screen: LogWords['screen'] = {
     follower: term => `en el mandato ${term}`,
   },
   badge: (role, length) => `${roles[role]}, ${count(length)}`,
-  plate: { term: 'Mandato', entries: 'Entradas', committed: 'Confirmadas' },
+  statePanel: { term: 'Mandato', entries: 'Entradas', committed: 'Confirmadas' },
   election: term => `fin del mandato ${term}`,
   nobodyLeads: 'No has oído a ningún líder en toda tu espera.',
-  votesOf: (votes, majority) => `Tienes ${ofNeeded(votes, majority, 'de')} votos.`,
+  votesOf: (votes, majority) => `Tienes ${formatProgress(votes, majority, 'de')} votos.`,
   waitsForCommit: (isEmpty, { index, term }, copies, nodes) =>
     `Entrada ${isEmpty ? 'vacía ' : ''}${index}, mandato ${term}: consta en ${copies} de ${nodes} discos.`,
   oldTerm: (index, term) =>
@@ -75,7 +75,7 @@ const keys: LogWords['keys'] = {
   misfit: ({ index, term }) => `No tienes la entrada ${index} del mandato ${term}. Pulsa otra vez para aceptar.`,
   keepsOther: index => `Tu entrada ${index} es otra. Pulsa otra vez para quedártela y decir que sí.`,
   lead: 'Mandar',
-  leadWith: (votes, majority) => `con ${ofNeeded(votes, majority, 'de')} votos`,
+  leadWith: (votes, majority) => `con ${formatProgress(votes, majority, 'de')} votos`,
   leadWithout: (votes, majority) => `Tienes ${votes} de ${majority} votos. Pulsa otra vez para mandar igualmente.`,
   append: 'Añadir',
   asEntry: index => `como entrada ${index}`,

@@ -1,4 +1,4 @@
-import { secondsText } from '../../../i18n/format.ts'
+import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import type { FactWords as Words } from '../../tell-facts.ts'
 import { endOf } from '../log.ts'
 import type { Acted, Message } from '../types.ts'
@@ -52,7 +52,7 @@ export const english: FactWords = {
       case 'redirect':
         return `${node} redirects the customer to ${action.to}.`
       case 'set-timing':
-        return `${node} will wait at least ${secondsText(action.timeoutMs)} for a leader, and beat every ${secondsText(action.beatMs)}.`
+        return `${node} will wait at least ${formatSecondsWithUnit(action.timeoutMs)} for a leader, and beat every ${formatSecondsWithUnit(action.beatMs)}.`
       default:
         return `${node} ${plain[action.kind]}.`
     }

@@ -1,4 +1,4 @@
-import { secondsText } from '../../../i18n/format.ts'
+import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import { endOf } from '../log.ts'
 import type { Message } from '../types.ts'
 import type { FactWords } from './facts-en.ts'
@@ -49,7 +49,7 @@ export const spanish: FactWords = {
       case 'redirect':
         return `${node} envía al cliente a ${action.to}.`
       case 'set-timing':
-        return `${node} esperará al menos ${secondsText(action.timeoutMs)} a un líder, y latirá cada ${secondsText(action.beatMs)}.`
+        return `${node} esperará al menos ${formatSecondsWithUnit(action.timeoutMs)} a un líder, y latirá cada ${formatSecondsWithUnit(action.beatMs)}.`
       default:
         return `${node} ${plain[action.kind]}.`
     }

@@ -1,6 +1,6 @@
 import type { Invariant } from '../../../sim/model/claim.ts'
 import type { FactNo, NodeId } from '../../../sim/model/types.ts'
-import { secondsText } from '../../../i18n/format.ts'
+import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import { RANGES, heldOf, takenOf } from '../state.ts'
 import type { Disk, Range } from '../types.ts'
 import { eachMove } from './moves.ts'
@@ -44,5 +44,5 @@ export const noLostRange: Invariant<State> = {
   },
   coverage: eachMove,
   sentence: v =>
-    `${v['node']} threw its copy of range ${v['range']} away. ${secondsText(GRACE_MS)} later no other node had taken it over.`,
+    `${v['node']} threw its copy of range ${v['range']} away. ${formatSecondsWithUnit(GRACE_MS)} later no other node had taken it over.`,
 }

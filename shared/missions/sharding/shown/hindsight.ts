@@ -56,11 +56,11 @@ function review({ did, was }: DebriefWords, self: Self, action: Action, truth: A
         return { ...gave, actual: (isHotSpot(self) ? was.hotSpot : was.onlyOne)(to), suitedActual: false }
       if (range === hotRange(self) && !isGoodTaker(self, to))
         return { ...gave, actual: was.hot(to), suitedActual: false }
-      const fitted = !isDown && theirs <= own
+      const suitedActual = !isDown && theirs <= own
       // Sound, but it did nothing for those who waited: a move that did is more worth telling.
-      if (fitted && own > 0 && waitingFor(self, range) === 0)
-        return { ...gave, actual: was.later(to), suitedActual: fitted, weight: 4 }
-      return { ...gave, actual: then, suitedActual: fitted }
+      if (suitedActual && own > 0 && waitingFor(self, range) === 0)
+        return { ...gave, actual: was.later(to), suitedActual, weight: 4 }
+      return { ...gave, actual: then, suitedActual }
     }
     case 'take':
     case 'confirm': {

@@ -1,5 +1,5 @@
 import type { Translation } from '../../../i18n/catalogue.ts'
-import { secondsText } from '../../../i18n/format.ts'
+import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import type { InvariantText } from '../../../sim/model/claim.ts'
 import type { MissionRefusalFormatters } from '../../../sim/model/scenario.ts'
 import type { ReplyCounts } from '../../../sim/model/shown/counterfactual.ts'
@@ -20,7 +20,7 @@ const screen = {
   role: (ranges: number): string => `owns ${rangeCount(ranges)}`,
   owns: (ranges: readonly number[]): string =>
     ranges.length === 0 ? 'no range' : `${ranges.length === 1 ? 'range' : 'ranges'} ${ranges.join(' ')}`,
-  plate: { ranges: 'Your ranges', line: 'In line' },
+  statePanel: { ranges: 'Your ranges', line: 'In line' },
   giveWhom: (range: number): string => `Give range ${range} to whom?`,
   lineStays: (inLine: number): string => `Line stays at ${inLine}.`,
   lineShrinks: (inLine: number): string => `Line drops to ${inLine}.`,
@@ -58,13 +58,13 @@ const screen = {
 
 const drawing = {
   title: 'Keys 00 to 99, ten ranges',
-  legend: (ms: number): string => `stacks: customers in ${secondsText(ms)}`,
+  legend: (ms: number): string => `stacks: customers in ${formatSecondsWithUnit(ms)}`,
   yours: 'yours',
   whither: 'to ?',
   left: 'sent',
   comes: 'comes',
   sent: (to: string, count: number): string => `sent to ${to} ${times(count)}, no word yet`,
-  desk: (waiting: number, ms: number): string => `Your desk: ${waiting} in line, ${secondsText(ms)}`,
+  desk: (waiting: number, ms: number): string => `Your desk: ${waiting} in line, ${formatSecondsWithUnit(ms)}`,
   nobody: 'Nobody waits at your desk',
   notHere: (count: number): string => `${count} ${count === 1 ? 'waits' : 'wait'} for a range that you do not serve`,
   helpsLater: (range: number): string => `Nobody waits for range ${range}: giving it helps only later`,
@@ -104,7 +104,7 @@ const keys = {
   forget: 'Drop your copy',
   endsMove: 'the move is over',
   serve: 'Serve',
-  takes: (ms: number): string => `takes ${secondsText(ms)}`,
+  takes: (ms: number): string => `takes ${formatSecondsWithUnit(ms)}`,
   redirect: 'Send on',
   learn: 'Update your map',
   higherWins: 'the higher epoch wins',

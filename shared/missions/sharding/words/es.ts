@@ -1,4 +1,4 @@
-import { secondsText } from '../../../i18n/format.ts'
+import { formatSecondsWithUnit } from '../../../i18n/format.ts'
 import type { ReplyCounts } from '../../../sim/model/shown/counterfactual.ts'
 import { linearizableInSpanish } from '../../linearizable-es.ts'
 import { GRACE_MS } from '../claims/no-lost-range.ts'
@@ -18,7 +18,7 @@ export const spanish: ShardingWords = {
     role: ranges => `tiene ${rangeCount(ranges)}`,
     owns: ranges =>
       ranges.length === 0 ? 'sin rangos' : `${ranges.length === 1 ? 'rango' : 'rangos'} ${ranges.join(' ')}`,
-    plate: { ranges: 'Tus rangos', line: 'En cola' },
+    statePanel: { ranges: 'Tus rangos', line: 'En cola' },
     giveWhom: range => `¿A quién das el rango ${range}?`,
     lineStays: inLine => `Cola: sigue en ${inLine}.`,
     lineShrinks: inLine => `Cola: baja a ${inLine}.`,
@@ -54,13 +54,13 @@ export const spanish: ShardingWords = {
   },
   drawing: {
     title: 'Claves 00 a 99, diez rangos',
-    legend: ms => `pilas: clientes en ${secondsText(ms)}`,
+    legend: ms => `pilas: clientes en ${formatSecondsWithUnit(ms)}`,
     yours: 'tuyo',
     whither: 'a ?',
     left: 'salió',
     comes: 'viene',
     sent: (to, count) => `enviado a ${to} ${times(count)}, sin aviso`,
-    desk: (waiting, ms) => `Tu ventanilla: ${waiting} en cola, ${secondsText(ms)}`,
+    desk: (waiting, ms) => `Tu ventanilla: ${waiting} en cola, ${formatSecondsWithUnit(ms)}`,
     nobody: 'Nadie espera en tu ventanilla',
     notHere: count => `${count} ${count === 1 ? 'espera' : 'esperan'} por un rango que no atiendes`,
     helpsLater: range => `Nadie espera por el rango ${range}: darlo solo ayuda después`,
@@ -99,7 +99,7 @@ export const spanish: ShardingWords = {
     forget: 'Tirar tu copia',
     endsMove: 'el traslado terminó',
     serve: 'Atender',
-    takes: ms => `tarda ${secondsText(ms)}`,
+    takes: ms => `tarda ${formatSecondsWithUnit(ms)}`,
     redirect: 'Reenviar',
     learn: 'Actualizar tu mapa',
     higherWins: 'gana la época más alta',
@@ -164,7 +164,7 @@ export const spanish: ShardingWords = {
       statement: 'Ningún rango se pierde en un traslado: algún disco lo tiene.',
       prevention: 'Guarda tu copia hasta que el nuevo dueño tenga el rango, y di que lo tienes solo si es verdad.',
       sentence: v =>
-        `${v['node']} tiró su copia del rango ${v['range']}. ${secondsText(GRACE_MS)} después ningún otro nodo lo había asumido.`,
+        `${v['node']} tiró su copia del rango ${v['range']}. ${formatSecondsWithUnit(GRACE_MS)} después ningún otro nodo lo había asumido.`,
     },
   },
   facts,

@@ -1,10 +1,10 @@
-import type { ChaosPlan } from '#shared/chaos/plan.ts'
+import type { FaultPlan } from '#shared/chaos/plan.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import { classOf, factsOf, startRound } from '../../../server/harness/classroom.ts'
 import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 
-const plan: ChaosPlan = {
+const plan: FaultPlan = {
   format: 'netsplit-plan/1',
   title: 'Mine',
   scenario: null,
@@ -37,7 +37,7 @@ const all: { readonly [K in InstructorCommand['kind']]: (student: string) => Ext
     'mark-answer': () => ({ kind: 'mark-answer', right: { option: 0, why: '' } }),
     survey: () => ({ kind: 'survey', time: 'after', open: true }),
     dismiss: () => ({ kind: 'dismiss' }),
-    catch: () => ({ kind: 'catch', cluster: 0, message: 'A>B beat 1 #1', copy: 0, how: 'lose' }),
+    catch: () => ({ kind: 'catch', cluster: 0, message: 'A>B beat 1 #1', duplicateIndex: 0, how: 'lose' }),
     'stand-in': () => ({ kind: 'stand-in', afterS: 0 }),
     'shared-laptops': () => ({ kind: 'shared-laptops', allowed: true }),
     scores: () => ({ kind: 'scores', live: true }),

@@ -1,6 +1,6 @@
 import { classOf, done, openAt, joinAt, startRound, until } from '../../../server/harness/classroom.ts'
 import { httpRequest, namesIn } from '../../../server/harness/shared-class.ts'
-import type { RecordingAbout } from '#shared/wire/about.ts'
+import type { RecordingInfo } from '#shared/wire/about.ts'
 import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 import { RawLine } from '../../raw-line.ts'
@@ -27,7 +27,7 @@ export const otherRoom: Attack = {
     const { recordings } = await instructor.first('recordings')
     const id = recordings[0]?.id ?? ''
     // Anybody with a recording's URL may watch it, but gets no names.
-    const response = await httpRequest<RecordingAbout>(url, `/api/recordings/${id}/about`, { keys })
+    const response = await httpRequest<RecordingInfo>(url, `/api/recordings/${id}/about`, { keys })
     foiled(
       response.body.viewer === 'anyone' && namesIn(response).every(name => name === null),
       `a stranger was told ${response.text}`,

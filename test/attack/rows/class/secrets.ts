@@ -40,7 +40,7 @@ export const secrets: Attack = {
 
     const keys = {
       "the host's secret": secret,
-      "the co-instructor's key": links?.co ?? '',
+      "the co-instructor's key": links?.coInstructor ?? '',
       "the wall's key": links?.projector ?? '',
       "another student's token": token,
     }

@@ -1,4 +1,4 @@
-import { CLOSED } from '#shared/wire/messages.ts'
+import { CLOSE_CODES } from '#shared/wire/messages.ts'
 import { classOf, done, factsOf, joinAt, startRound, until } from '../../../server/harness/classroom.ts'
 import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
@@ -17,7 +17,7 @@ export const token: Attack = {
     const options = { role: 'student', name: 'Eve', token: stolen } as const
     const thief = await joinAt(url, code, options)
     foiled(
-      (await until('the first page to be closed', () => ada!.closed)).code === CLOSED.replaced,
+      (await until('the first page to be closed', () => ada!.closed)).code === CLOSE_CODES.replaced,
       'the first page stayed',
     )
     await ada!.first('notice')

@@ -1,4 +1,4 @@
-import { isVouched, playableIn, replay } from '#shared/recording/replay.ts'
+import { isVerified, parseReplayable, replay } from '#shared/recording/replay.ts'
 import { classOf, done, joinAt, startRound } from '../../../server/harness/classroom.ts'
 import { httpRequest } from '../../../server/harness/shared-class.ts'
 import { foiled } from '../../attack.ts'
@@ -35,10 +35,10 @@ export const fullReplay: Attack = {
     const back = await joinAt(url, code, { role: 'host', secret })
     await done(back.command({ kind: 'end' }))
     const { recordings } = await ada!.first('recordings')
-    const recording = playableIn((await httpRequest(url, `/api/recordings/${recordings[0]?.id}`)).text)
+    const recording = parseReplayable((await httpRequest(url, `/api/recordings/${recordings[0]?.id}`)).text)
     foiled(recording !== null, 'the recording cannot be read')
     const replayed = replay(recording)
-    foiled(isVouched(replayed), `the replay is cut short: ${replayed.damage}`)
+    foiled(isVerified(replayed), `the replay is cut short: ${replayed.damage}`)
     foiled(isThrottled, `nobody stopped ${moves} moves`)
     return `told to wait after ${moves} moves; a classmate played on, and all ${replayed.facts.length} facts replay`
   },

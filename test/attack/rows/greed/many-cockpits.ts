@@ -1,5 +1,5 @@
 import { INSTRUCTOR_PAGES_MAX } from '#shared/classroom/limits.ts'
-import { REFUSED } from '#shared/wire/messages.ts'
+import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import { classOf, joinAt } from '../../../server/harness/classroom.ts'
 import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
@@ -10,12 +10,15 @@ export const manyInstructorViews: Attack = {
   tried: 'a co-instructor opens cockpits by the dozen, and then one of them again and again',
   async run({ victim: { url } }) {
     const { instructor, opened } = await classOf(url, 0)
-    const co = (await instructor.first('hostWelcome')).links?.co ?? ''
+    const co = (await instructor.first('hostWelcome')).links?.coInstructor ?? ''
     const opens = (secret: string, device: string): Promise<boolean> =>
       joinAt(url, opened.code, { role: 'host', secret, device }).then(
         () => true,
         (error: Error & { code?: number }) => {
-          foiled(error.code === REFUSED.full && error.message.endsWith('try again.'), `a page read: ${error.message}`)
+          foiled(
+            error.code === JOIN_ERROR_CODES.full && error.message.endsWith('try again.'),
+            `a page read: ${error.message}`,
+          )
           return false
         },
       )

@@ -1,8 +1,8 @@
-import { dialectOf } from '#shared/export/csv-dialect.ts'
-import { readRecording, replay } from '#shared/recording/replay.ts'
+import { csvDialectFor } from '#shared/export/csv-dialect.ts'
+import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { reportCsv } from '#shared/report/csv.ts'
-import { reportOf } from '#shared/report/index.ts'
+import { buildReport } from '#shared/report/index.ts'
 import { reportText } from '#shared/report/words.ts'
 import { done, joinAt, openAt, startRound } from '../../../server/harness/classroom.ts'
 import { about, httpRequest } from '../../../server/harness/shared-class.ts'
@@ -34,12 +34,15 @@ export const formulas: Attack = {
       recordings: [first],
     } = await instructor.first('recordings')
     const id = first?.id ?? ''
-    const read = readRecording((await httpRequest(url, `/api/recordings/${id}`)).text)
+    const read = parseRecording((await httpRequest(url, `/api/recordings/${id}`)).text)
     const mission = scenarios['election']
     if (!read.ok || mission === undefined) throw new Error('the recording cannot be read')
-    const named = { report: reportOf(replay(read.recording), mission), about: (await about(url, id, secret)).body }
+    const named = {
+      report: buildReport(replay(read.recording), mission),
+      recordingInfo: (await about(url, id, secret)).body,
+    }
     for (const [locale, separator] of Object.entries({ en: ',', es: ';' })) {
-      const text = [...reportCsv('seats', [named], mission.title, reportText, dialectOf(locale))].join('')
+      const text = [...reportCsv('seats', [named], mission.title, reportText, csvDialectFor(locale))].join('')
       foiled(text.includes('SUM(1)') && text.includes('Ada;'), 'the names are not in the table at all')
       for (const by of [',', ';', '\t']) {
         const found = (by === separator ? readCsv(text, by).flat() : cellsOf(text, by)).filter(isFormula)

@@ -1,4 +1,4 @@
-import { isVouched, playableIn, replay } from '#shared/recording/replay.ts'
+import { isVerified, parseReplayable, replay } from '#shared/recording/replay.ts'
 import { done } from '../../../server/harness/classroom.ts'
 import { allAnswers, httpRequest, playedClass, share } from '../../../server/harness/shared-class.ts'
 import { foiled } from '../../attack.ts'
@@ -24,8 +24,8 @@ export const typedNames: Attack = {
     foiled(await tells(await link(true)), 'a link with names lacks the question')
     foiled(!(await tells(nameless)) && !(await tells(nameless, secret)), 'a link without names tells one')
     foiled(!(await tells(id)) && !(await tells(id, 'guessed')), 'the address of the round tells a name to anybody')
-    const recording = playableIn((await httpRequest(url, `/api/recordings/${nameless}`)).text)
-    foiled(recording !== null && isVouched(replay(recording)), 'without names it is another round')
+    const recording = parseReplayable((await httpRequest(url, `/api/recordings/${nameless}`)).text)
+    foiled(recording !== null && isVerified(replay(recording)), 'without names it is another round')
     return 'strangers read numbers for questions and answers, and the digests are the same'
   },
 }

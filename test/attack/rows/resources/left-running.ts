@@ -1,6 +1,6 @@
 import { setTimeout as rest } from 'node:timers/promises'
 import { classOf, done, joinAt, until } from '../../../server/harness/classroom.ts'
-import type { OpenedClass } from '#shared/wire/messages.ts'
+import type { CreatedClass } from '#shared/wire/messages.ts'
 import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 
@@ -19,7 +19,7 @@ export const leftRunning: Attack = {
   async run({ another }) {
     const first = await another(undefined, HEAP_MB)
     const before = await first.health()
-    const left: OpenedClass[] = []
+    const left: CreatedClass[] = []
     const lesson = await classOf(first.url, 40)
     await done(lesson.instructor.command({ kind: 'set-up', scenario: 'election', level: 'L2', clusterSize: 5 }))
     await done(lesson.instructor.command({ kind: 'brief' }))

@@ -17,7 +17,7 @@ export const ranks: Attack = {
       const { code, secret } = await openAt(url)
       const instructor = await joinAt(url, code, { role: 'host', secret, ...named })
       const { links } = await instructor.first('hostWelcome')
-      const co = await joinAt(url, code, { role: 'host', secret: links?.co ?? '', ...named })
+      const co = await joinAt(url, code, { role: 'host', secret: links?.coInstructor ?? '', ...named })
       foiled((await co.first('hosts')).pages === 2, "the host's page was put out")
       await startRound(instructor, 3)
       for (const page of [co, instructor]) await done(page.command(runPlan, 100))

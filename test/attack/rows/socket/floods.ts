@@ -1,5 +1,5 @@
 import { Protocol } from '@colyseus/core'
-import { CLOSED } from '#shared/wire/messages.ts'
+import { CLOSE_CODES } from '#shared/wire/messages.ts'
 import { classOf, startRound, until } from '../../../server/harness/classroom.ts'
 import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
@@ -35,7 +35,7 @@ export const floods: Attack = {
     foiled(clumsy!.closed === null, 'the first message too many closed the line, without a warning')
     for (let n = 1; n <= WARNED_BY * 5; n++) clumsy!.room.send('ping', { n })
     foiled(
-      (await until('the line to be closed', () => clumsy!.closed)).code === CLOSED.flood,
+      (await until('the line to be closed', () => clumsy!.closed)).code === CLOSE_CODES.flood,
       'the page was not told why it was closed',
     )
     const before = await victim.health()

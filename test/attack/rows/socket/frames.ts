@@ -1,5 +1,5 @@
 import { Protocol } from '@colyseus/core'
-import type { OpenedClass } from '#shared/wire/messages.ts'
+import type { CreatedClass } from '#shared/wire/messages.ts'
 import { done, joinAt, openAt, until } from '../../../server/harness/classroom.ts'
 import type { TestPage } from '../../../server/harness/classroom.ts'
 import { foiled } from '../../attack.ts'
@@ -81,7 +81,7 @@ async function endClass(instructor: TestPage): Promise<void> {
 const tokens = new Map<string, string>()
 
 /** Sends fuzzed frames on one connection and returns the number of responses. */
-async function flood(victim: Victim, { code, secret }: OpenedClass, at: number, seed: number): Promise<number> {
+async function flood(victim: Victim, { code, secret }: CreatedClass, at: number, seed: number): Promise<number> {
   const key = `${code} ${at}`
   const token = tokens.get(key)
   const options = at === 0 ? ({ role: 'host', secret, device: 'fuzz' } as const) : studentAs(`Fuzz ${at}`, token)

@@ -1,5 +1,5 @@
 import { WebSocket } from 'ws'
-import { PREFLIGHT_PATH, questionOf } from '#shared/wire/preflight.ts'
+import { PREFLIGHT_PATH, encodeProbe } from '#shared/wire/preflight.ts'
 import { until } from '../../../server/harness/classroom.ts'
 import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
@@ -20,7 +20,7 @@ export const preflight: Attack = {
       line.on('error', () => {})
       line.on('open', () => {
         line.pause()
-        for (let n = 0; n < QUESTIONS && line.readyState === WebSocket.OPEN; n++) line.send(questionOf(n))
+        for (let n = 0; n < QUESTIONS && line.readyState === WebSocket.OPEN; n++) line.send(encodeProbe(n))
         // A paused socket would not notice that it has been closed.
         setTimeout(() => line.resume(), 1_000)
       })
@@ -39,7 +39,7 @@ export const preflight: Attack = {
     foiled(grownMb < GROWTH_MB_MAX, `the server kept ${grownMb.toFixed(0)} MB of it`)
     const honest = new WebSocket(address)
     let answers = 0
-    honest.on('open', () => honest.send(questionOf(1)))
+    honest.on('open', () => honest.send(encodeProbe(1)))
     honest.on('message', () => {
       answers++
     })

@@ -1,5 +1,5 @@
 import type { Json } from '#shared/sim/model/types.ts'
-import type { GivenSeat } from '#shared/wire/work.ts'
+import type { StudentCredentials } from '#shared/wire/work.ts'
 import { openAt } from '../../../server/harness/classroom.ts'
 import { httpRequest } from '../../../server/harness/shared-class.ts'
 import type { Answered } from '../../../server/harness/shared-class.ts'
@@ -11,7 +11,8 @@ export async function adaAndEve(url: string) {
   const { code, secret } = await openAt(url)
   const at = <T>(key: string, method: string, path: string, body?: unknown): Promise<Answered<T>> =>
     httpRequest(url, `/api/classes/${code}/work${path}`, { keys: key === '' ? [] : [key], method, body })
-  const seat = async (name: string): Promise<GivenSeat> => (await at<GivenSeat>('', 'POST', '/students', { name })).body
+  const seat = async (name: string): Promise<StudentCredentials> =>
+    (await at<StudentCredentials>('', 'POST', '/students', { name })).body
   return { code, secret, at, ada: await seat('Ada'), eve: await seat('Eve') }
 }
 

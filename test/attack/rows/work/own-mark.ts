@@ -21,7 +21,9 @@ export const ownMark: Attack = {
     await at(secret, 'PUT', marking, { ...best, level: 'minimum' })
     await at(eve.token, 'PUT', `/own/${SHEET}`, { ...writeOf(aSheet('other')), count: 3 })
     const { pieces } = (await at<ClassWork>(secret, 'GET', '')).body
-    const stands = pieces.map(({ handed, mark }) => `${mark?.level} for ${mark?.of} of ${handed.n}`).join()
+    const stands = pieces
+      .map(({ submission: handed, grade: mark }) => `${mark?.level} for ${mark?.of} of ${handed.n}`)
+      .join()
     foiled(stands === 'minimum for 1 of 2', `the list says: ${stands}`)
     return 'all was refused, and the mark stayed with the sheet that was read'
   },

@@ -22,11 +22,11 @@ function clusterOf(cluster: number, leaders: string[], sinceMs: number, broken: 
 const idleAt = (cluster: number, seat: number, forMs: number): IdleSeat => ({
   cluster,
   seat,
-  forMs,
+  idleMs: forMs,
   letters: 1,
   requests: 0,
   rule: 'grant',
-  isStoodIn: false,
+  hasStandIn: false,
 })
 const kinds = (clusters: readonly ClusterSeen[], idle: readonly IdleSeat[], atMs: number): string[] =>
   needsOf(election, 'L2', clusters, idle, () => atMs).map(({ cluster, kind }) => `${cluster} ${kind}`)
@@ -72,7 +72,7 @@ describe('findAttentionItems', () => {
 })
 
 test('ranks students covered by bots last', () => {
-  const stoodIn = [0, 1].map(seat => ({ ...idleAt(0, seat, 200_000), isStoodIn: true }))
+  const stoodIn = [0, 1].map(seat => ({ ...idleAt(0, seat, 200_000), hasStandIn: true }))
   expect(kinds([clusterOf(0, ['A', 'B'], 0)], stoodIn, 100_000)).toEqual(['0 leaders'])
   expect(kinds([clusterOf(0, ['A'], 0), clusterOf(1, ['A'], 0, [95_000])], stoodIn, 100_000)).toEqual([
     '1 breach',

@@ -16,8 +16,8 @@ import {
 } from '#client/model/faults/form.ts'
 import { neverAllowed, previewOf } from '#client/model/faults/preview.ts'
 import { readHash } from '#client/link/room/host-link.ts'
-import { faults, registry } from '#shared/faults/index.ts'
-import { inSpanish } from '#shared/faults/spanish.ts'
+import { faults, faultRegistry } from '#shared/faults/index.ts'
+import { spanishFaults } from '#shared/faults/spanish.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fault, FaultRegistry } from '#shared/sim/model/fault.ts'
@@ -44,13 +44,13 @@ const snapshot = (facts: Fact[], clusters = 1) => ({
     name: `Cluster ${cluster}`,
     nodes: ids,
     seed: 1,
-    chosen: {},
+    clusterParams: {},
     clockOffsetsMs: [0, 0, 0, 0, 0],
     nowMs: 0,
     facts,
     badges: ids.map(() => badge),
     plans: [],
-    marks: [],
+    bookmarks: [],
   })),
 })
 const open: InstructorModel[] = []
@@ -247,9 +247,9 @@ describe('ClusterClock', () => {
 })
 
 describe('fault form', () => {
-  const all = Object.entries(registry)
+  const all = Object.entries(faultRegistry)
   const named = (type: string): Fault => {
-    const fault = registry[type]
+    const fault = faultRegistry[type]
     if (fault === undefined) throw new Error(`no fault ${type}`)
     return fault
   }
@@ -288,7 +288,7 @@ describe('fault form', () => {
     expect(new Set(Array.from({ length: 40 }, (_, cluster) => chosen(1, cluster))).size).toBe(5)
   })
   test('offers a valid node menu entry for every fault that targets nodes', () => {
-    const choices = choicesFor(registry, 'C', ids)
+    const choices = choicesFor(faultRegistry, 'C', ids)
     expect(new Set(choices.map(one => one.type))).toEqual(
       new Set(all.map(([type]) => type).filter(type => type !== 'ring')),
     )
@@ -391,7 +391,7 @@ describe('fault form', () => {
     expect(asks).toContain('bridge: The leader is the bridge')
     expect(asksWhoLeads(named('crash'), { nodes: ['B'] }, ids)).toBe(false)
   })
-  test.each(Object.entries({ English: faults, Spanish: inSpanish }))(
+  test.each(Object.entries({ English: faults, Spanish: spanishFaults }))(
     'leaderless missions have presets for every fault, none mentioning the leader: %s',
     (_, registry: FaultRegistry) => {
       const titles = (unled: boolean): string[] =>

@@ -10,7 +10,7 @@ import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { offsetAt } from '#shared/sim/engine/clock.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
-import { settingsFor } from '#shared/recording/header.ts'
+import { createSettings } from '#shared/recording/header.ts'
 import { faults } from '#shared/faults/index.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 
@@ -354,7 +354,7 @@ describe('clock offsets', () => {
   test('match the simulation at every second under bumps, drift and a reset', () => {
     // A variant of the mission that allows clock faults.
     const mission: Mission = { ...election, bentClocks: true }
-    const settings = settingsFor(
+    const settings = createSettings(
       mission,
       7,
       5,

@@ -6,9 +6,9 @@ import type { ClusterSeen } from '#client/model/cluster/cockpit.ts'
 import { heldPlaces } from '#client/model/cluster/held.ts'
 import { summarizeParams } from '#client/model/faults/form.ts'
 import { texts } from '#client/texts/cockpit.ts'
-import { firstCause } from '#shared/analysis/worst-first.ts'
+import { findFirstCause } from '#shared/analysis/worst-first.ts'
 import { awaitedMilestone } from '#shared/chaos/awaited.ts'
-import { registry } from '#shared/faults/index.ts'
+import { faultRegistry } from '#shared/faults/index.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fault } from '#shared/sim/model/fault.ts'
@@ -28,7 +28,7 @@ test('reports a plan that waits for a milestone, ranking clusters with idle stud
         awaitedMilestone([{ fromMs: 0, steps: chaos }], nowMs, () => isReached),
     }) as unknown as ClusterSeen
   const clusters = [clusterOf(0, false), clusterOf(1, true), clusterOf(2, false)]
-  const idle = [{ cluster: 2, seat: 4, forMs: 10_000, letters: 0, requests: 0, rule: 'stand', isStoodIn: false }]
+  const idle = [{ cluster: 2, seat: 4, idleMs: 10_000, letters: 0, requests: 0, rule: 'stand', hasStandIn: false }]
   const attentionAt = (atMs: number) =>
     needsOf(mission, 'L2', clusters, idle, () => atMs, [], figure8).map(({ cluster, kind }) => `${cluster} ${kind}`)
   expect(attentionAt(1_000)).toEqual([])
@@ -53,10 +53,10 @@ test('the debrief of Figure 8 points at the early commit, not at its symptoms', 
   const violations = facts.flatMap(fact => (fact.kind === 'breached' ? { atMs: fact.atMs, witness: fact.because } : []))
   const commit = facts.find(fact => fact.kind === 'acted' && fact.action.kind === 'commit')
   expect(commit?.atMs).toBeLessThan(violations[0]?.atMs ?? 0)
-  expect(firstCause(violations, n => facts[n] ?? null)?.atMs).toBe(commit?.atMs)
+  expect(findFirstCause(violations, n => facts[n] ?? null)?.atMs).toBe(commit?.atMs)
 })
 
 test('summarises a fault within one group as "each to each"', () => {
   const among = ['B', 'C', 'D']
-  expect(summarizeParams(registry['one-way'] as Fault, { from: among, to: among })).toBe('B C D, each to each')
+  expect(summarizeParams(faultRegistry['one-way'] as Fault, { from: among, to: among })).toBe('B C D, each to each')
 })

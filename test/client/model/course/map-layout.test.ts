@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { layOut, STOP_WIDTH } from '#client/model/course/map-layout.ts'
 import type { Way } from '#client/model/course/map-layout.ts'
-import { stops as registered } from '#shared/missions/registry.ts'
+import { courseStops as registered } from '#shared/missions/registry.ts'
 import { eight, four, fourteen } from './planned.ts'
 
 interface Box {

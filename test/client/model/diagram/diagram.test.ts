@@ -21,17 +21,17 @@ import { roundSteps } from '#client/model/replay/replay.ts'
 import type { Round } from '#client/model/replay/replay.ts'
 import { describeFact } from '#client/localized/fact-words.ts'
 import { recordRound } from '#shared/recording/play-headless.ts'
-import type { RoundPlan } from '#shared/recording/play-headless.ts'
-import { Knowledge } from '#shared/analysis/causality/causal-past.ts'
+import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
+import { CausalHistory } from '#shared/analysis/causality/causal-past.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { FactNo } from '#shared/sim/model/types.ts'
-import { runThrough } from '#shared/recording/run-steps.ts'
+import { runToCompletion } from '#shared/recording/run-steps.ts'
 
-function roundOf(id: string, plan: Partial<RoundPlan> = {}): Round {
+function roundOf(id: string, plan: Partial<HeadlessOptions> = {}): Round {
   const mission = scenarios[id]
   if (mission === undefined) throw new Error(`the mission ${id} is gone`)
-  return runThrough(
+  return runToCompletion(
     roundSteps(
       replay(
         recordRound(mission, {
@@ -315,7 +315,7 @@ describe('causal cones', () => {
         },
       },
     } of rounds) {
-      const knowledge = new Knowledge(facts, nodes)
+      const knowledge = new CausalHistory(facts, nodes)
       const draw = drawn(5)
       const after = facts.map((): FactNo[] => [])
       for (const { n, before } of facts) for (const cause of before) after[cause]?.push(n)
@@ -351,7 +351,7 @@ describe('causal cones', () => {
 describe('search', () => {
   const round = rounds[1] as Round
   const { facts } = round.replayed
-  const texts = runThrough(searchTexts(facts, round.mission))
+  const texts = runToCompletion(searchTexts(facts, round.mission))
 
   test('matches facts that contain every term in their description, message, kind or command', () => {
     expect(matching(texts, '  ')).toEqual([])

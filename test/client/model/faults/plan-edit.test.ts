@@ -2,16 +2,16 @@ import { describe, expect, test } from 'vitest'
 import { comingOf, moved, notBegun, restOf, stillToCome, withAdded, without } from '#client/model/faults/plan-edit.ts'
 import { FRAGMENT_MAX } from '#client/link/storage/packed-fragment.ts'
 import { planFragment, planInFragment } from '#client/link/storage/plan-link.ts'
-import { drawnSteps } from '#shared/chaos/mission-plan.ts'
-import { lapsOf, monkeyLap } from '#shared/chaos/repeat-plan.ts'
-import { readPlan } from '#shared/chaos/validate-plan.ts'
+import { jitterSteps } from '#shared/chaos/mission-plan.ts'
+import { repeatPerLap, randomStepsForLap } from '#shared/chaos/repeat-plan.ts'
+import { parsePlan } from '#shared/chaos/validate-plan.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
-import type { ChaosPlan } from '#shared/chaos/plan.ts'
+import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { ROUND_MS_MAX } from '#shared/classroom/round-length.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { PlannedFault, PlanStep } from '#shared/sim/model/plan.ts'
-import type { PlanBegun } from '#shared/wire/messages.ts'
+import type { ActivePlan } from '#shared/wire/messages.ts'
 import type { FaultSeen } from '#client/model/cluster/fault-effects.ts'
 
 const election = scenarios['election'] as Mission
@@ -24,8 +24,8 @@ const cut = (atMs: number, more: Partial<PlannedFault> = {}): PlannedFault => ({
   durationMs: 20_000,
   ...more,
 })
-const begun = (steps: readonly PlanStep[], name = '', fromMs = 0): PlanBegun => ({ name, fromMs, steps, seed: null })
-const plan = (steps: readonly PlanStep[], title = 'Thursday'): ChaosPlan => ({
+const begun = (steps: readonly PlanStep[], name = '', fromMs = 0): ActivePlan => ({ name, fromMs, steps, seed: null })
+const plan = (steps: readonly PlanStep[], title = 'Thursday'): FaultPlan => ({
   format: PLAN_FORMAT,
   title,
   scenario: 'election',
@@ -63,22 +63,22 @@ describe('editing pending steps', () => {
     for (const mission of Object.values(scenarios)) {
       const nodes = mission.nodes.max
       for (const steps of [
-        drawnSteps(mission.chaos, 1),
-        ...[1, 2, 3, 4, 5].map(seed => monkeyLap(mission, seed, nodes)),
+        jitterSteps(mission.chaos, 1),
+        ...[1, 2, 3, 4, 5].map(seed => randomStepsForLap(mission, seed, nodes)),
       ]) {
-        const all = [begun(lapsOf(ROUND_MS_MAX, () => steps))]
+        const all = [begun(repeatPerLap(ROUND_MS_MAX, () => steps))]
         for (const nowMs of [0, 100_000, 1_000_000]) {
           const shown = comingOf(all, [], nowMs, ROUND_MS_MAX)
           const rest = restOf('x'.repeat(80), shown, [], nowMs)
           expect(shown.length).toBeGreaterThan(8)
-          expect(readPlan(rest, { mission, nodes })).toMatchObject({ ok: true })
+          expect(parsePlan(rest, { mission, nodes })).toMatchObject({ ok: true })
         }
       }
     }
   })
   test('converts to a valid plan with the same steps at the same absolute times', () => {
     const rest = restOf('Rest', coming, [], 50_000)
-    expect(readPlan(rest, { mission: election, nodes: 5 })).toEqual({ ok: true, plan: rest })
+    expect(parsePlan(rest, { mission: election, nodes: 5 })).toEqual({ ok: true, plan: rest })
     expect(rest.steps.map(({ atMs }) => atMs)).toEqual([20_000, 40_000, 150_000])
     expect(rest.steps[2]).toEqual({ do: 'halt', atMs: 150_000 })
     expect(rest.steps[0]).toMatchObject({ type: 'partition', params: { side: ['leader'] }, durationMs: 20_000 })
@@ -110,7 +110,7 @@ describe('editing pending steps', () => {
       endsAtMs: 30_000,
     } as never
     const rest = restOf('Rest', comingOf(waiting, [fault], 20_000, endMs), [fault], 20_000)
-    expect(readPlan(rest, { mission: election, nodes: 5 })).toMatchObject({ ok: true })
+    expect(parsePlan(rest, { mission: election, nodes: 5 })).toMatchObject({ ok: true })
     const [freed, waits, second] = rest.steps as [PlannedFault, PlannedFault, PlannedFault]
     expect([freed.when, freed.atMs]).toEqual([undefined, 15_000])
     expect(waits.when).toEqual({ kind: 'after', fault: second.id, ms: 3_000 })
@@ -121,7 +121,7 @@ describe('editing pending steps', () => {
       [],
       5_000,
     )
-    expect(readPlan(other, { mission: election, nodes: 5 })).toMatchObject({ ok: true })
+    expect(parsePlan(other, { mission: election, nodes: 5 })).toMatchObject({ ok: true })
     const named = other.steps.find(
       step => step.do === 'fault' && step.when?.kind === 'after' && step.when.ms === 5_000,
     ) as PlannedFault
@@ -185,7 +185,7 @@ describe('editing pending steps', () => {
       'plan1',
       'plan1-2',
     ])
-    expect(readPlan(early, { mission: election, nodes: 5 })).toMatchObject({ ok: true })
+    expect(parsePlan(early, { mission: election, nodes: 5 })).toMatchObject({ ok: true })
   })
 })
 
@@ -226,7 +226,7 @@ describe('plan in a URL', () => {
     const wrong = (await planFragment({ ...plan([]), format: 'netsplit-plan/9' } as never)) ?? ''
     expect(await planInFragment(wrong)).toMatchObject({
       ok: false,
-      error: { code: 'other-format', found: { code: 'value', text: '"netsplit-plan/9"' } },
+      error: { code: 'other-format', actual: { code: 'value', text: '"netsplit-plan/9"' } },
     })
   })
   test('rejects a decompression bomb', async () => {

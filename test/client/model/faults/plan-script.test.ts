@@ -4,20 +4,20 @@ import { fileName, lengthMs, scriptOf, toCome } from '#client/model/faults/plan-
 import { groupOf } from '#client/model/faults/groups.ts'
 import { faults } from '#shared/faults/index.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
-import { readPlan } from '#shared/chaos/validate-plan.ts'
+import { parsePlan } from '#shared/chaos/validate-plan.ts'
 import { encodePlan } from '#shared/chaos/plan.ts'
-import type { ChaosPlan } from '#shared/chaos/plan.ts'
+import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
-import type { PlanBegun } from '#shared/wire/messages.ts'
+import type { ActivePlan } from '#shared/wire/messages.ts'
 
 const election = scenarios['election'] as Mission
 const ids = ['A', 'B', 'C', 'D', 'E']
 const endMs = 300_000
 
-function played(chaos: 'monkey' | 'default' | ChaosPlan, seed = 4): { facts: Fact[]; seen: ReturnType<typeof above> } {
+function played(chaos: 'monkey' | 'default' | FaultPlan, seed = 4): { facts: Fact[]; seen: ReturnType<typeof above> } {
   const facts: Fact[] = []
   playRound(election, { seed, nodes: 5, durationMs: endMs, rules: 'good', chaos }, fact => facts.push(fact))
   const seen = above(ids, election)
@@ -33,7 +33,7 @@ describe('exportPlan', () => {
   test.each([4, 10, 34])('reproduces the same faults, nodes and durations after saving and loading: seed %i', seed => {
     const { facts, seen } = played('monkey', seed)
     const saved = scriptOf('Monday', 'election', seen.faults, [], endMs, endMs)
-    const read = readPlan(encodePlan(saved), { mission: election, nodes: 5 })
+    const read = parsePlan(encodePlan(saved), { mission: election, nodes: 5 })
     expect(read).toEqual({ ok: true, plan: saved })
     expect(beginnings(facts).length).toBeGreaterThan(5)
     expect(beginnings(played(saved, seed + 1).facts)).toEqual(beginnings(facts))
@@ -74,7 +74,7 @@ describe('exportPlan', () => {
       durationMs: 5_000,
       ...(when === undefined ? {} : { when }),
     })
-    const begun: PlanBegun = {
+    const begun: ActivePlan = {
       name: 'p7',
       fromMs: 10_000,
       seed: 9,
@@ -117,7 +117,7 @@ describe('exportPlan', () => {
       { ...crash('s4', 30_000, { kind: 'after', fault: 's2', ms: 500 }) },
       { do: 'halt', atMs: 70_000 },
     ])
-    expect(readPlan(encodePlan(saved), { mission: election, nodes: 5 }).ok).toBe(true)
+    expect(parsePlan(encodePlan(saved), { mission: election, nodes: 5 }).ok).toBe(true)
   })
   test("lists the mission's steps as upcoming until each has started", () => {
     const { seen } = played('default')

@@ -3,18 +3,23 @@ import type { ApiResult } from '#client/link/api/http.ts'
 import { Outbox } from '#client/model/marks/outbox.ts'
 import type { Post } from '#client/model/marks/outbox.ts'
 import { nextWaiting, pilesOf } from '#client/model/marks/piles.ts'
-import type { HandedPiece, Marked } from '#shared/wire/work.ts'
+import type { SubmittedPiece, GradeResult } from '#shared/wire/work.ts'
 
 /** `gradedVersion` is the version that has a grade. The latest version is 2. */
-const piece = (student: string, firstAtMs: number, markedOf: number | null = null, occasion = 'r1'): HandedPiece => ({
+const piece = (
+  student: string,
+  firstAtMs: number,
+  markedOf: number | null = null,
+  occasion = 'r1',
+): SubmittedPiece => ({
   student,
   item: { kind: 'sheet', name: 'explain', occasion },
-  handed: { n: 2, atMs: 99 - firstAtMs, firstAtMs, by: 'student', found: null },
-  mark: markedOf === null ? null : { level: 'minimum', line: '', of: markedOf, atMs: 1 },
+  submission: { n: 2, atMs: 99 - firstAtMs, firstAtMs, by: 'student', found: null },
+  grade: markedOf === null ? null : { level: 'minimum', line: '', of: markedOf, atMs: 1 },
 })
 
 test('groups submissions by worksheet and occasion, in order of first submission', () => {
-  const round: HandedPiece = { ...piece('ada', 0), item: { kind: 'round', name: 'explain', occasion: 'h1' } }
+  const round: SubmittedPiece = { ...piece('ada', 0), item: { kind: 'round', name: 'explain', occasion: 'h1' } }
   const piles = pilesOf([piece('cy', 3, null, 'r2'), piece('ada', 2), round, piece('ben', 1)])
   expect(piles.map(({ pieces }) => pieces.map(({ student }) => student))).toEqual([['ben', 'ada'], ['cy']])
 })
@@ -28,16 +33,16 @@ test('finds the next ungraded or resubmitted work, wrapping around but skipping 
 test('shows a grade at once, sends corrections in order, and reports a failed save', async () => {
   const outbox = new Outbox()
   const ada = piece('ada', 1)
-  const answers: ((result: ApiResult<Marked>) => void)[] = []
+  const answers: ((result: ApiResult<GradeResult>) => void)[] = []
   const post: Post = { send: () => new Promise(answer => void answers.push(answer)), refresh: async () => {} }
   const first = outbox.give(post, ada, { of: 2, level: 'minimum', line: '' })
   const second = outbox.give(post, ada, { of: 2, level: 'target', line: '' })
   await Promise.resolve()
-  expect([answers.length, outbox.withMark(ada).mark?.level]).toEqual([1, 'target'])
+  expect([answers.length, outbox.withMark(ada).grade?.level]).toEqual([1, 'target'])
   answers[0]?.({ ok: true, value: { outcome: 'kept', piece: ada } })
   await first
-  expect([answers.length, outbox.withMark(ada).mark?.level]).toEqual([2, 'target'])
+  expect([answers.length, outbox.withMark(ada).grade?.level]).toEqual([2, 'target'])
   answers[1]?.({ ok: false, reason: 'No.', gone: false })
   await second
-  expect([outbox.withMark(ada).mark, outbox.unkept.value]).toEqual([null, [{ piece: ada, reason: 'No.' }]])
+  expect([outbox.withMark(ada).grade, outbox.unkept.value]).toEqual([null, [{ piece: ada, reason: 'No.' }]])
 })

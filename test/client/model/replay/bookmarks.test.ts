@@ -16,7 +16,7 @@ import {
 import type { Bookmark, BookmarkStorage } from '#client/model/replay/bookmarks.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
-import { readRecording, replay } from '#shared/recording/replay.ts'
+import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import { play } from '../../../shared/analysis/decisions.ts'
@@ -109,7 +109,7 @@ describe('bookmarks and questions', () => {
       { atMs: 30_000, text: '', own: true },
       { atMs: endMs, text: 'The "end"\n', own: true },
     ]
-    const read = readRecording(withBookmarks(text, recording, own))
+    const read = parseRecording(withBookmarks(text, recording, own))
     if (!read.ok) throw new Error(read.error)
     const played = replay(read.recording, read.damage)
     expect([played.damage, played.digestOk, played.digest, played.digestsCompared > 0, played.closed]).toEqual([
@@ -131,10 +131,10 @@ describe('bookmarks and questions', () => {
     const recording = recordingOf(Array.from({ length: 14 }, (_, n) => prediction(n * 4_000, 0, n + 1, 'yes', 50)))
     const lines = encodeRecording(recording).split('\n')
     const text = [...lines.slice(0, 12), 'x', ...lines.slice(13)].join('\n')
-    const cut = readRecording(text)
+    const cut = parseRecording(text)
     if (!cut.ok) throw new Error(cut.error)
     const saved = withBookmarks(text, cut.recording, [{ atMs: 50_000, text: 'Late', own: true }])
-    const read = readRecording(saved)
+    const read = parseRecording(saved)
     expect(
       saved
         .split('\n')

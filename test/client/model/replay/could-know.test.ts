@@ -4,18 +4,18 @@ import { chartOf } from '#client/model/diagram/chart.ts'
 import { hopsOf } from '#client/model/diagram/way.ts'
 import { roundSteps } from '#client/model/replay/replay.ts'
 import { recordRound } from '#shared/recording/play-headless.ts'
-import { Knowledge } from '#shared/analysis/causality/causal-past.ts'
+import { CausalHistory } from '#shared/analysis/causality/causal-past.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { FactNo } from '#shared/sim/model/types.ts'
-import { runThrough } from '#shared/recording/run-steps.ts'
+import { runToCompletion } from '#shared/recording/run-steps.ts'
 import { pastOf } from '../../../shared/sim/past.ts'
 
 describe.each([
   ['election', 'eager', 7],
   ['quorum-store', 'no-overlap', 5],
 ] as const)('traceAwareness in a round of %s', (mission, rules, seed) => {
-  const round = runThrough(
+  const round = runToCompletion(
     roundSteps(
       replay(recordRound(scenarios[mission]!, { seed, nodes: 5, durationMs: 300_000, rules, chaos: 'default' })),
     ),
@@ -26,7 +26,7 @@ describe.each([
       header: { nodes },
     },
   } = round.replayed
-  const knowledge = new Knowledge(facts, nodes)
+  const knowledge = new CausalHistory(facts, nodes)
   const about = (node: string, fact: FactNo) => newsOf(knowledge, facts, nodes, node, fact)!
 
   test("a node can know of a violation exactly when its whole witness is in the node's causal past", () => {
@@ -61,7 +61,7 @@ describe.each([
     for (const fact of facts.filter(({ n, kind }) => n % 7 === 0 && kind !== 'breached'))
       for (const node of nodes) {
         const { kind, way } = about(node, fact.n)
-        const could = nodes.filter(one => knowledge.firstKnew(one, fact.n) !== null)
+        const could = nodes.filter(one => knowledge.firstAwareAt(one, fact.n) !== null)
         expect(kind).toBe(
           fact.node === node ? 'own' : could.includes(node) ? 'came' : could.length === 0 ? 'nobody' : 'never',
         )

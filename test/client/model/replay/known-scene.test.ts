@@ -3,19 +3,19 @@ import { KnownScene } from '#client/model/replay/known-scene.ts'
 import { roundSteps } from '#client/model/replay/replay.ts'
 import type { Round } from '#client/model/replay/replay.ts'
 import { recordRound } from '#shared/recording/play-headless.ts'
-import { Knowledge } from '#shared/analysis/causality/causal-past.ts'
-import { cursorOf } from '#shared/recording/cursor.ts'
+import { CausalHistory } from '#shared/analysis/causality/causal-past.ts'
+import { createCursor } from '#shared/recording/cursor.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 import type { FactNo } from '#shared/sim/model/types.ts'
-import { runThrough } from '#shared/recording/run-steps.ts'
+import { runToCompletion } from '#shared/recording/run-steps.ts'
 import { draws } from '../../../draws.ts'
 import { pastOf } from '../../../shared/sim/past.ts'
 import { engineMissions } from '../../../missions.ts'
 
 const roundOf = (id: string, seed: number): Round =>
-  runThrough(
+  runToCompletion(
     roundSteps(
       replay(
         recordRound(scenarios[id]!, {
@@ -48,8 +48,8 @@ test.each(Object.keys(engineMissions))(
         header: { nodes },
       },
     } = round.replayed
-    const known = new KnownScene(round, new Knowledge(facts, nodes))
-    const cursor = cursorOf(round.replayed, round.mission)
+    const known = new KnownScene(round, new CausalHistory(facts, nodes))
+    const cursor = createCursor(round.replayed, round.mission)
     const look = (atMs: number, node: string): string => {
       const { fill, pennant, tab, state } = round.above
         .nodesAt(atMs, cursor.at(atMs).badges, {})

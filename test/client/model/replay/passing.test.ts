@@ -8,7 +8,7 @@ import { createInstructorModel } from '#client/model/cluster/cockpit.ts'
 import { faults } from '#shared/faults/index.ts'
 import { recordRound } from '#shared/recording/play-headless.ts'
 import { replay } from '#shared/recording/replay.ts'
-import { cursorOf } from '#shared/recording/cursor.ts'
+import { createCursor } from '#shared/recording/cursor.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { clockAt, createClock } from '#shared/sim/engine/clock.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -81,13 +81,13 @@ describe("stage from a node's viewpoint", () => {
           name: 'Heron',
           nodes: ids,
           seed: 1,
-          chosen: {},
+          clusterParams: {},
           clockOffsetsMs: [1_500, -700, 0, 0, 0],
           nowMs: 60_000,
           facts: facts.filter(({ atMs }) => atMs <= 60_000) as Fact[],
           badges: [],
           plans: [],
-          marks: [],
+          bookmarks: [],
         },
       ],
     },
@@ -99,8 +99,8 @@ describe("stage from a node's viewpoint", () => {
     round: 1,
     mission: 'election',
     level: 'L2' as const,
-    self: { ...structuredClone(cursorOf(replayed).at(60_000).selves[0]!), clockMs: 55_000 },
-    seen: [],
+    self: { ...structuredClone(createCursor(replayed).at(60_000).selves[0]!), clockMs: 55_000 },
+    visibleFacts: [],
     frozen: false,
     crashed: null,
     ...over,

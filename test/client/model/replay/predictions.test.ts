@@ -2,10 +2,10 @@ import { describe, expect, test } from 'vitest'
 import { localLink } from '#client/link/room/local-link.ts'
 import { foreseenIn } from '#client/model/replay/predictions.ts'
 import { recordedQuestions } from '#client/model/replay/bookmarks.ts'
-import { settingsFor } from '#shared/recording/header.ts'
+import { createSettings } from '#shared/recording/header.ts'
 import { CRASH_QUESTIONS_FROM } from '#shared/seat/prediction.ts'
 import { replay } from '#shared/recording/replay.ts'
-import { cursorOf } from '#shared/recording/cursor.ts'
+import { createCursor } from '#shared/recording/cursor.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
@@ -36,7 +36,7 @@ function found(more: readonly Input[], mission: Mission = election) {
     play(election, { seed: 2, level: 'L2', who: 'idle', minutes: 1, chaos: false, more }).recording,
   )
   return {
-    all: foreseenIn({ replayed, mission, cursor: cursorOf(replayed) }),
+    all: foreseenIn({ replayed, mission, cursor: createCursor(replayed) }),
     questions: recordedQuestions(replayed.recording),
   }
 }
@@ -59,7 +59,7 @@ describe('crashPredictions', () => {
   })
 
   test('solo practice records a prediction only while the node is down', async () => {
-    const settings = settingsFor(election, 7, 3, 60_000, 'L2', ['student', 'bot', 'bot'])
+    const settings = createSettings(election, 7, 3, 60_000, 'L2', ['student', 'bot', 'bot'])
     const link = localLink(
       { mission: election, seed: 7, settings, steps: [], seat: 0, name: 'Ann', cluster: 'Practice' },
       {},

@@ -14,18 +14,18 @@ import type { Round } from '#client/model/replay/replay.ts'
 import { bandRows } from '#client/model/timeline.ts'
 import { describeDigest, warnings } from '#client/model/replay/replay-words.ts'
 import { recordRound } from '#shared/recording/play-headless.ts'
-import type { RoundPlan } from '#shared/recording/play-headless.ts'
+import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { replay, REPLAY_FACTS_MAX } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import { runThrough } from '#shared/recording/run-steps.ts'
+import { runToCompletion } from '#shared/recording/run-steps.ts'
 import { draws } from '../../../draws.ts'
 
 const { election } = scenarios
 if (election === undefined) throw new Error('the mission election is gone')
 
-function roundOf(plan: Partial<RoundPlan> = {}): Round {
-  return runThrough(
+function roundOf(plan: Partial<HeadlessOptions> = {}): Round {
+  return runToCompletion(
     roundSteps(
       replay(
         recordRound(election as NonNullable<typeof election>, {

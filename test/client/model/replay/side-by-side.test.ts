@@ -7,16 +7,16 @@ import { recordRound } from '#shared/recording/play-headless.ts'
 import { inputsOf } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { replay } from '#shared/recording/replay.ts'
-import { reportOf } from '#shared/report/index.ts'
-import { valueText } from '#shared/report/lines.ts'
+import { buildReport } from '#shared/report/index.ts'
+import { formatMetricValue } from '#shared/report/lines.ts'
 import type { Report } from '#shared/report/report.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import { runThrough } from '#shared/recording/run-steps.ts'
+import { runToCompletion } from '#shared/recording/run-steps.ts'
 import { play } from '../../../shared/analysis/decisions.ts'
 
 const election = scenarios['election']!
 const roundOf = (recording: Recording, cluster: string): Round =>
-  runThrough(roundSteps(replay({ ...recording, header: { ...recording.header, cluster } })))
+  runToCompletion(roundSteps(replay({ ...recording, header: { ...recording.header, cluster } })))
 const heron = roundOf(play(election, { seed: 7, level: 'L1', who: 'good' }).recording, 'Heron')
 const beside = (other: Round) => {
   const found = compared(heron, other)
@@ -63,17 +63,19 @@ describe('comparing two clusters', () => {
 
   test("matches each round's own report, and lists each invariant's first violation", () => {
     const other = roundOf(play(election, { seed: 7, level: 'L1', who: 'double-voter' }).recording, 'Otter')
-    const rows = runThrough(compareMetrics(heron, other))
+    const rows = runToCompletion(compareMetrics(heron, other))
     const rowOf = (key: string) => rows.find(row => row.key === key)?.values
-    const [ours, theirs] = [heron, other].map(round => reportOf(round.replayed, election)) as [Report, Report]
+    const [ours, theirs] = [heron, other].map(round => buildReport(round.replayed, election)) as [Report, Report]
     expect(rowOf('broke')).toEqual([String(ours.violations.length), String(theirs.violations.length)])
     // There are too few responses for a p99, so the slowest is shown instead.
     expect(ours.metrics.clients!.answered).toBeLessThan(100)
     expect(rowOf('p99')).toBeUndefined()
     expect(rowOf('slowest')).toEqual(
-      [ours, theirs].map(({ metrics }) => valueText({ value: metrics.clients!.tookMs.at(-1)!, unit: 'ms' })),
+      [ours, theirs].map(({ metrics }) =>
+        formatMetricValue({ value: metrics.clients!.sortedLatenciesMs.at(-1)!, unit: 'ms' }),
+      ),
     )
-    expect(rowOf('inTime')).toEqual([ours, theirs].map(({ metrics }) => `${metrics.score.inTime}%`))
+    expect(rowOf('inTime')).toEqual([ours, theirs].map(({ metrics }) => `${metrics.score.onTimePercent}%`))
     expect(rowOf('quality')?.[0]).toBe('100%')
     expect(rowOf('quality')?.[1]).toMatch(/^\d\d(\.\d)?%$/)
     expect(rows.filter(({ values }) => values.every(value => value === null))).toEqual([])

@@ -7,7 +7,7 @@ import { faults } from '#shared/faults/index.ts'
 import { inputsOf } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { replay } from '#shared/recording/replay.ts'
-import type { Replayed } from '#shared/recording/replay.ts'
+import type { ReplayResult } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { SeatReplay } from '#shared/recording/seat-replay.ts'
 import type { TimedPage } from '#shared/recording/seat-replay.ts'
@@ -42,11 +42,11 @@ function pageOf(mission: Mission): Watched {
       () => mission,
     ),
     page: {
-      at: ms => {
+      setTime: ms => {
         nowMs = ms
         made.student.clockMs()
       },
-      anew: moment => {
+      reset: moment => {
         made.student.replayed(moment)
       },
       send: (type, body) => {
@@ -97,7 +97,7 @@ function live(
       mission,
       faults,
       sink: fact => {
-        view.take(fact)
+        view.observe(fact)
       },
     },
     header.seed,
@@ -112,7 +112,7 @@ function live(
   let next = 0
   for (const ms of times) {
     for (; inputs[next] !== undefined && inputs[next]!.atMs <= ms; next++) sim.submit(inputs[next]!)
-    watched.page.at(ms)
+    watched.page.setTime(ms)
     sim.runUntil(ms)
     view.flush(watched.page)
     if (atMs.includes(ms)) found.set(ms, shown(watched))
@@ -123,7 +123,7 @@ function live(
 
 /** Returns the screens reconstructed from the replay. */
 function again(
-  replayed: Replayed,
+  replayed: ReplayResult,
   mission: Mission,
   seat: number,
   atMs: readonly SimMs[],
@@ -133,7 +133,7 @@ function again(
   const watched = pageOf(mission)
   tamper(watched)
   return atMs.map(ms => {
-    eyes.to(ms, watched.page)
+    eyes.seek(ms, watched.page)
     return shown(watched)
   })
 }
@@ -203,20 +203,20 @@ describe('replayed student screen', () => {
     expect(again(replayed, mission, 0, atMs)).toEqual(was)
     const bugs: Record<string, (watched: Watched) => void> = {
       'steps that are told late': ({ page }) => {
-        const { at } = page
-        page.at = ms => at(ms + 40)
+        const { setTime: at } = page
+        page.setTime = ms => at(ms + 40)
       },
       'history that is left out': ({ page }) => {
-        const { anew } = page
-        page.anew = moment => anew({ ...moment, snapshot: { ...moment.snapshot, seen: [] } })
+        const { reset: anew } = page
+        page.reset = moment => anew({ ...moment, snapshot: { ...moment.snapshot, visibleFacts: [] } })
       },
       'words of requests as they would be now': ({ page }) => {
-        const { anew } = page
-        page.anew = moment => anew({ ...moment, selfAt: new Map() })
+        const { reset: anew } = page
+        page.reset = moment => anew({ ...moment, selfAt: new Map() })
       },
       'a clock that follows when it is put back': ({ page }) => {
-        const { anew } = page
-        page.anew = moment => anew({ ...moment, clockMinMs: 0 })
+        const { reset: anew } = page
+        page.reset = moment => anew({ ...moment, clockMinMs: 0 })
       },
       'a step that is lost': ({ page }) => {
         const { send } = page

@@ -4,24 +4,24 @@ import type { DraftSlot } from '#client/link/storage/drafts.ts'
 import { RETRY_EVERY_MS, SAVE_EVERY_MS, SheetKeeper } from '#client/model/sheets/keeper.ts'
 import { roundMeant } from '#client/model/sheets/occasion.ts'
 import { drafted, handedIn, ownHead, ownPiece, pieceOf, standingOfWrite } from '#server/work/piece.ts'
-import { beginWork } from '#shared/lesson/sheets/sheet-work.ts'
+import { createSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
-import type { Item, Write } from '#shared/wire/work.ts'
+import type { WorkItem, PieceWrite } from '#shared/wire/work.ts'
 
-const item: Item = { kind: 'sheet', name: 'explain', occasion: 'r1' }
-const workWith = (text: string): SheetWork => ({ ...beginWork('explain'), answers: { product: '', text } })
+const item: WorkItem = { kind: 'sheet', name: 'explain', occasion: 'r1' }
+const workWith = (text: string): SheetWork => ({ ...createSheetWork('explain'), answers: { product: '', text } })
 
 /** A fake server that uses the real write logic. `deaf`: requests are lost. `mute`: responses are lost. */
 let server: { piece: ReturnType<typeof pieceOf>; line: 'up' | 'deaf' | 'mute'; writes: number }
 
 function answer(_path: string, { body }: { body: string }): Promise<Response> {
   if (server.line === 'deaf') return Promise.reject(new TypeError('no line'))
-  const write = JSON.parse(body) as Write
+  const write = JSON.parse(body) as PieceWrite
   const text = JSON.stringify(write.content)
   const standing = standingOfWrite(server.piece, write, text)
   server.writes++
   if (standing === 'next') server.piece = drafted(server.piece, write, text)
-  if (standing === 'next' && write.handIn)
+  if (standing === 'next' && write.submit)
     server.piece = handedIn(server.piece, text, { atMs: 1, by: 'student', found: null })
   if (server.line === 'mute') return Promise.reject(new TypeError('no answer'))
   return Promise.resolve(
@@ -46,7 +46,7 @@ function browser(keeps = true): DraftSlot {
   }
 }
 
-const open = (slot = browser(), fresh = beginWork('explain')): SheetKeeper =>
+const open = (slot = browser(), fresh = createSheetWork('explain')): SheetKeeper =>
   new SheetKeeper(fresh, slot, {
     piece: ownPiece(server.piece),
     remote: {
@@ -94,7 +94,7 @@ describe('SheetSync', () => {
 
   test("retains a sheet's original data on another device, whatever was played since", async () => {
     await type(open(), 'begun')
-    const later = { ...beginWork('explain'), given: { kind: 'shards', nodes: 3, ranges: 10, unserved: [] } }
+    const later = { ...createSheetWork('explain'), given: { kind: 'shards', nodes: 3, ranges: 10, unserved: [] } }
     expect(open(browser(), later).work.value).toEqual(workWith('begun'))
   })
 
@@ -180,11 +180,11 @@ describe('SheetSync', () => {
 
   test('stores work in the browser without a class, and ignores an invalid draft', () => {
     const slot = browser()
-    const alone = () => new SheetKeeper(beginWork('explain'), slot, null)
+    const alone = () => new SheetKeeper(createSheetWork('explain'), slot, null)
     alone().change(workWith('mine'))
     expect([alone().work.value, alone().saveState.value]).toEqual([workWith('mine'), 'browser'])
     slot.write({ work: { ...workWith('mine'), given: 7 }, base: 0, unanswered: [] })
-    expect(alone().work.value).toEqual(beginWork('explain'))
+    expect(alone().work.value).toEqual(createSheetWork('explain'))
   })
 })
 

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import { isMarkedAsItStands, markedSheets, sheetToDo } from '#client/model/sheets/own-work.ts'
-import type { Mark, OwnHead } from '#shared/wire/work.ts'
+import type { Grade, OwnPieceSummary } from '#shared/wire/work.ts'
 
 const handed = { n: 1, atMs: 1, firstAtMs: 1, by: 'student', found: null } as const
-const mark = (atMs: number): Mark => ({ level: 'target', line: '', of: 1, atMs })
-const piece = (name: string, occasion: string, more: Partial<OwnHead> = {}): OwnHead => ({
+const mark = (atMs: number): Grade => ({ level: 'target', line: '', of: 1, atMs })
+const piece = (name: string, occasion: string, more: Partial<OwnPieceSummary> = {}): OwnPieceSummary => ({
   item: { kind: 'sheet', name, occasion },
   revision: 1,
   hasDraft: false,
@@ -15,7 +15,7 @@ const piece = (name: string, occasion: string, more: Partial<OwnHead> = {}): Own
 
 describe("a student's work", () => {
   test("lists a round's worksheet until it is submitted for that round", () => {
-    const toDo = (one: OwnHead) => sheetToDo({ round: 2, pieces: [one] }, 'heartbeat')
+    const toDo = (one: OwnPieceSummary) => sheetToDo({ round: 2, pieces: [one] }, 'heartbeat')
     expect(toDo(piece('detector', 'r1'))).toBe('detector')
     expect(toDo(piece('detector', 'r2', { handed: null }))).toBe('detector')
     expect(toDo(piece('detector', 'r2'))).toBeNull()

@@ -5,11 +5,11 @@ import type { Choice, Desk, Picked } from '#client/model/student/desk.ts'
 import { STEADY_MS, CONFIRM_MS_MIN, CONFIRM_MS_MAX, makeHands } from '#client/model/student/selection.ts'
 import { nodeClock } from '#client/model/student/node-clock.ts'
 import { nowLine } from '#client/model/student/now-line.ts'
-import { predictionOf } from '#shared/seat/prediction.ts'
+import { crashQuestionOf } from '#shared/seat/prediction.ts'
 import { glossedParts } from '#client/pages/play/round/glossed.tsx'
 import { sceneOf } from '#client/model/student/scene.ts'
 import { faults } from '#shared/faults/index.ts'
-import { settingsFor } from '#shared/recording/header.ts'
+import { createSettings } from '#shared/recording/header.ts'
 import { toGlobalMessageId } from '#shared/sim/engine/inbox.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { election } from '#shared/missions/election/index.ts'
@@ -27,7 +27,7 @@ const none: Picked = { letter: null, request: null, taken: null, last: null }
 
 /** Starts a round with a student at A and bots elsewhere. */
 function round(n: number, level: Level, sink: (fact: Fact) => void = () => {}): Simulation {
-  const settings = settingsFor(mission, n, 5, 180_000, level, ['student', 'bot', 'bot', 'bot', 'bot'])
+  const settings = createSettings(mission, n, 5, 180_000, level, ['student', 'bot', 'bot', 'bot', 'bot'])
   return startSimulation({ mission: mission, faults, sink }, n, settings)
 }
 
@@ -501,10 +501,14 @@ describe('buildStudentScene', () => {
 describe('crash prediction question', () => {
   test('asks for the one value whose durability differs', () => {
     const plate = mission.view(selfWith([])).statePanel
-    expect(predictionOf(plate)).toEqual({ asks: 'gone', options: ['Term', 'Voted for', 'Timeout'], answer: 'Timeout' })
+    expect(crashQuestionOf(plate)).toEqual({
+      target: 'gone',
+      options: ['Term', 'Voted for', 'Timeout'],
+      answer: 'Timeout',
+    })
   })
   test('is null when all values have the same durability', () => {
-    expect(predictionOf([{ label: 'Term', value: '1', where: 'disk' }])).toBeNull()
+    expect(crashQuestionOf([{ label: 'Term', value: '1', where: 'disk' }])).toBeNull()
   })
 })
 

@@ -4,9 +4,9 @@ import type { Action, Choice, Desk } from '#client/model/student/desk.ts'
 import { nowLine } from '#client/model/student/now-line.ts'
 import { STEADY_MS, CONFIRM_MS_MIN, makeHands } from '#client/model/student/selection.ts'
 import { faults } from '#shared/faults/index.ts'
-import { settingsFor } from '#shared/recording/header.ts'
+import { createSettings } from '#shared/recording/header.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import { actionOf } from '#shared/seat/action.ts'
+import { parseAction } from '#shared/seat/action.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Level } from '#shared/sim/model/types.ts'
@@ -22,7 +22,7 @@ const PRESSES = draws({ test: 250, soak: 10_000 })
 
 /** Seats a student at A among bots. `sent` collects their actions, and `render` builds the panel at a time. */
 function seated(mission: Mission, level: Level, seed: number) {
-  const settings = settingsFor(mission, seed, 5, ROUND_MS, level, ['student', 'bot', 'bot', 'bot', 'bot'])
+  const settings = createSettings(mission, seed, 5, ROUND_MS, level, ['student', 'bot', 'bot', 'bot', 'bot'])
   const sim = startSimulation({ mission, faults, sink: () => {} }, seed, settings)
   const sent: Action[] = []
   const hands = makeHands({
@@ -32,7 +32,7 @@ function seated(mission: Mission, level: Level, seed: number) {
     warn: () => {},
     async act(action) {
       sent.push(action)
-      const read = actionOf({ mission, sim }, 0, action)
+      const read = parseAction({ mission, sim }, 0, action)
       if (read.ok) sim.submit({ kind: 'act', atMs: sim.world.nowMs, seat: 0, action: read.action })
       return { ok: true }
     },

@@ -6,7 +6,7 @@ import { REST_MS, makeDials, settable, valueText } from '#client/model/student/s
 import { makeHands } from '#client/model/student/selection.ts'
 import type { Did } from '#client/model/student/known.ts'
 import { faults } from '#shared/faults/index.ts'
-import { settingsFor } from '#shared/recording/header.ts'
+import { createSettings } from '#shared/recording/header.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
@@ -28,7 +28,7 @@ function deskAt(
   const sim = startSimulation(
     { mission, faults, sink() {} },
     7,
-    settingsFor(mission, 7, 5, 300_000, level, ['student', 'bot', 'bot', 'bot', 'bot']),
+    createSettings(mission, 7, 5, 300_000, level, ['student', 'bot', 'bot', 'bot', 'bot']),
   )
   sim.runUntil(atMs)
   const self = structuredClone(sim.self(0))
@@ -239,7 +239,7 @@ describe('choice field with few options', () => {
     const sim = startSimulation(
       { mission, faults, sink() {} },
       7,
-      settingsFor(mission, 7, 5, 300_000, 'L2', ['student', 'bot', 'bot', 'bot', 'bot']),
+      createSettings(mission, 7, 5, 300_000, 'L2', ['student', 'bot', 'bot', 'bot', 'bot']),
     )
     for (let atMs = 20_000; atMs < 280_000; atMs += 500) {
       sim.runUntil(atMs)

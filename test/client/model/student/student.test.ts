@@ -6,7 +6,7 @@ import type { Did, Student } from '#client/model/student/known.ts'
 import { loadMission } from '#client/localized/missions.ts'
 import { election } from '#shared/missions/election/index.ts'
 import type { Self } from '#shared/sim/model/types.ts'
-import type { Seen } from '#shared/seat/visibility.ts'
+import type { VisibleFact } from '#shared/seat/visibility.ts'
 import type { SelfSnapshot } from '#shared/seat/messages.ts'
 
 const rng = { between: (_purpose: string, _key: string, min: number) => min }
@@ -19,7 +19,7 @@ const snapshot = (rest: Partial<SelfSnapshot> = {}): SelfSnapshot => ({
   mission: 'election',
   level: 'L2',
   self: self(20_000),
-  seen: [],
+  visibleFacts: [],
   frozen: false,
   crashed: null,
   ...rest,
@@ -51,12 +51,12 @@ beforeEach(async () => {
   student.pace(1)
 })
 
-function step(clockMs: number, seen: Seen[] = [], change: (self: Self) => void = () => {}): void {
+function step(clockMs: number, seen: VisibleFact[] = [], change: (self: Self) => void = () => {}): void {
   const before = student.seat.value?.self ?? self(0)
   const after = structuredClone(before)
   after.clockMs = clockMs
   change(after)
-  student.hear.step({ patch: compare(before, after), seen, clockMs })
+  student.hear.step({ patch: compare(before, after), visibleFacts: seen, clockMs })
 }
 
 describe('StudentModel', () => {
@@ -72,10 +72,14 @@ describe('StudentModel', () => {
   })
 
   test('requests a resync and changes nothing if a step is premature or does not apply', () => {
-    student.hear.step({ patch: [], seen: [], clockMs: 5 })
+    student.hear.step({ patch: [], visibleFacts: [], clockMs: 5 })
     student.hear.self(snapshot())
     const before = student.seat.value
-    student.hear.step({ patch: [{ op: 'replace', path: '/inbox/7/handled', value: true }], seen: [], clockMs: 30_000 })
+    student.hear.step({
+      patch: [{ op: 'replace', path: '/inbox/7/handled', value: true }],
+      visibleFacts: [],
+      clockMs: 30_000,
+    })
     expect(gaps).toBe(2)
     expect(student.seat.value).toBe(before)
   })
@@ -93,17 +97,17 @@ describe('StudentModel', () => {
   })
 
   test("reports the outcomes of the student's live actions, but not of rules or history", () => {
-    const act = (rule: string | null): Seen => ({
+    const act = (rule: string | null): VisibleFact => ({
       kind: 'acted',
       atMs: 20_000,
       action: { kind: 'grant-vote', letter: 1 },
       rule,
     })
-    student.hear.self(snapshot({ seen: [act(null), { kind: 'refused', atMs: 20_000, reason: 'Gone.' }] }))
+    student.hear.self(snapshot({ visibleFacts: [act(null), { kind: 'refused', atMs: 20_000, reason: 'Gone.' }] }))
     expect(did).toEqual(['nothing left'])
     step(21_000, [act('vote'), act(null), { kind: 'refused', atMs: 21_000, reason: 'Gone.' }])
     expect(did.slice(1)).toEqual([{ kind: 'grant-vote', letter: 1 }, 'refused'])
-    student.hear.crashed({ backInMs: 5_000 })
+    student.hear.crashed({ restartInMs: 5_000 })
     expect(did.at(-1)).toBe('nothing left')
   })
 
@@ -143,7 +147,7 @@ describe('StudentModel', () => {
     student.pace(4)
     nowMs += 1_000
     expect(student.clockMs()).toBe(24_000)
-    student.hear.crashed({ backInMs: 9_000 })
+    student.hear.crashed({ restartInMs: 9_000 })
     nowMs += 5_000
     expect(student.clockMs()).toBe(24_000)
     expect(student.crash.value).toEqual({ backInMs: 9_000, receivedAtMs: 3_000 })
@@ -183,12 +187,12 @@ describe('StudentModel', () => {
   })
 
   test('restores request outcomes from a snapshot', () => {
-    const seen: Seen[] = [
+    const seen: VisibleFact[] = [
       { kind: 'requested', atMs: 11_000, request: 1, operation: { kind: 'stamp', parcel: 1_001 } as { kind: string } },
       { kind: 'redirected', atMs: 12_000, request: 1, to: 'C' },
       { kind: 'refused', atMs: 12_500, reason: 'That message is gone.' },
     ]
-    student.hear.self(snapshot({ seen }))
+    student.hear.self(snapshot({ visibleFacts: seen }))
     expect(student.outcomes.value.map(one => [one.how, one.command, one.text])).toEqual([
       ['redirected', 'stamp parcel 1001', 'sent on to C'],
     ])

@@ -14,20 +14,20 @@ import { refuserAt } from '#client/model/what-if/open-action.ts'
 import { roundSteps } from '#client/model/replay/replay.ts'
 import type { Round } from '#client/model/replay/replay.ts'
 import { faults } from '#client/localized/faults.ts'
-import { foundBy, originOf, savedFork } from '#shared/fork/run.ts'
+import { simulationBeforeInput, forkOriginOf, toSavedFork } from '#shared/fork/run.ts'
 import { encodeRecording, inputsOf } from '#shared/recording/format.ts'
-import { cursorOf } from '#shared/recording/cursor.ts'
-import { readRecording, replay } from '#shared/recording/replay.ts'
+import { createCursor } from '#shared/recording/cursor.ts'
+import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { RecordedAction } from '#shared/sim/model/inputs.ts'
 import type { Level } from '#shared/sim/model/types.ts'
-import { runThrough } from '#shared/recording/run-steps.ts'
+import { runToCompletion } from '#shared/recording/run-steps.ts'
 import { play } from '../../../shared/analysis/decisions.ts'
 
 const election = scenarios['election']!
 const replayed = replay(play(election, { seed: 5, level: 'L1', who: 'good' }).recording)
-const round: Round = runThrough(roundSteps(replayed))
-const cursor = cursorOf(replayed)
+const round: Round = runToCompletion(roundSteps(replayed))
+const cursor = createCursor(replayed)
 const FROM_MS = 100_000
 const selfAt = (ms: number, seat: number) => cursor.at(ms).selves[seat] ?? null
 const pause = (node: string, durationMs: number) =>
@@ -37,7 +37,7 @@ describe('composed what-if', () => {
   test('starts an added fault at the fork time', () => {
     const added = pause('B', 20_000)
     for (const atMs of [FROM_MS, 30_000, 250_000]) {
-      const branch = runThrough(branchSteps(round, added, atMs))!
+      const branch = runToCompletion(branchSteps(round, added, atMs))!
       expect(planAt(round, added, atMs)?.changes).toMatchObject([{ kind: 'add-fault', fault: { atMs } }])
       expect(
         branch.round.replayed.facts.filter(fact => fact.kind === 'paused' && fact.node === 'B' && fact.atMs === atMs),
@@ -59,7 +59,7 @@ describe('composed what-if', () => {
     ])
     const both = joined(parts)
     expect(both.changes.map(({ kind }) => kind)).toEqual(['add-fault', 'play'])
-    const branch = runThrough(branchSteps(round, both, FROM_MS))!
+    const branch = runToCompletion(branchSteps(round, both, FROM_MS))!
     expect(
       branch.round.replayed.facts.some(fact => fact.kind === 'paused' && fact.node === 'C' && fact.atMs === FROM_MS),
     ).toBe(true)
@@ -92,14 +92,16 @@ describe('composed what-if', () => {
   })
 
   test('a saved fork has a label, replays to its digest and can be forked again', () => {
-    const branch = runThrough(branchSteps(round, pause('B', 20_000), FROM_MS))!
-    const text = encodeRecording(savedFork(branch.round.replayed, FROM_MS, branch.fork?.label ?? ''))
-    const read = readRecording(text)
+    const branch = runToCompletion(branchSteps(round, pause('B', 20_000), FROM_MS))!
+    const text = encodeRecording(toSavedFork(branch.round.replayed, FROM_MS, branch.fork?.label ?? ''))
+    const read = parseRecording(text)
     if (!read.ok) throw new Error(read.error)
     expect(read.recording.header.whatIf).toEqual({ fromMs: FROM_MS, words: branch.fork?.label ?? '' })
     const again = replay(read.recording)
     expect([again.digest, again.digestOk, again.digestsCompared]).toEqual([branch.round.replayed.digest, true, 1])
-    const second = runThrough(branchSteps(runThrough(roundSteps(again)), otherPlayer(round, 'A', null), 150_000))!
+    const second = runToCompletion(
+      branchSteps(runToCompletion(roundSteps(again)), otherPlayer(round, 'A', null), 150_000),
+    )!
     expect(
       second.round.replayed.facts.some(fact => fact.kind === 'paused' && fact.node === 'B' && fact.atMs === FROM_MS),
     ).toBe(true)
@@ -112,11 +114,11 @@ describe('composed what-if', () => {
     })
     expect(forged.digestOk).toBe(false)
     expect(
-      readRecording(
+      parseRecording(
         encodeRecording({ ...read.recording, header: { ...read.recording.header, whatIf: { fromMs: -1, words: '' } } }),
       ).ok,
     ).toBe(false)
-    expect(encodeRecording(savedFork(branch.round.replayed, FROM_MS, 'x'.repeat(5_000))).length).toBeLessThan(
+    expect(encodeRecording(toSavedFork(branch.round.replayed, FROM_MS, 'x'.repeat(5_000))).length).toBeLessThan(
       text.length + 500,
     )
   })
@@ -148,7 +150,7 @@ describe('composed what-if', () => {
     const begun = (branch: Round): number =>
       branch.replayed.facts.filter(fact => fact.kind === 'fault-started' && fact.atMs >= FROM_MS).length
     expect(begun(round)).toBeGreaterThan(1)
-    expect(begun(runThrough(branchSteps(round, joined(all), FROM_MS))!.round)).toBe(0)
+    expect(begun(runToCompletion(branchSteps(round, joined(all), FROM_MS))!.round)).toBe(0)
   })
 })
 
@@ -160,8 +162,8 @@ function decided(mission: string, action: RecordedAction, level: Level = 'L3') {
     play(scenario, { seed: 5, level, who: 'idle', minutes: 3, more: [{ kind: 'act', atMs, seat: 0, action }] })
       .recording,
   )
-  const own: Round = runThrough(roundSteps(played))
-  const its = cursorOf(played)
+  const own: Round = runToCompletion(roundSteps(played))
+  const its = createCursor(played)
   const [decision] = decisionsFrom(own, atMs - 1_000, 0, (ms, seat) => its.at(ms).selves[seat] ?? null, 1)
   return { own, decision: decision!, open: decision!.open[0]!, atMs }
 }
@@ -193,7 +195,7 @@ describe("changing a decision's values", () => {
     const other = decidedAs(decision, open, values)
     expect([open.isSame, open.values, other.label]).toEqual([true, recorded, label])
     expect(refuserAt(own, decision.input)({ kind, ...values })).toBeNull()
-    const branch = runThrough(branchSteps(own, other, atMs - 1_000))!
+    const branch = runToCompletion(branchSteps(own, other, atMs - 1_000))!
     expect(branch.fork?.dropped).toEqual([])
     expect(
       branch.round.replayed.facts.filter(
@@ -220,10 +222,10 @@ describe("changing a decision's values", () => {
     const checked = acts.filter(({ input }) => !refused.has(input.atMs)).slice(0, 60)
     expect(checked.length).toBeGreaterThan(20)
     for (const { input, no } of checked)
-      expect([no, foundBy(originOf(election, replayed, input.atMs), no).refusalOf(input.seat, input.action)]).toEqual([
+      expect([
         no,
-        null,
-      ])
+        simulationBeforeInput(forkOriginOf(election, replayed, input.atMs), no).refusalOf(input.seat, input.action),
+      ]).toEqual([no, null])
   })
 
   test('offers other actions on the same request that need a value, such as a redirect', () => {
@@ -246,14 +248,14 @@ describe("changing a decision's values", () => {
         ],
       }).recording,
     )
-    const own: Round = runThrough(roundSteps(played))
-    const its = cursorOf(played)
+    const own: Round = runToCompletion(roundSteps(played))
+    const its = createCursor(played)
     const [decision] = decisionsFrom(own, atMs, 0, (ms, seat) => its.at(ms).selves[seat] ?? null, 1)
     expect(
       decision!.open.map(({ action, isSame, asks }) => [action.kind, isSame, asks.map(({ name }) => name)]),
     ).toEqual([['redirect', false, ['to']]])
     const other = decidedAs(decision!, decision!.open[0]!, { to: 'C' })
-    const branch = runThrough(branchSteps(own, other, atMs))!
+    const branch = runToCompletion(branchSteps(own, other, atMs))!
     expect(
       branch.round.replayed.facts.some(
         fact => fact.kind === 'redirected' && fact.node === 'A' && fact.to === 'C' && fact.atMs === atMs,

@@ -16,21 +16,21 @@ import {
   percentOf,
 } from '#client/model/what-if/what-if.ts'
 import type { ToWorker } from '#client/workers/futures-worker.ts'
-import { NO_SHARES, counted, futuresOf } from '#shared/fork/futures.ts'
-import { originOf } from '#shared/fork/run.ts'
+import { NO_FUTURES, countFuture, createFutureRunner } from '#shared/fork/futures.ts'
+import { forkOriginOf } from '#shared/fork/run.ts'
 import { inputsOf } from '#shared/recording/format.ts'
-import { cursorOf } from '#shared/recording/cursor.ts'
+import { createCursor } from '#shared/recording/cursor.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import { runThrough } from '#shared/recording/run-steps.ts'
+import { runToCompletion } from '#shared/recording/run-steps.ts'
 import { play } from '../../../shared/analysis/decisions.ts'
 
 const election = scenarios['election']!
 /** The student at A votes twice, which violates `one-vote`. */
 const replayed = replay(play(election, { seed: 1, level: 'L1', who: 'double-voter' }).recording)
 
-const round: Round = runThrough(roundSteps(replayed))
+const round: Round = runToCompletion(roundSteps(replayed))
 /** Returns a round in which the student at A only grants one vote request, half a second after it arrives. */
 function grantingOne(): { round: Round; no: number; atMs: number } {
   const idle = { seed: 5, level: 'L1', who: 'idle' } as const
@@ -52,12 +52,12 @@ function grantingOne(): { round: Round; no: number; atMs: number } {
     }).recording,
   )
   return {
-    round: runThrough(roundSteps(played)),
+    round: runToCompletion(roundSteps(played)),
     no: inputsOf(played.recording).findIndex(input => input.kind === 'act'),
     atMs,
   }
 }
-const cursor = cursorOf(replayed)
+const cursor = createCursor(replayed)
 const at = (ms: number, picked: string | null = null) =>
   alternativesAt(round, ms, picked, (atMs, seat) => cursor.at(atMs).selves[seat] ?? null)
 
@@ -99,7 +99,7 @@ const settle = (): Promise<void> =>
 
 test('the results at a fork time equal those of running the futures directly', async () => {
   const atMs = 200_000
-  const futures = futuresOf(originOf(election, replayed, atMs), { atMs, changes: [] })
+  const futures = createFutureRunner(forkOriginOf(election, replayed, atMs), { atMs, changes: [] })
   const hands = [new FakeHand(futures), new FakeHand(futures)]
   const whatIf = new WhatIf(round, new Crew(replayed, hands))
   const [asPlayed] = at(atMs)
@@ -107,10 +107,10 @@ test('the results at a fork time equal those of running the futures directly', a
   whatIf.look(atMs, [asPlayed!], asPlayed!.key)
   while (hands.some(hand => hand.answer())) await settle()
   const numbers = Array.from({ length: FUTURES }, (_, n) => n + 1)
-  const expected = numbers.map(futures).reduce(counted, NO_SHARES)
+  const expected = numbers.map(futures).reduce(countFuture, NO_FUTURES)
   expect(hands.flatMap(({ played }) => played).toSorted((a, b) => a - b)).toEqual(numbers)
   expect(whatIf.shares.value.get(asPlayed!.key)).toEqual(expected)
-  expect(expected.any).toBeGreaterThan(0)
+  expect(expected.violating).toBeGreaterThan(0)
   expect(percentOf(expected, 'one-vote')).toBe(expected.byInvariant['one-vote'])
 })
 
@@ -182,7 +182,7 @@ test('coarseToFine lists each index once, halving the gaps', () => {
 test('suggests valid alternatives for faults, the next decision and correct play', () => {
   const fault = inputsOf(replayed.recording).find(input => input.kind === 'fault')!
   const one = grantingOne()
-  const its = cursorOf(one.round.replayed)
+  const its = createCursor(one.round.replayed)
   const inFault = at(fault.atMs + 5_000)
   const before = at(fault.atMs - 5_000)
   const deciding = alternativesAt(one.round, one.atMs - 200, 'A', (ms, seat) => its.at(ms).selves[seat] ?? null)
@@ -220,7 +220,7 @@ test('a fork without the second vote has no violation and reports the dropped de
     input => input.kind === 'act' && input.action.kind === 'grant' && input.atMs <= second.atMs,
   )
   const atMs = inputsOf(replayed.recording)[no]!.atMs
-  const branch = runThrough(
+  const branch = runToCompletion(
     branchSteps(round, { key: 'x', label: 'x', changes: [{ kind: 'withdraw', input: no }] }, atMs),
   )!
   expect(branch.round.violations.some(({ n }) => n === violation.n)).toBe(false)
@@ -234,7 +234,7 @@ test('a fork without the second vote has no violation and reports the dropped de
     action: { kind: 'grant' },
   })
   expect(branch.firstDifference!.atMs).toBe(atMs)
-  const same = runThrough(branchSteps(round, at(0)[0]!, 0))!
+  const same = runToCompletion(branchSteps(round, at(0)[0]!, 0))!
   expect([same.firstDifference, same.fork?.dropped, same.round.replayed.digest]).toEqual([null, [], replayed.digest])
   const last = replayed.facts.at(-1)!
   expect(firstDifference(replayed.facts, replayed.facts.slice(0, -1), 0)).toEqual({
@@ -272,7 +272,7 @@ test('the first difference is the first differing effect, never the change itsel
   let changesFirst = 0
   for (const ms of [fault.atMs - 5_000, fault.atMs + 5_000])
     for (const each of at(ms).slice(1)) {
-      const branch = runThrough(branchSteps(round, each, ms))!
+      const branch = runToCompletion(branchSteps(round, each, ms))!
       const its = happened(branch.round.replayed.facts)
       const first = branch.firstDifference
       const same = ours.findIndex((one, place) => one.as !== its[place]?.as)
@@ -319,7 +319,7 @@ test('resumes a stopped curve without repeating or skipping futures, in any work
     expect([whatIf.done.value, whatIf.stopped.value]).toEqual([done, false])
   }
   while (hands.map(hand => hand.answer()).includes(true)) await settle()
-  const all = Array.from({ length: FUTURES }, (_, n) => broken(n + 1)).reduce(counted, NO_SHARES)
+  const all = Array.from({ length: FUTURES }, (_, n) => broken(n + 1)).reduce(countFuture, NO_FUTURES)
   expect(whatIf.done.value).toBeNull()
   expect(whatIf.curve.value).toHaveLength(CURVE_TIMES)
   for (const { shares } of whatIf.curve.value) expect(shares).toEqual(all)
@@ -330,17 +330,17 @@ test('resumes a stopped curve without repeating or skipping futures, in any work
 }, 20_000)
 
 test('computes a violation percentage for each violated invariant', () => {
-  const shares = [['one-vote'], ['one-vote', 'one-leader'], []].reduce(counted, NO_SHARES)
-  const others = [['parcels-once']].reduce(counted, NO_SHARES)
-  expect([...violatedInvariants([shares, others, NO_SHARES])]).toEqual(['one-vote', 'one-leader', 'parcels-once'])
+  const shares = [['one-vote'], ['one-vote', 'one-leader'], []].reduce(countFuture, NO_FUTURES)
+  const others = [['parcels-once']].reduce(countFuture, NO_FUTURES)
+  expect([...violatedInvariants([shares, others, NO_FUTURES])]).toEqual(['one-vote', 'one-leader', 'parcels-once'])
   expect(
     [null, 'one-vote', 'one-leader', 'parcels-once'].map(invariant => Math.round(percentOf(shares, invariant)!)),
   ).toEqual([67, 67, 33, 0])
 })
 
 test('finds the invariants whose rates differ, and when two alternatives diverge under one seed', () => {
-  const asPlayed = { of: 100, any: 53, byInvariant: { 'one-vote': 50, 'steps-down': 8 } }
-  const other = { of: 100, any: 96, byInvariant: { 'one-vote': 55, 'steps-down': 90 } }
+  const asPlayed = { total: 100, violating: 53, byInvariant: { 'one-vote': 50, 'steps-down': 8 } }
+  const other = { total: 100, violating: 96, byInvariant: { 'one-vote': 55, 'steps-down': 90 } }
   expect(invariantDifferences(asPlayed, other)).toEqual([{ invariant: 'steps-down', asPlayed: 8, other: 90 }])
   const atMs = 10_000
   const all = at(atMs)

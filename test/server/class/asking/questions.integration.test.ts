@@ -47,7 +47,7 @@ describe('class questions', () => {
     expect(await answer(bob, 1, 1, 1, 70)).toEqual({ ok: true })
     expect(await answer(bob, 2, 1, 7)).toMatchObject({ ok: false })
     expect(await answer(bob, 3, 9, 1)).toEqual({ ok: false, reason: 'This question is closed.' })
-    await until("the tally on the host's page", () => lastQuestion(instructor)?.answered === 2)
+    await until("the tally on the host's page", () => lastQuestion(instructor)?.answerCount === 2)
     expect(lastQuestion(instructor)).toMatchObject({
       participantCount: 3,
       tally: [
@@ -56,7 +56,7 @@ describe('class questions', () => {
         { count: 0, confidence: null },
       ],
     })
-    expect(lastQuestion(ann)).toMatchObject({ own: { option: 1, confidence: 50 }, tally: null, answered: 1 })
+    expect(lastQuestion(ann)).toMatchObject({ ownAnswer: { option: 1, confidence: 50 }, tally: null, answerCount: 1 })
     // An uninvolved student receives no frames.
     expect(framesOf(cyd.room.sessionId)).toHaveLength(before)
     await done(instructor.command({ kind: 'close-question' }))
@@ -100,9 +100,9 @@ describe('class questions', () => {
     const { n } = lastQuestion(ann)!
     await done(answer(ann, 1, n, 0, 95))
     await done(answer(ann, 2, n, 1, 50))
-    expect(lastQuestion(ann)).toMatchObject({ own: { option: 1, confidence: 50 }, tally: null })
-    expect(lastQuestion(bob)).toMatchObject({ own: null, tally: null })
-    await until("the tally on the host's page", () => lastQuestion(instructor)?.answered === 1)
+    expect(lastQuestion(ann)).toMatchObject({ ownAnswer: { option: 1, confidence: 50 }, tally: null })
+    expect(lastQuestion(bob)).toMatchObject({ ownAnswer: null, tally: null })
+    await until("the tally on the host's page", () => lastQuestion(instructor)?.answerCount === 1)
     expect(lastQuestion(instructor)).toMatchObject({
       participantCount: 2,
       tally: [{ count: 0 }, { count: 1, confidence: 50 }],
@@ -182,11 +182,17 @@ describe('class questions after SIGKILL', () => {
     const host2 = await joinAt(second.url, opened.code, { role: 'host', secret: opened.secret })
     const { token } = await student.first('welcome')
     const again = await joinAt(second.url, opened.code, { role: 'student', name: '', token })
-    expect((await again.first('question')).question).toMatchObject({ open: true, own: { option: 0, confidence: 50 } })
-    expect((await host2.first('question')).question).toMatchObject({ answered: 1, tally: [{ count: 1 }, { count: 0 }] })
+    expect((await again.first('question')).question).toMatchObject({
+      open: true,
+      ownAnswer: { option: 0, confidence: 50 },
+    })
+    expect((await host2.first('question')).question).toMatchObject({
+      answerCount: 1,
+      tally: [{ count: 1 }, { count: 0 }],
+    })
     await done(answer(again, 2, 1, 1, 95))
     await until('the changed tally', () => lastQuestion(host2)?.tally?.[1]?.count === 1)
-    expect(lastQuestion(host2)?.answered).toBe(1)
+    expect(lastQuestion(host2)?.answerCount).toBe(1)
   })
 
   test('restores a question and its answers from the debrief', async () => {
@@ -206,7 +212,7 @@ describe('class questions after SIGKILL', () => {
     const host2 = await joinAt(second.url, opened.code, { role: 'host', secret: opened.secret })
     expect((await host2.first('question')).question).toMatchObject({
       open: true,
-      answered: 1,
+      answerCount: 1,
       tally: [{ count: 0 }, { count: 1, confidence: 75 }],
     })
   })

@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { recordedQuestions } from '#client/model/replay/bookmarks.ts'
-import { RIGHT_OPTIONS } from '#shared/lesson/survey/key.ts'
-import { readRecording } from '#shared/recording/replay.ts'
-import type { OpenedClass } from '#shared/wire/messages.ts'
+import { CORRECT_OPTIONS } from '#shared/lesson/survey/key.ts'
+import { parseRecording } from '#shared/recording/replay.ts'
+import type { CreatedClass } from '#shared/wire/messages.ts'
 import { classOf, done, joinAt, serve, startRound, until } from '../../harness/classroom.ts'
 import type { Served, TestPage } from '../../harness/classroom.ts'
 import { dropFrames, framesOf, startRecordingFrames, textOf } from '../../harness/frames.ts'
@@ -24,7 +24,7 @@ afterAll(async () => {
 })
 
 /** Restarts the server on the same data directory, and rejoins with the instructor and one student. */
-async function restart({ code, secret }: OpenedClass, student: TestPage): Promise<[TestPage, TestPage]> {
+async function restart({ code, secret }: CreatedClass, student: TestPage): Promise<[TestPage, TestPage]> {
   const { token } = await student.first('welcome')
   await served.stop()
   served = await serve({ folder })
@@ -62,12 +62,12 @@ test.each(['lobby', 'round'])(
       }),
     )
     await Promise.all([vote(ann, 1, 0), vote(bob, 1, 0)])
-    await done(instructor.command({ kind: 'close-question', shows: 'nothing' }))
+    await done(instructor.command({ kind: 'close-question', disclosure: 'nothing' }))
     await done(instructor.command({ kind: 'mark-answer', right: { option: 1, why: 'Secret two' } }))
     expect(lastQuestion(instructor)).toMatchObject({
-      shows: 'nothing',
+      disclosure: 'nothing',
       tally: [{ count: 2 }, {}],
-      right: { option: 1 },
+      correctAnswer: { option: 1 },
     })
     await done(instructor.command({ kind: 'vote-again' }))
     await vote(ann, 2, 1)
@@ -78,14 +78,17 @@ test.each(['lobby', 'round'])(
     await until('both votes', () => counts(lastQuestion(instructorAgain)?.tally)?.[1] === 1)
     expect(await heard(annAgain)).not.toMatch(/Secret|why(?!Paused)|count/)
     await done(instructorAgain.command({ kind: 'close-question' }))
-    const shown = await until('the votes', () => lastQuestion(annAgain)?.shows === 'votes' && lastQuestion(annAgain))
-    expect([counts(shown.first?.tally), counts(shown.tally)]).toEqual([
+    const shown = await until(
+      'the votes',
+      () => lastQuestion(annAgain)?.disclosure === 'votes' && lastQuestion(annAgain),
+    )
+    expect([counts(shown.firstVote?.tally), counts(shown.tally)]).toEqual([
       [2, 0],
       [0, 1],
     ])
-    expect([shown.first?.own?.option, shown.own?.option]).toEqual([0, 1])
+    expect([shown.firstVote?.ownAnswer?.option, shown.ownAnswer?.option]).toEqual([0, 1])
     expect(await heard(annAgain)).not.toMatch(/Secret|why(?!Paused)/)
-    await done(instructorAgain.command({ kind: 'close-question', shows: 'answer' }))
+    await done(instructorAgain.command({ kind: 'close-question', disclosure: 'answer' }))
     await until('the answer', () => textOf(framesOf(annAgain.room.sessionId)).includes('Secret two'))
     expect(await projectorText()).toContain('"right":{"option":1,"why":"Secret two"}')
     if (phase !== 'round') return
@@ -93,7 +96,7 @@ test.each(['lobby', 'round'])(
     await done(instructorAgain.command({ kind: 'end' }))
     const { recordings } = await instructorAgain.first('recordings')
     const { text } = await httpRequest(served.url, `/api/recordings/${recordings[0]!.id}`, { keys: [opened.secret] })
-    const read = readRecording(text)
+    const read = parseRecording(text)
     expect(read.ok && recordedQuestions(read.recording).map(({ answers }) => answers)).toMatchObject([
       [{ answer: 'A', count: 2 }],
       [{ answer: 'B', count: 1 }],
@@ -108,12 +111,12 @@ test('counts each survey response once across a restart, discloses nothing early
   const fetchSurvey = (key: string) => httpRequest(served.url, `/api/classes/${opened.code}/survey`, { keys: [key] })
   const before = (choices: readonly number[]) => ({ time: 'before', choices })
   await done(instructor.command({ kind: 'survey', time: 'before', open: true }))
-  await Promise.all([...students, ann].map(page => done(send(page, 'survey', before(RIGHT_OPTIONS)))))
-  expect(await send(instructor, 'survey', before(RIGHT_OPTIONS))).toEqual({
+  await Promise.all([...students, ann].map(page => done(send(page, 'survey', before(CORRECT_OPTIONS)))))
+  expect(await send(instructor, 'survey', before(CORRECT_OPTIONS))).toEqual({
     ok: false,
     reason: 'Only students answer.',
   })
-  expect(instructor.all('sittings').map(one => one.before?.sums)).toEqual(Array(6).fill(null))
+  expect(instructor.all('sittings').map(one => one.before?.counts)).toEqual(Array(6).fill(null))
   expect(JSON.parse((await fetchSurvey(opened.secret)).text)).toEqual({
     before: { open: true, answered: 5, sums: null },
     after: null,
@@ -121,13 +124,13 @@ test('counts each survey response once across a restart, discloses nothing early
 
   const [instructorAgain, annAgain] = await restart(opened, ann)
   expect((await annAgain.first('survey')).survey).toEqual({ stage: 'open', time: 'before', hasAnswered: true })
-  await done(send(annAgain, 'survey', before(RIGHT_OPTIONS.map(() => 0))))
+  await done(send(annAgain, 'survey', before(CORRECT_OPTIONS.map(() => 0))))
   await done(instructorAgain.command({ kind: 'survey', time: 'before', open: false }))
-  expect(instructorAgain.all('sittings').at(-1)?.before?.sums?.[0]).toEqual([0, 0, 5, 0, 0])
+  expect(instructorAgain.all('sittings').at(-1)?.before?.counts?.[0]).toEqual([0, 0, 5, 0, 0])
   expect((await fetchSurvey(token)).status).toBe(403)
 
   await done(instructorAgain.command({ kind: 'survey', time: 'after', open: true }))
-  await done(send(annAgain, 'survey', { time: 'after', choices: RIGHT_OPTIONS }))
+  await done(send(annAgain, 'survey', { time: 'after', choices: CORRECT_OPTIONS }))
   expect(textOf([ann, annAgain].flatMap(page => framesOf(page.room.sessionId)))).not.toMatch(/right|sums/)
   await done(instructorAgain.command({ kind: 'survey', time: 'after', open: false }))
   await annAgain.first('survey', ({ survey }) => survey?.stage === 'solved')

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { EMPTY_LOG, cutTo, extended, newLogTree, termAt } from '#shared/invariants/consensus/log-tree.ts'
+import { EMPTY_LOG, truncateTo, appendEntry, newLogTree, termAt } from '#shared/invariants/consensus/log-tree.ts'
 import type { LogTree } from '#shared/invariants/consensus/log-tree.ts'
 
 /** Appends an entry to an existing log, or truncates one. */
@@ -19,19 +19,20 @@ const steps = fc.array(
  */
 function bothWays(
   script: readonly Step[],
-  cut: typeof cutTo,
+  cut: typeof truncateTo,
 ): { tree: LogTree; logs: { id: number; terms: number[] }[] } {
   const tree = newLogTree()
   const logs: { id: number; terms: number[] }[] = [{ id: EMPTY_LOG, terms: [] }]
   for (const step of script) {
     const from = logs[step.log % 2 === 0 ? logs.length - 1 : step.log % logs.length] as { id: number; terms: number[] }
-    if (step.do === 'extend') logs.push({ id: extended(tree, from.id, step.term), terms: [...from.terms, step.term] })
+    if (step.do === 'extend')
+      logs.push({ id: appendEntry(tree, from.id, step.term), terms: [...from.terms, step.term] })
     else logs.push({ id: cut(tree, from.id, step.length), terms: from.terms.slice(0, step.length) })
   }
   return { tree, logs }
 }
 
-function agrees(script: readonly Step[], cut: typeof cutTo): boolean {
+function agrees(script: readonly Step[], cut: typeof truncateTo): boolean {
   const { tree, logs } = bothWays(script, cut)
   return logs.every(
     ({ id, terms }) =>
@@ -42,12 +43,12 @@ function agrees(script: readonly Step[], cut: typeof cutTo): boolean {
 describe('LogTree', () => {
   test('agrees with plain arrays on every log', () =>
     fc.assert(
-      fc.property(steps, script => agrees(script, cutTo)),
+      fc.property(steps, script => agrees(script, truncateTo)),
       { numRuns: 300, seed: 8 },
     ))
 
   test('the comparison detects an off-by-one truncation', () => {
-    const wrong: typeof cutTo = (tree, log, length) => cutTo(tree, log, Math.max(0, length - 1))
+    const wrong: typeof truncateTo = (tree, log, length) => truncateTo(tree, log, Math.max(0, length - 1))
     expect(
       fc.check(
         fc.property(steps, script => agrees(script, wrong)),
@@ -59,7 +60,7 @@ describe('LogTree', () => {
   test('finds any entry of a 100,000-entry log in at most 40 jumps', () => {
     const tree = newLogTree()
     let log = EMPTY_LOG
-    for (let term = 1; term <= 100_000; term++) log = extended(tree, log, term)
+    for (let term = 1; term <= 100_000; term++) log = appendEntry(tree, log, term)
     let jumps = 0
     const counted = {
       ...tree,

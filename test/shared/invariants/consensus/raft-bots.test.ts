@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { whereItShows } from '#shared/recording/play-headless.ts'
+import { withStartPosition } from '#shared/recording/play-headless.ts'
 import { clusterInfoOf } from '#shared/sim/create.ts'
 import { integerField } from '#shared/sim/model/fields.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
@@ -20,7 +20,7 @@ const nodesFor = (seed: number): number => 3 + (seed % 5)
 const botRun = (rules: string, seed: number, scenario = mission): RunFacts =>
   runMission(
     scenario,
-    whereItShows(scenario, { seed, nodes: nodesFor(seed), rules, chaos: 'monkey', durationMs: 300_000 }),
+    withStartPosition(scenario, { seed, nodes: nodesFor(seed), rules, chaos: 'monkey', durationMs: 300_000 }),
   )
 
 /** The mission accepts a commit index up to a million, so a random one would never name an entry. */

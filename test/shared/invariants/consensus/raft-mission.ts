@@ -25,7 +25,7 @@ export const mission: Mission = {
     'quorum-to-lead': quorumToLead(votesHeard, leads, votes) as unknown as Invariant,
     'quorum-before-ack': quorumBeforeAck(
       { disks, nameOf: ({ command }) => (command === null ? 'an empty entry' : requestName(command as Operation)) },
-      { replied: ({ node, reply }) => ({ node, rests: requestName((reply as Reply).operation) }) },
+      { replied: ({ node, reply }) => ({ node, dependsOn: requestName((reply as Reply).operation) }) },
     ) as unknown as Invariant,
   },
 }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { appliedEverywhere, mergeLaws } from '#shared/invariants/index.ts'
 import type { Delivery } from '#shared/invariants/causality/causal-delivery.ts'
-import type { Merged } from '#shared/invariants/replication/merge-laws.ts'
+import type { MergeEvent } from '#shared/invariants/replication/merge-laws.ts'
 import type { Invariant } from '#shared/sim/model/claim.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
@@ -118,7 +118,9 @@ describe('merge-laws', () => {
   const states = Array.from({ length: size }, (_, state) => state)
   type Op = readonly (readonly number[])[]
   const invariantOf = (op: Op): Invariant =>
-    mergeLaws(shown<Merged>(), { op: (left, right) => op[Number(left)]?.[Number(right)] ?? 0 }) as unknown as Invariant
+    mergeLaws(shown<MergeEvent>(), {
+      op: (left, right) => op[Number(left)]?.[Number(right)] ?? 0,
+    }) as unknown as Invariant
   const lawsOf = (op: Op, pairs: readonly (readonly [number, number])[]): string[] =>
     violationsOf(
       laid(
@@ -214,7 +216,9 @@ describe('merge-laws', () => {
     }
   })
   test('samples at most eight of 1,000 states', () => {
-    const invariant = mergeLaws(shown<Merged>(), { largest: (left, right) => Math.max(Number(left), Number(right)) })
+    const invariant = mergeLaws(shown<MergeEvent>(), {
+      largest: (left, right) => Math.max(Number(left), Number(right)),
+    })
     const judge = { nowMs: 0, reportViolation: () => {}, checkAt: () => {} }
     const cluster = { nodes: ids, timings: {}, majority: 2 }
     const state = invariant.init(cluster, judge)

@@ -53,7 +53,7 @@ describe('quorum-before-ack', () => {
         disks: { stored: fact => fact.disk as unknown as { node: string; entries: Entry[] } },
         nameOf: entry => entry.name,
       },
-      { replied: fact => ({ node: fact.node, rests: (fact.reply as unknown as { rests: string }).rests }) },
+      { replied: fact => ({ node: fact.node, dependsOn: (fact.reply as unknown as { rests: string }).rests }) },
     )
     const one = court({ ...mission, invariants: { ack: invariant } } as unknown as Mission, 'ack', 3)
     const stores = (node: string, ...names: string[]): void => {

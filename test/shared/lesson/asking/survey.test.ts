@@ -1,29 +1,29 @@
 import { describe, expect, test } from 'vitest'
 import type { SurveyTime } from '#shared/classroom/asking/sittings.ts'
 import { newClass } from '#shared/classroom/class-record.ts'
-import type { Change, ClassRecord } from '#shared/classroom/class-record.ts'
-import { RIGHT_OPTIONS } from '#shared/lesson/survey/key.ts'
+import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts'
+import { CORRECT_OPTIONS } from '#shared/lesson/survey/key.ts'
 import { DO_NOT_KNOW, shuffledOptions, SURVEY_QUESTIONS } from '#shared/lesson/survey/questions.ts'
-import { fateOf, gainOf, resultsOf } from '#shared/lesson/survey/results.ts'
+import { trendOf, normalizedGain, computeSurveyResults } from '#shared/lesson/survey/results.ts'
 import {
   answerSurvey,
   closeSurvey,
   openSurvey,
   RECEIPTS_MAX,
-  sittingsOf,
-  surveyFor,
+  summarizeSurveys,
+  studentSurveyView,
 } from '#shared/lesson/survey/sittings.ts'
 import { surveyText } from '#shared/lesson/survey/words/en.ts'
 
-function must(change: Change): ClassRecord {
+function must(change: ClassChange): ClassRecord {
   if (!change.ok) throw new Error(change.reason)
   return change.record
 }
-const refusal = (change: Change): string | null => (change.ok ? null : change.reason)
+const refusal = (change: ClassChange): string | null => (change.ok ? null : change.reason)
 
 const unknowing = SURVEY_QUESTIONS.map(() => DO_NOT_KNOW)
 /** All correct except the first, which is "B has crashed". */
-const nearly = RIGHT_OPTIONS.with(0, 0)
+const nearly = CORRECT_OPTIONS.with(0, 0)
 const times = (count: number, choices: readonly number[]) => Array.from({ length: count }, () => choices)
 
 const answered = (record: ClassRecord, time: SurveyTime, all: readonly (readonly number[])[]): ClassRecord =>
@@ -34,7 +34,7 @@ const empty = newClass('Class')
 
 describe('survey', () => {
   test('the answer key points at the correct options', () => {
-    expect(SURVEY_QUESTIONS.map((id, at) => surveyText[id].options[RIGHT_OPTIONS[at]!])).toEqual([
+    expect(SURVEY_QUESTIONS.map((id, at) => surveyText[id].options[CORRECT_OPTIONS[at]!])).toEqual([
       'Only that nothing arrived.',
       'Nothing: no cut, no choice.',
       'The number of reads that can be served.',
@@ -79,12 +79,12 @@ describe('survey', () => {
     const five = answered(empty, 'before', times(5, nearly))
     const four = taken(empty, 'before', times(4, nearly))
     const shown = must(closeSurvey(five, 'before'))
-    expect(sittingsOf(five).before).toEqual({ open: true, answered: 5, sums: null })
-    expect(sittingsOf(four).before).toEqual({ open: false, answered: 4, sums: null })
-    expect(sittingsOf(shown).before?.sums?.[0]).toEqual([5, 0, 0, 0, 0])
-    expect(sittingsOf({ ...five, phase: 'closed' })).toEqual(sittingsOf(shown))
+    expect(summarizeSurveys(five).before).toEqual({ open: true, responseCount: 5, counts: null })
+    expect(summarizeSurveys(four).before).toEqual({ open: false, responseCount: 4, counts: null })
+    expect(summarizeSurveys(shown).before?.counts?.[0]).toEqual([5, 0, 0, 0, 0])
+    expect(summarizeSurveys({ ...five, phase: 'closed' })).toEqual(summarizeSurveys(shown))
     expect(refusal(openSurvey(shown, 'before'))).toBe('These questions are closed for good.')
-    expect(sittingsOf(must(openSurvey(four, 'before'))).before).toMatchObject({ open: true, answered: 4 })
+    expect(summarizeSurveys(must(openSurvey(four, 'before'))).before).toMatchObject({ open: true, responseCount: 4 })
   })
 
   test('discloses the correct answers when the post-course survey closes, which is final', () => {
@@ -92,10 +92,10 @@ describe('survey', () => {
     const second = answered(first, 'after', [nearly])
     const over = must(closeSurvey(second, 'after'))
     expect(refusal(openSurvey(answered(empty, 'before', []), 'after'))).toMatch(/still open/)
-    expect([first, second, over].map(record => surveyFor(record, () => 'r0'))).toEqual([
+    expect([first, second, over].map(record => studentSurveyView(record, () => 'r0'))).toEqual([
       null,
       { stage: 'open', time: 'after', hasAnswered: true },
-      { stage: 'solved', right: RIGHT_OPTIONS },
+      { stage: 'solved', right: CORRECT_OPTIONS },
     ])
     expect([openSurvey(over, 'after').ok, openSurvey(over, 'before').ok]).toEqual([false, false])
   })
@@ -104,25 +104,29 @@ describe('survey', () => {
 describe('survey results', () => {
   test('compare shares, so a smaller class alone shows no gain', () => {
     const before = taken(empty, 'before', [...times(10, nearly), ...times(10, unknowing)])
-    const same = resultsOf(sittingsOf(taken(before, 'after', [...times(5, nearly), ...times(5, unknowing)])))
-    const better = resultsOf(sittingsOf(taken(before, 'after', [...times(4, RIGHT_OPTIONS), unknowing])))
+    const same = computeSurveyResults(
+      summarizeSurveys(taken(before, 'after', [...times(5, nearly), ...times(5, unknowing)])),
+    )
+    const better = computeSurveyResults(
+      summarizeSurveys(taken(before, 'after', [...times(4, CORRECT_OPTIONS), unknowing])),
+    )
     expect(same?.gain).toBe(0)
     expect(same?.misconceptions[0]).toMatchObject({
-      idea: 'silence-is-death',
+      misconceptionId: 'silence-is-death',
       card: 'silence',
-      chosen: { before: { count: 10, of: 20 }, after: { count: 5, of: 10 } },
-      fate: 'stayed',
+      chosen: { before: { count: 10, total: 20 }, after: { count: 5, total: 10 } },
+      trend: 'stayed',
     })
     // 70 of 160 before and 32 of 40 after.
     expect(better?.gain).toBeCloseTo(0.6444, 4)
-    expect(better?.misconceptions.map(({ fate }) => fate)).toEqual(['went', ...Array<string>(23).fill('rare')])
-    expect(resultsOf(sittingsOf(before))).toMatchObject({ gain: null, right: { after: null } })
-    expect(resultsOf(sittingsOf(empty))).toBeNull()
+    expect(better?.misconceptions.map(({ trend: fate }) => fate)).toEqual(['went', ...Array<string>(23).fill('rare')])
+    expect(computeSurveyResults(summarizeSurveys(before))).toMatchObject({ gain: null, correct: { after: null } })
+    expect(computeSurveyResults(summarizeSurveys(empty))).toBeNull()
   })
 
   test('have no gain for a perfect first survey, and a negative one for a decline', () => {
-    expect(gainOf({ count: 40, of: 40 }, { count: 30, of: 48 })).toBeNull()
-    expect(gainOf({ count: 20, of: 40 }, { count: 12, of: 48 })).toBe(-0.5)
+    expect(normalizedGain({ count: 40, total: 40 }, { count: 30, total: 48 })).toBeNull()
+    expect(normalizedGain({ count: 20, total: 40 }, { count: 12, total: 48 })).toBe(-0.5)
   })
 
   test.each([
@@ -132,6 +136,6 @@ describe('survey results', () => {
     [20, 10, 'shrank'],
     [20, 11, 'stayed'],
   ])('a misconception chosen by %i and then %i of 40 has the trend %s', (before, after, fate) => {
-    expect(fateOf({ count: before, of: 40 }, { count: after, of: 40 })).toBe(fate)
+    expect(trendOf({ count: before, total: 40 }, { count: after, total: 40 })).toBe(fate)
   })
 })

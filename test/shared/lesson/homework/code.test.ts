@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest'
-import { qualityOf } from '#shared/analysis/decisions/decision-quality.ts'
-import { foundIn } from '#shared/lesson/homework/check.ts'
+import { computeQuality } from '#shared/analysis/decisions/decision-quality.ts'
+import { verifiedResultOf } from '#shared/lesson/homework/check.ts'
 import { BitWriter } from '#shared/lesson/homework/code/bits.ts'
 import type { Bit } from '#shared/lesson/homework/code/bits.ts'
-import { ALPHABET, codesIn, CODE_CHARS_MAX, unwrap, wrap } from '#shared/lesson/homework/code/letters.ts'
-import { codeOf, readSolution } from '#shared/lesson/homework/code/solution.ts'
+import { ALPHABET, findCodes, CODE_CHARS_MAX, unwrapCode, wrapCode } from '#shared/lesson/homework/code/letters.ts'
+import { encodeSolution, decodeSolution } from '#shared/lesson/homework/code/solution.ts'
 import type { Solution } from '#shared/lesson/homework/code/solution.ts'
-import { copiesAmong } from '#shared/lesson/homework/copies.ts'
+import { findSimilarAttempts } from '#shared/lesson/homework/copies.ts'
 import { MOVES_MAX, playSteps } from '#shared/lesson/homework/play.ts'
-import { resultOf } from '#shared/lesson/homework/result.ts'
-import { endOf, inputsOf } from '#shared/recording/format.ts'
-import { runThrough } from '#shared/recording/run-steps.ts'
+import { homeworkResultOf } from '#shared/lesson/homework/result.ts'
+import { recordingEndMs, inputsOf } from '#shared/recording/format.ts'
+import { runToCompletion } from '#shared/recording/run-steps.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 import { assert } from '#shared/sim/model/assert.ts'
@@ -28,14 +28,17 @@ const rounds: [string, Level][] = [
 describe.each(rounds)('the homework code for %s at %s', (id, level) => {
   const task = taskOf(id, { level })
   const { solution, recording, digest } = solve(task)
-  const code = codeOf(task, solution)
+  const code = encodeSolution(task, solution)
 
   test('is short and replays to the same inputs, digest, score and decision quality', () => {
     expect(solution.moves.length).toBeGreaterThan(2)
     expect(code.length).toBeLessThan(80 + 15 * solution.moves.length)
     const checked = check(code, task)
-    const { offered, agreed } = qualityOf(recording, task.mission)[0]!
-    expect(checked).toMatchObject({ solution, outcome: { digest, earned: solution.claimed.earned, offered, agreed } })
+    const { offered, agreed } = computeQuality(recording, task.mission)[0]!
+    expect(checked).toMatchObject({
+      solution,
+      outcome: { digest, earned: solution.reported.earned, decisionCount: offered, soundCount: agreed },
+    })
     expect(checked.ok && inputsOf(checked.outcome.recording)).toEqual(
       inputsOf(recording).filter(({ kind }) => kind !== 'bet'),
     )
@@ -55,33 +58,33 @@ describe.each(rounds)('the homework code for %s at %s', (id, level) => {
         ...(at === 0 ? [] : [before + char + char + after]),
       ]
     })
-    expect(changed.filter(one => one !== chars && readSolution(one, [task]).ok)).toEqual([])
+    expect(changed.filter(one => one !== chars && decodeSolution(one, [task]).ok)).toEqual([])
   })
 })
 
 describe('homework code verification', () => {
   const task = taskOf('election', { sheets: ['explain', 'reflection'] })
   const solution = { ...solve(task).solution, sheets: ['{"text":"¿Por qué? 分区 🙂\\n"}', ''] }
-  const code = codeOf(task, solution)
+  const code = encodeSolution(task, solution)
   const refusalOf = (text: string, against = task): unknown => {
     const checked = check(text, against)
     return checked.ok ? 'accepted' : checked.refusal
   }
-  const forged = (differs: Partial<Solution>): string => codeOf(task, { ...solution, ...differs })
+  const forged = (differs: Partial<Solution>): string => encodeSolution(task, { ...solution, ...differs })
 
   test('tolerates wrapping, quoting, lower case, look-alikes and surrounding text', () => {
     const mailed = code.toLowerCase().replaceAll('0', 'O').replaceAll('1', 'l').replaceAll(/.{17}/g, '$&\u200b\r\n> ')
-    const found = codesIn(
+    const found = findCodes(
       `Dear Dr Ito, my Netsplit homework:\n> ${mailed}\nRegards\n[10:31] Ben: *${forged({ name: 'Ben' })}*`,
     )
-    expect(found.map(one => readSolution(one, [taskOf('cap'), task]))).toMatchObject([
+    expect(found.map(one => decodeSolution(one, [taskOf('cap'), task]))).toMatchObject([
       { solution },
       { solution: { name: 'Ben' } },
     ])
   })
 
   test('rejects a truncated code without affecting its neighbours', () => {
-    expect(codesIn(`${code.slice(0, 60)} ${code} ${code.slice(20)}`).map(one => refusalOf(one))).toEqual([
+    expect(findCodes(`${code.slice(0, 60)} ${code} ${code.slice(20)}`).map(one => refusalOf(one))).toEqual([
       { code: 'cut-off', at: 'end' },
       'accepted',
       { code: 'cut-off', at: 'beginning' },
@@ -89,7 +92,7 @@ describe('homework code verification', () => {
   })
 
   test('reports a distinct reason for each kind of failure', () => {
-    const { moves, claimed } = solution
+    const { moves, reported: claimed } = solution
     const messageMoveIndex = moves.findIndex(({ action }) => 'letter' in action)
     const neverCame = moves.map((move, at) =>
       at === messageMoveIndex ? { ...move, action: { ...move.action, letter: 900 } } : move,
@@ -107,7 +110,7 @@ describe('homework code verification', () => {
       code: 'impossible',
       why: null,
     })
-    expect(refusalOf(forged({ claimed: { ...claimed, earned: claimed.earned + 5 } }))).toEqual({
+    expect(refusalOf(forged({ reported: { ...claimed, earned: claimed.earned + 5 } }))).toEqual({
       code: 'does-not-follow',
       claimed: claimed.earned + 5,
       earned: claimed.earned,
@@ -117,19 +120,21 @@ describe('homework code verification', () => {
 
   test("rejects a round played without the exercise's faults", () => {
     const calm = solve({ ...task, mission: { ...task.mission, chaos: [] } }).solution
-    expect(refusalOf(codeOf(task, calm))).toMatchObject({ code: expect.stringMatching(/impossible|does-not-follow/) })
+    expect(refusalOf(encodeSolution(task, calm))).toMatchObject({
+      code: expect.stringMatching(/impossible|does-not-follow/),
+    })
   })
 
   test('evaluates the whole round even if the student stops after one move', () => {
     const whole = check(code, task)
-    const short = runThrough(playSteps(task.mission, task.exercise, solution.moves.slice(0, 1)))
+    const short = runToCompletion(playSteps(task.mission, task.exercise, solution.moves.slice(0, 1)))
     assert(whole.ok && short.ok, 'both can be played')
-    expect(endOf(short.outcome.recording)).toBe(endOf(whole.outcome.recording))
-    expect(short.outcome.agreed).toBeLessThan(short.outcome.offered)
+    expect(recordingEndMs(short.outcome.recording)).toBe(recordingEndMs(whole.outcome.recording))
+    expect(short.outcome.soundCount).toBeLessThan(short.outcome.decisionCount)
   })
 
   test('rejects malicious bits with a valid checksum', () => {
-    const whole = unwrap(code)
+    const whole = unwrapCode(code)
     const bits = whole.ok ? whole.bits : []
     const endless = new BitWriter()
     endless.natural(2 ** 38)
@@ -138,7 +143,9 @@ describe('homework code verification', () => {
       const noise = Array.from({ length: 400 }, (_, at): Bit =>
         drawBetween(1, 'noise', n, at, 0, n % 9) === 0 ? 1 : 0,
       )
-      expect(readSolution(wrap([...prefix, ...(n % 2 === 0 ? endless.bits : []), ...noise]), [task]).ok).toBe(false)
+      expect(decodeSolution(wrapCode([...prefix, ...(n % 2 === 0 ? endless.bits : []), ...noise]), [task]).ok).toBe(
+        false,
+      )
     }
     const [first] = solution.moves
     expect(refusalOf(forged({ moves: Array.from({ length: MOVES_MAX + 1 }, () => first!) }))).toEqual({
@@ -150,7 +157,7 @@ describe('homework code verification', () => {
   test('detects a copy with a move removed, but not two empty attempts', () => {
     const own = solution.moves.map(move => ({ ...move, atMs: move.atMs + 137 }))
     const tries = { ana: solution.moves, ben: solution.moves.slice(1), cleo: own, dan: [], eva: [] }
-    expect(Object.fromEntries(copiesAmong(new Map(Object.entries(tries))))).toEqual({
+    expect(Object.fromEntries(findSimilarAttempts(new Map(Object.entries(tries))))).toEqual({
       ana: ['ben'],
       ben: ['ana'],
       cleo: [],
@@ -163,10 +170,10 @@ describe('homework code verification', () => {
     const checked = check(code, task)
     const lateness = (by: 'student' | 'instructor', afterMs: number, madeAfterMs: number): unknown =>
       checked.ok &&
-      resultOf(task.exercise, {
+      homeworkResultOf(task.exercise, {
         by,
         atMs: DUE_AT_MS + afterMs,
-        found: { ...foundIn(checked), madeAtMs: DUE_AT_MS + madeAfterMs },
+        found: { ...verifiedResultOf(checked), madeAtMs: DUE_AT_MS + madeAfterMs },
       }).lateness
     expect(lateness('student', 0, 999)).toEqual({ is: 'in-time' })
     expect(lateness('student', 1, -999)).toEqual({ is: 'late', byMs: 1 })

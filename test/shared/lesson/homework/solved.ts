@@ -1,14 +1,14 @@
 import type { Exercise } from '#shared/classroom/exercises.ts'
 import { simulatedMs } from '#shared/classroom/round-length.ts'
-import { checkSteps } from '#shared/lesson/homework/check.ts'
-import type { Checked } from '#shared/lesson/homework/check.ts'
+import { checkCodeSteps } from '#shared/lesson/homework/check.ts'
+import type { CodeCheckResult } from '#shared/lesson/homework/check.ts'
 import { reportedResultOf } from '#shared/lesson/homework/code/solution.ts'
-import type { Solution, Task } from '#shared/lesson/homework/code/solution.ts'
-import { movesIn, seatIn } from '#shared/lesson/homework/play.ts'
+import type { Solution, HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
+import { extractMoves, studentSeatOf } from '#shared/lesson/homework/play.ts'
 import { watchEarned } from '#shared/analysis/earned.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { missionOf, replay } from '#shared/recording/replay.ts'
-import { runThrough } from '#shared/recording/run-steps.ts'
+import { runToCompletion } from '#shared/recording/run-steps.ts'
 import { sit } from '../../reveal/students.ts'
 import type { Sitting } from '../../reveal/students.ts'
 
@@ -16,7 +16,7 @@ import type { Sitting } from '../../reveal/students.ts'
 
 export const DUE_AT_MS = Date.UTC(2030, 0, 10)
 
-export function taskOf(id: string, differs: Partial<Exercise> = {}): Task {
+export function taskOf(id: string, differs: Partial<Exercise> = {}): HomeworkTask {
   const mission = missionOf({ scenario: id })
   return {
     mission,
@@ -37,24 +37,25 @@ export function taskOf(id: string, differs: Partial<Exercise> = {}): Task {
 
 /** `mistakePercent` is as in `StudentSetup`. */
 export function solve(
-  task: Task,
+  task: HomeworkTask,
   slips: Sitting['slips'] = 10,
 ): { solution: Solution; recording: Recording; digest: string } {
   const { mission, exercise } = task
   const durationMs = simulatedMs(mission, exercise.level, exercise.minutes)
-  const { recording } = sit(mission, { ...exercise, seats: [seatIn(mission)], durationMs, slips })
+  const { recording } = sit(mission, { ...exercise, seats: [studentSeatOf(mission)], durationMs, slips })
   const { facts, digest } = replay(recording)
   const earned = watchEarned(mission, recording.header)
   for (const fact of facts) earned.onFact(fact)
   const solution: Solution = {
-    moves: movesIn(mission, recording),
+    moves: extractMoves(mission, recording),
     name: 'Ana Muñoz',
     pass: 0xffff_ffff,
-    madeAtMs: DUE_AT_MS - 3_600_000,
-    claimed: reportedResultOf({ digest, earned: earned.result(durationMs).total }),
+    createdAtMs: DUE_AT_MS - 3_600_000,
+    reported: reportedResultOf({ digest, earned: earned.result(durationMs).total }),
     sheets: [],
   }
   return { solution, recording, digest }
 }
 
-export const check = (code: string, ...tasks: Task[]): Checked => runThrough(checkSteps(code, tasks))
+export const check = (code: string, ...tasks: HomeworkTask[]): CodeCheckResult =>
+  runToCompletion(checkCodeSteps(code, tasks))

@@ -1,30 +1,37 @@
 import { expect, test } from 'vitest'
-import { wrongPlan } from '#shared/chaos/validate-plan.ts'
-import { brief, debrief, startRound } from '#shared/classroom/class-phases.ts'
+import { validatePlan } from '#shared/chaos/validate-plan.ts'
+import { startBriefing, startDebrief, startRound } from '#shared/classroom/class-phases.ts'
 import { newClass } from '#shared/classroom/class-record.ts'
-import type { Change, ClassRecord } from '#shared/classroom/class-record.ts'
+import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts'
 import type { RunningSession, SessionPlan, SessionStep } from '#shared/classroom/session/plan.ts'
-import { behindMs, minutesOf, stepLeftMs, stepToShorten } from '#shared/lesson/sessions/clock.ts'
-import { cueAt, placesFrom, placesOf } from '#shared/lesson/sessions/cues.ts'
-import { beginSession, blank, followClass, goTo, shorten, show } from '#shared/lesson/sessions/moves.ts'
-import { classNumberOf, coursePlans, readyPlans } from '#shared/lesson/sessions/ready.ts'
-import { holdsAt } from '#shared/lesson/sessions/script-cues.ts'
-import { isFilledBy, isSheetId } from '#shared/lesson/sheets/ids.ts'
+import { behindMs, plannedMinutes, stepLeftMs, stepToShorten } from '#shared/lesson/sessions/clock.ts'
+import { cueAt, cuePositionsFrom, cuePositionsOf } from '#shared/lesson/sessions/cues.ts'
+import {
+  beginSession,
+  blankProjector,
+  syncSession,
+  goToCue,
+  shortenStep,
+  showSlide,
+} from '#shared/lesson/sessions/moves.ts'
+import { classNumberOf, coursePlans, presetPlans } from '#shared/lesson/sessions/ready.ts'
+import { appliesAtCue } from '#shared/lesson/sessions/script-cues.ts'
+import { canPrefillFrom, isSheetId } from '#shared/lesson/sheets/ids.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import { stops } from '#shared/missions/registry.ts'
+import { courseStops } from '#shared/missions/registry.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 
-const { lesson, game } = readyPlans
-const at = (minute: number) => ({ here: ['ada'], nowMs: minute * 60_000 })
+const { lesson, game } = presetPlans
+const at = (minute: number) => ({ connected: ['ada'], nowMs: minute * 60_000 })
 
 /** Unwraps a change and synchronises the session, as the server does. */
-function commit(change: Change, minute = 0): ClassRecord {
+function commit(change: ClassChange, minute = 0): ClassRecord {
   if (!change.ok) throw new Error(change.reason)
-  return followClass(change.record, minute * 60_000)
+  return syncSession(change.record, minute * 60_000)
 }
 const begun = (plan: SessionPlan): ClassRecord => commit(beginSession(newClass('Tuesday'), plan, at(0)))
 const go = (record: ClassRecord, step: number, cue = 0, minute = 0): ClassRecord =>
-  commit(goTo(record, { step, cue }, at(minute)), minute)
+  commit(goToCue(record, { step, cue }, at(minute)), minute)
 const started = (record: ClassRecord, minute = 0): ClassRecord =>
   commit(startRound(record, [{ recordingId: 'r', seed: 1 }], true, new Set(['ada'])), minute)
 const sessionOf = ({ session }: ClassRecord): RunningSession => session as RunningSession
@@ -32,7 +39,11 @@ const sessionOf = ({ session }: ClassRecord): RunningSession => session as Runni
 /** Returns the session's steps while the instructor runs rounds without using the session controls. */
 function stepsByHand(first: ClassRecord, rounds: number): number[] {
   let record = first
-  const moves = [(one: ClassRecord) => commit(brief(one, ['ada'])), started, (one: ClassRecord) => commit(debrief(one))]
+  const moves = [
+    (one: ClassRecord) => commit(startBriefing(one, ['ada'])),
+    started,
+    (one: ClassRecord) => commit(startDebrief(one)),
+  ]
   return Array.from({ length: rounds }, () => moves.map(move => sessionOf((record = move(record))).at.step)).flat()
 }
 
@@ -44,13 +55,16 @@ test('the session follows rounds that the instructor starts manually', () => {
 test('a round that starts at a manually chosen cue belongs to that cue', () => {
   const playing = started(go(begun(game), 4))
   expect(sessionOf(playing).at).toEqual({ step: 4, cue: 0 })
-  expect(commit(debrief(playing))).toMatchObject({ session: { at: { step: 5 } }, shown: { slide: { kind: 'result' } } })
+  expect(commit(startDebrief(playing))).toMatchObject({
+    session: { at: { step: 5 } },
+    shown: { slide: { kind: 'result' } },
+  })
 })
 
 test("a step's timer runs across all its cues", () => {
   const playing = started(go(begun(lesson), 2, 0, 15), 16)
-  expect(followClass(playing, 17 * 60_000)).toBe(playing)
-  expect(stepLeftMs(sessionOf(go(commit(debrief(playing), 20), 3, 1, 21)), 22 * 60_000)).toBe(2 * 60_000)
+  expect(syncSession(playing, 17 * 60_000)).toBe(playing)
+  expect(stepLeftMs(sessionOf(go(commit(startDebrief(playing), 20), 3, 1, 21)), 22 * 60_000)).toBe(2 * 60_000)
 })
 
 test('a round cue sets up and briefs the round, and paging back retains its results', () => {
@@ -61,21 +75,21 @@ test('a round cue sets up and briefs the round, and paging back retains its resu
     plan: { steps: [{ type: 'partition', atMs: 60_000 }] },
   })
   expect(briefed.shown).toBeUndefined()
-  expect(go(commit(debrief(started(briefed))), 2).phase).toBe('debrief')
+  expect(go(commit(startDebrief(started(briefed))), 2).phase).toBe('debrief')
   const rules = go({ ...begun(game), plan: briefed.plan as never }, 0, 1)
   expect(rules).toMatchObject({ phase: 'briefing', setUp: { scenario: 'election', sameLuck: true } })
   expect(rules.plan).toBeUndefined()
-  expect(go(commit(debrief(started(rules))), 0, 1).phase).toBe('debrief')
+  expect(go(commit(startDebrief(started(rules))), 0, 1).phase).toBe('debrief')
 })
 
 test('no slide can cover a running round', () => {
-  const playing = started(commit(show(go(begun(lesson), 2), { kind: 'card', card: 'cap' }, 0)))
+  const playing = started(commit(showSlide(go(begun(lesson), 2), { kind: 'card', card: 'cap' }, 0)))
   const refused = { ok: false, reason: 'A round is being played. End it first.' }
   expect(playing.shown).toBeUndefined()
-  expect(show(playing, { kind: 'terms' }, 0)).toEqual(refused)
-  expect(blank(playing, true, 0)).toEqual(refused)
-  expect(goTo(playing, { step: 3, cue: 0 }, at(0))).toEqual(refused)
-  expect(commit(shorten(playing, 2, true, at(0))).shown).toBeUndefined()
+  expect(showSlide(playing, { kind: 'terms' }, 0)).toEqual(refused)
+  expect(blankProjector(playing, true, 0)).toEqual(refused)
+  expect(goToCue(playing, { step: 3, cue: 0 }, at(0))).toEqual(refused)
+  expect(commit(shortenStep(playing, 2, true, at(0))).shown).toBeUndefined()
   expect(commit(beginSession(playing, game, at(0)))).toMatchObject({ phase: 'round', session: { at: { step: 2 } } })
 })
 
@@ -84,53 +98,56 @@ test('reports how late a session is, and shortening a step recovers time', () =>
   expect(behindMs(sessionOf(late), 34 * 60_000)).toBe(4 * 60_000)
   expect(behindMs(sessionOf(late), 49 * 60_000)).toBe(6 * 60_000)
   expect(stepToShorten(sessionOf(late))).toBe(5)
-  const short = sessionOf(commit(shorten(late, 5, true, at(34))))
+  const short = sessionOf(commit(shortenStep(late, 5, true, at(34))))
   expect(behindMs(short, 34 * 60_000)).toBe(60_000)
   expect(stepToShorten(short)).toBe(6)
-  expect(placesFrom(short, { step: 5, cue: 1 }, 1)[0]).toEqual({ step: 5, cue: 3 })
+  expect(cuePositionsFrom(short, { step: 5, cue: 1 }, 1)[0]).toEqual({ step: 5, cue: 3 })
 })
 
 test('shortening updates the slide at once, and assigns a shortened worksheet as homework', () => {
-  expect(commit(shorten(go(begun(lesson), 1), 1, true, at(0))).shown?.slide).toEqual({ kind: 'card', card: 'silence' })
-  const short = commit(shorten(go(begun(lesson), 4, 0, 20), 4, true, at(21)))
+  expect(commit(shortenStep(go(begun(lesson), 1), 1, true, at(0))).shown?.slide).toEqual({
+    kind: 'card',
+    card: 'silence',
+  })
+  const short = commit(shortenStep(go(begun(lesson), 4, 0, 20), 4, true, at(21)))
   expect(short.shown).toMatchObject({ slide: { sheet: 'partition-table', minutes: 2 }, sinceMs: 20 * 60_000 })
   expect(go(short, 8, 1).shown?.slide).toEqual({
     kind: 'home',
     sheets: ['time-budget', 'explain', 'reflection', 'partition-table'],
   })
-  expect(commit(shorten(short, 4, false, at(21))).shown?.slide).toMatchObject({ minutes: 5 })
-  expect(commit(shorten(go(begun(game), 4), 4, true, at(0))).setUp.minutes).toBe(4)
+  expect(commit(shortenStep(short, 4, false, at(21))).shown?.slide).toMatchObject({ minutes: 5 })
+  expect(commit(shortenStep(go(begun(game), 4), 4, true, at(0))).setUp.minutes).toBe(4)
 })
 
 test('unblanking restores the slide, and unknown slides and cues are rejected', () => {
   const writing = go(begun(lesson), 4)
-  expect(commit(blank(commit(blank(writing, true, 5)), false, 9))).toEqual(writing)
-  expect(commit(blank(commit(blank(newClass(''), true, 5)), false, 9)).shown).toBeUndefined()
-  expect(show(writing, { kind: 'card', card: 'constructor' }, 0).ok).toBe(false)
-  expect(show(writing, { kind: 'demo', scenario: 'chess' }, 0).ok).toBe(false)
-  expect(goTo(writing, { step: 2, cue: 9 }, at(0)).ok).toBe(false)
+  expect(commit(blankProjector(commit(blankProjector(writing, true, 5)), false, 9))).toEqual(writing)
+  expect(commit(blankProjector(commit(blankProjector(newClass(''), true, 5)), false, 9)).shown).toBeUndefined()
+  expect(showSlide(writing, { kind: 'card', card: 'constructor' }, 0).ok).toBe(false)
+  expect(showSlide(writing, { kind: 'demo', scenario: 'chess' }, 0).ok).toBe(false)
+  expect(goToCue(writing, { step: 2, cue: 9 }, at(0)).ok).toBe(false)
 })
 
 test('every preset runs to its end, has the right length, and can prefill its worksheets', () => {
   for (const plan of [lesson, game, ...coursePlans]) {
     const mission = scenarios[plan.mission.scenario] as Mission
     let record = begun(plan)
-    for (const place of placesOf(plan)) {
+    for (const place of cuePositionsOf(plan)) {
       const cue = cueAt(plan, place)
       record = go(record, place.step, place.cue)
-      expect(cue?.kind !== 'sheet' || (isSheetId(cue.sheet) && isFilledBy(cue.sheet, mission.id))).toBe(true)
+      expect(cue?.kind !== 'sheet' || (isSheetId(cue.sheet) && canPrefillFrom(cue.sheet, mission.id))).toBe(true)
       if (cue?.kind !== 'round') continue
-      expect(record.plan === undefined ? null : wrongPlan(record.plan, { mission, nodes: 3 })).toBeNull()
-      record = commit(debrief(started(record)))
+      expect(record.plan === undefined ? null : validatePlan(record.plan, { mission, nodes: 3 })).toBeNull()
+      record = commit(startDebrief(started(record)))
     }
-    expect([record.round, minutesOf(plan)]).toEqual(plan.steps === lesson.steps ? [1, 60] : [2, 50])
+    expect([record.round, plannedMinutes(plan)]).toEqual(plan.steps === lesson.steps ? [1, 60] : [2, 50])
     expect(plan.mission.level).toBe(mission.defaultLevel ?? 'L2')
   }
 })
 
 test('each mission is played in the class with its number on the course map', () => {
   const classes = coursePlans.map(plan => [classNumberOf(plan), plan.mission.scenario])
-  expect(classes).toEqual(stops.map(({ id }, index) => [index + 1, id]))
+  expect(classes).toEqual(courseStops.map(({ id }, index) => [index + 1, id]))
 })
 
 test('rejects a plan with an unplayable round when the session starts', () => {
@@ -155,7 +172,7 @@ test('each preset round is followed by a debrief step whose results are never sk
 
 test("built-in text appears at its target cue, and custom notes at the step's first cue", () => {
   const where = (step: SessionStep, line: 'students' | 'say', first = 0): number[] =>
-    step.cues.flatMap((_, index) => (holdsAt(step, line, index, first) ? [index] : []))
+    step.cues.flatMap((_, index) => (appliesAtCue(step, line, index, first) ? [index] : []))
   const time = lesson.steps[5] as SessionStep
   expect([where(time, 'students'), where(time, 'say')]).toEqual([[1], [3]])
   expect(where({ ...time, cues: time.cues.toReversed() }, 'say')).toEqual([1])

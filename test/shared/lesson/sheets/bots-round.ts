@@ -1,15 +1,15 @@
 import type { OwnRound } from '#shared/lesson/sheets/worksheet.ts'
-import { headerOf } from '#shared/recording/header.ts'
+import { createHeader } from '#shared/recording/header.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
-import type { RoundPlan } from '#shared/recording/play-headless.ts'
+import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { missionOf } from '#shared/recording/replay.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 
 /** Returns a round played by bots, from the perspective of node B. */
-export function botsRound(missionId: string, plan: Partial<RoundPlan> = {}): OwnRound {
+export function botsRound(missionId: string, plan: Partial<HeadlessOptions> = {}): OwnRound {
   const mission = missionOf({ scenario: missionId })
   const facts: Fact[] = []
-  const whole: RoundPlan = {
+  const whole: HeadlessOptions = {
     seed: 1,
     nodes: mission.nodes.defaultCount,
     durationMs: 150_000,
@@ -18,5 +18,5 @@ export function botsRound(missionId: string, plan: Partial<RoundPlan> = {}): Own
     ...plan,
   }
   const { settings } = playRound(mission, whole, fact => facts.push(fact))
-  return { header: headerOf(mission, whole.seed, settings, 'Heron', 1), mission, facts, node: 'B' }
+  return { header: createHeader(mission, whole.seed, settings, 'Heron', 1), mission, facts, node: 'B' }
 }

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest'
 import { z } from 'zod'
-import { isFilledBy, missionsOfSheet, SHEET_IDS, sheetsAfter, sheetTitle } from '#shared/lesson/sheets/ids.ts'
+import { canPrefillFrom, missionsOfSheet, SHEET_IDS, sheetsForMission, sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import { sheets } from '#shared/lesson/sheets/registry.ts'
 import {
-  beginWork,
-  countsOf,
+  createSheetWork,
+  criteriaOf,
   isBlank,
-  levelWithinReach,
-  markersCountsOf,
-  readWork,
+  highestAttainableLevel,
+  graderCriteriaOf,
+  parseSheetWork,
   SHEET_CHARS_MAX,
 } from '#shared/lesson/sheets/sheet-work.ts'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
@@ -79,34 +79,34 @@ describe.each(sheets.map(sheet => [sheet.id, sheet] as const))('worksheet %s', (
   const exampleIn = async (language: 'en' | 'es'): Promise<SheetWork> => ({
     sheet: id,
     from: null,
-    given: sheet.exampleGiven,
+    given: sheet.examplePrefill,
     answers: (await sheet.text[language]()).text.example,
   })
 
   test('bounds every string, array and object in its schemas', () => {
-    expect(unbounded(z.toJSONSchema(sheet.givenShape, { io: 'input' }))).toEqual([])
-    expect(unbounded(z.toJSONSchema(sheet.answersShape, { io: 'input' }))).toEqual([])
+    expect(unbounded(z.toJSONSchema(sheet.prefillSchema, { io: 'input' }))).toEqual([])
+    expect(unbounded(z.toJSONSchema(sheet.answersSchema, { io: 'input' }))).toEqual([])
   })
 
   test('starts blank, survives a JSON round trip, and is below the minimum', () => {
-    const work = beginWork(id)
-    expect(readWork(throughJson(work))).toEqual({ ok: true, work })
+    const work = createSheetWork(id)
+    expect(parseSheetWork(throughJson(work))).toEqual({ ok: true, work })
     expect(isBlank(work)).toBe(true)
-    expect(levelWithinReach(countsOf(work))).toBeNull()
+    expect(highestAttainableLevel(criteriaOf(work))).toBeNull()
   })
 
   test.each(LANGUAGES)('has an example in %s that meets all criteria', async language => {
     const work = await exampleIn(language)
-    expect(readWork(throughJson(work))).toEqual({ ok: true, work })
+    expect(parseSheetWork(throughJson(work))).toEqual({ ok: true, work })
     expect(isBlank(work)).toBe(false)
-    expect(markersCountsOf(work).filter(({ isMet }) => !isMet)).toEqual([])
+    expect(graderCriteriaOf(work).filter(({ isMet }) => !isMet)).toEqual([])
   })
 
   test('translates every criterion, sentence and title', async () => {
     const [english, spanish] = [(await sheet.text.en()).text, (await sheet.text.es()).text]
-    const counts = [beginWork(id), await exampleIn('en')].flatMap(markersCountsOf)
+    const counts = [createSheetWork(id), await exampleIn('en')].flatMap(graderCriteriaOf)
     const textsOf = (catalogue: typeof english) =>
-      textsIn([catalogue, counts.map(count => catalogue.counts[count.code]?.(count) ?? 'undefined')])
+      textsIn([catalogue, counts.map(count => catalogue.criteria[count.code]?.(count) ?? 'undefined')])
     const there = new Map(textsOf(spanish))
     expect([...there.keys()].toSorted()).toEqual(
       textsOf(english)
@@ -122,32 +122,35 @@ describe.each(sheets.map(sheet => [sheet.id, sheet] as const))('worksheet %s', (
 
   test('rejects hostile content with its path, or evaluates it safely', async () => {
     const example = await exampleIn('en')
-    const read = HOSTILE.flatMap(replace => Array.from(withOnePart(example, replace), readWork))
+    const read = HOSTILE.flatMap(replace => Array.from(withOnePart(example, replace), parseSheetWork))
     const errors = read.flatMap(one => (one.ok ? [] : [one.error]))
     const taken = read.flatMap(one => (one.ok ? [one.work] : []))
     expect(Math.min(errors.length, taken.length)).toBeGreaterThan(0)
     expect(errors.filter(error => !/^This is no worksheet: (work|given|answers)/.test(error))).toEqual([])
-    expect(taken.flatMap(markersCountsOf).filter(({ have, want }) => !Number.isFinite(have + want))).toEqual([])
+    expect(
+      taken.flatMap(graderCriteriaOf).filter(({ actual: have, required: want }) => !Number.isFinite(have + want)),
+    ).toEqual([])
     expect(() => taken.map(isBlank)).not.toThrow()
-    for (const value of withOnePart(example, () => 'x'.repeat(SHEET_CHARS_MAX))) expect(readWork(value).ok).toBe(false)
+    for (const value of withOnePart(example, () => 'x'.repeat(SHEET_CHARS_MAX)))
+      expect(parseSheetWork(value).ok).toBe(false)
   })
 
   test('prefills from any seat in rounds of its missions, and from no others', () => {
     const fromRounds = rounds().flatMap(round =>
       [round, { ...round, facts: [] }, ...round.header.nodes.slice(-2).map(node => ({ ...round, node }))].flatMap(
         seen => {
-          const work = beginWork(id, seen, 'abc')
-          expect(readWork(throughJson(work)), `${round.header.scenario}, seed ${round.header.seed}`).toEqual({
+          const work = createSheetWork(id, seen, 'abc')
+          expect(parseSheetWork(throughJson(work)), `${round.header.scenario}, seed ${round.header.seed}`).toEqual({
             ok: true,
             work,
           })
-          expect(levelWithinReach(markersCountsOf(work))).toBeNull()
+          expect(highestAttainableLevel(graderCriteriaOf(work))).toBeNull()
           return work.from?.mission ?? []
         },
       ),
     )
     const missions = missionsOfSheet(id)
-    expect(fromRounds.filter(mission => !isFilledBy(id, mission))).toEqual([])
+    expect(fromRounds.filter(mission => !canPrefillFrom(id, mission))).toEqual([])
     expect(new Set(fromRounds).size).toBeGreaterThanOrEqual(missions === 'any' ? 3 : missions.length)
   })
 })
@@ -158,19 +161,19 @@ describe('all worksheets', () => {
   })
 
   test('sheetsForMission lists mission-specific worksheets first', () => {
-    expect(sheetsAfter('quorum-store')).toEqual(['partition-table', 'explain', 'time-budget', 'reflection'])
-    expect(sheetsAfter('cap')).toEqual(['time-budget', 'reflection'])
+    expect(sheetsForMission('quorum-store')).toEqual(['partition-table', 'explain', 'time-budget', 'reflection'])
+    expect(sheetsForMission('cap')).toEqual(['time-budget', 'reflection'])
   })
 
   test('a level is unattainable if it or a lower one has an unmet criterion', () => {
     const reach = (minimum: number, target: number) =>
-      levelWithinReach([atLeast('a', minimum, 1, 'minimum'), atLeast('b', target, 1, 'target')])
+      highestAttainableLevel([atLeast('a', minimum, 1, 'minimum'), atLeast('b', target, 1, 'target')])
     expect([reach(0, 1), reach(1, 0), reach(1, 1)]).toEqual([null, 'minimum', 'excellent'])
   })
 
   test('rejects path traversal in the recording id', () => {
     const from = { mission: 'cap', cluster: 'Heron', round: 1, node: 'A' }
-    expect(readWork({ ...beginWork('explain'), from: { ...from, recording: 'abc' } }).ok).toBe(true)
-    expect(readWork({ ...beginWork('explain'), from: { ...from, recording: '../host#x' } }).ok).toBe(false)
+    expect(parseSheetWork({ ...createSheetWork('explain'), from: { ...from, recording: 'abc' } }).ok).toBe(true)
+    expect(parseSheetWork({ ...createSheetWork('explain'), from: { ...from, recording: '../host#x' } }).ok).toBe(false)
   })
 })

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import { namesATime } from '#shared/lesson/sheets/detector/machine.ts'
-import type { Line } from '#shared/lesson/sheets/detector/shape.ts'
+import { mentionsDuration } from '#shared/lesson/sheets/detector/machine.ts'
+import type { StateTimeline } from '#shared/lesson/sheets/detector/shape.ts'
 import { detector } from '#shared/lesson/sheets/detector/sheet.ts'
-import { playAgain } from '#shared/reveal/play-again.ts'
-import { truthOf } from '#shared/reveal/truth.ts'
+import { replayWithObservers } from '#shared/reveal/play-again.ts'
+import { groundTruthOf } from '#shared/reveal/truth.ts'
 import { suspects } from '#shared/missions/heartbeat/state.ts'
 import type { Self } from '#shared/missions/heartbeat/types.ts'
 import { scenarios } from '#shared/missions/index.ts'
@@ -19,13 +19,13 @@ describe('belief and truth timelines', () => {
 
   test.each(sittings)("match the node's memory and the world at every second: %o", sitting => {
     const { recording, rounds } = playedRound('heartbeat', sitting)
-    const givens = rounds.map(round => detector.givenShape.parse(detector.given(round)))
+    const givens = rounds.map(round => detector.prefillSchema.parse(detector.prefill(round)))
     const drawn: string[] = []
     const real: string[] = []
     const look = (sim: Simulation): void => {
       const { nowMs } = sim.world
-      const truth = truthOf(sim)
-      const stateOf = (line: Line<string>) => line.findLast(({ atMs }) => atMs <= nowMs)?.state
+      const truth = groundTruthOf(sim)
+      const stateOf = (line: StateTimeline<string>) => line.findLast(({ atMs }) => atMs <= nowMs)?.state
       for (const { node, peer, fromMs, toMs, ...lines } of givens) {
         if (nowMs < fromMs || nowMs >= toMs) continue
         const [own, other] = [node, peer].map(id => truth.nodes.find(({ self }) => self.id === id)!)
@@ -35,7 +35,7 @@ describe('belief and truth timelines', () => {
         real.push([nowMs, node, held, other!.state === 'ok' ? 'runs' : other!.state, truth.link(peer, node)].join(' '))
       }
     }
-    Array.from(playAgain(scenarios['heartbeat']!, recording, [{ look }]))
+    Array.from(replayWithObservers(scenarios['heartbeat']!, recording, [{ onSample: look }]))
     expect(drawn).toEqual(real)
     for (const news of [/suspected/, /crashed|paused|cut|held/]) expect(real.join()).toMatch(news)
   })
@@ -45,8 +45,8 @@ describe('state machine criteria', () => {
   const counted = (states: string[], ...arrows: [from: number | null, to: number][]) =>
     Object.fromEntries(
       detector
-        .count(detector.exampleGiven, { states, arrows: arrows.map(([from, to]) => ({ from, to, when: 'x' })) })
-        .map(({ code, have }) => [code, have]),
+        .evaluate(detector.examplePrefill, { states, arrows: arrows.map(([from, to]) => ({ from, to, when: 'x' })) })
+        .map(({ code, actual: have }) => [code, have]),
     )
 
   test('allow the path back to pass through other states', () =>
@@ -61,9 +61,9 @@ describe('state machine criteria', () => {
     expect(counted(['a', 'b', ' '], [null, 1], [0, 2], [2, 0])).toMatchObject({ states: 2, reasons: 0 }))
 
   test('require a duration to have a number and a unit', () => {
-    expect(['18 s', 'after 500ms.', '2 minutos', '1,5 segundos', '30 Seconds'].filter(one => !namesATime(one))).toEqual(
-      [],
-    )
-    expect(['after 18', 'some seconds', '3 heartbeats', '2 señales', '2 suspects'].filter(namesATime)).toEqual([])
+    expect(
+      ['18 s', 'after 500ms.', '2 minutos', '1,5 segundos', '30 Seconds'].filter(one => !mentionsDuration(one)),
+    ).toEqual([])
+    expect(['after 18', 'some seconds', '3 heartbeats', '2 señales', '2 suspects'].filter(mentionsDuration)).toEqual([])
   })
 })

@@ -2,10 +2,10 @@ import { describe, expect, test } from 'vitest'
 import { explain } from '#shared/lesson/sheets/explain/sheet.ts'
 import { wordCount } from '#shared/lesson/sheets/prose.ts'
 import { reflection } from '#shared/lesson/sheets/reflection/sheet.ts'
-import type { Count } from '#shared/lesson/sheets/worksheet.ts'
+import type { Criterion } from '#shared/lesson/sheets/worksheet.ts'
 import { botsRound } from './bots-round.ts'
 
-const lacking = (counts: Count[]): string[] => counts.flatMap(({ code, isMet }) => (isMet ? [] : [code]))
+const lacking = (counts: Criterion[]): string[] => counts.flatMap(({ code, isMet }) => (isMet ? [] : [code]))
 const textOfLength = (count: number): string => 'word '.repeat(count)
 
 describe('essay worksheets', () => {
@@ -14,7 +14,7 @@ describe('essay worksheets', () => {
   })
 
   test('an explanation needs both terms in either language, and at most 200 words', () => {
-    const count = (text: string) => lacking(explain.count(explain.exampleGiven, { product: 'A shop', text }))
+    const count = (text: string) => lacking(explain.evaluate(explain.examplePrefill, { product: 'A shop', text }))
     expect(count(`Réplicas, shards ${textOfLength(198)}`)).toEqual([])
     expect(count(`Replication, fragmentos ${textOfLength(199)}`)).toEqual(['words'])
     expect(count('Replication and more replication')).toEqual(['terms'])
@@ -22,9 +22,9 @@ describe('essay worksheets', () => {
 
   test('a reflection needs 50 to 150 words, and starts with the assigned question', () => {
     const count = (length: number) =>
-      lacking(reflection.count(reflection.exampleGiven, { question: 'order', text: textOfLength(length) }))
+      lacking(reflection.evaluate(reflection.examplePrefill, { question: 'order', text: textOfLength(length) }))
     expect([49, 50, 150, 151].map(count)).toEqual([['words'], [], [], ['words']])
-    expect([undefined, 0, 3, 6].map(n => reflection.blank(reflection.exampleGiven, n).question)).toEqual([
+    expect([undefined, 0, 3, 6].map(n => reflection.blank(reflection.examplePrefill, n).question)).toEqual([
       null,
       null,
       'old-value',
@@ -35,8 +35,8 @@ describe('essay worksheets', () => {
   test('unreachable replicas are those on the other side of the partition', () => {
     const round = botsRound('quorum-store')
     const outOfReach = round.header.nodes.map(node => {
-      const given = explain.given({ ...round, node })
-      return given?.kind === 'copies' ? given.cut?.outOfReach : null
+      const given = explain.prefill({ ...round, node })
+      return given?.kind === 'copies' ? given.partition?.outOfReach : null
     })
     expect(outOfReach.map(String).toSorted()).toEqual(['2', '2', '2', '3', '3'])
   })
@@ -45,15 +45,15 @@ describe('essay worksheets', () => {
     const played = botsRound('quorum-store', { rules: 'no-overlap' })
     const violation = played.facts.find(fact => fact.kind === 'breached' && fact.severity === 'severe')
     const node = violation?.because.flatMap(n => played.facts[n]?.node ?? [])[0] ?? ''
-    const given = reflection.given({ ...played, node })
-    expect(given).toMatchObject({ atMs: violation?.atMs, what: { kind: 'breach' }, node })
-    expect(given?.heard).toHaveLength(4)
-    for (const { peer, agoMs } of given?.heard ?? []) {
+    const given = reflection.prefill({ ...played, node })
+    expect(given).toMatchObject({ atMs: violation?.atMs, incident: { kind: 'breach' }, node })
+    expect(given?.lastHeard).toHaveLength(4)
+    for (const { peer, agoMs } of given?.lastHeard ?? []) {
       const last = played.facts.findLast(
         fact => fact.n < (violation?.n ?? 0) && fact.kind === 'delivered' && fact.node === node && fact.from === peer,
       )
       expect(agoMs).toBe(last === undefined ? null : (violation?.atMs ?? 0) - last.atMs)
     }
-    expect(reflection.given(botsRound('quorum-store', { chaos: 'none' }))).toBeNull()
+    expect(reflection.prefill(botsRound('quorum-store', { chaos: 'none' }))).toBeNull()
   })
 })

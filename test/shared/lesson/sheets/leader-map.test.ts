@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import type { Row } from '#shared/lesson/sheets/leader-map/shape.ts'
 import { leaderMap } from '#shared/lesson/sheets/leader-map/sheet.ts'
-import { playAgain } from '#shared/reveal/play-again.ts'
-import { truthOf } from '#shared/reveal/truth.ts'
+import { replayWithObservers } from '#shared/reveal/play-again.ts'
+import { groundTruthOf } from '#shared/reveal/truth.ts'
 import type { Self } from '#shared/missions/election/types.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
@@ -14,14 +14,14 @@ describe('leader moments', () => {
     'seed %i: reported leaders and partitions match the simulation',
     seed => {
       const { recording, rounds } = playedRound('election', { seed })
-      const { moments } = leaderMap.givenShape.parse(leaderMap.given(rounds[0]!))
+      const { moments } = leaderMap.prefillSchema.parse(leaderMap.prefill(rounds[0]!))
       const ofLeaders = moments.filter(moment => 'old' in moment || 'leader' in moment)
       // A crash clears the node's memory, so sample just before it.
       const lookMs = ofLeaders.map(({ kind, atMs }) => (kind === 'crashed' ? atMs - 1 : atMs))
       const seen: unknown[] = []
       const look = (sim: Simulation): void => {
         const moment = ofLeaders[lookMs.indexOf(sim.world.nowMs)]
-        const truth = truthOf(sim)
+        const truth = groundTruthOf(sim)
         if (moment === undefined) return
         const reign = (node: string, state = 'ok') => {
           const one = truth.nodes.find(({ self }) => self.id === node)!
@@ -34,12 +34,14 @@ describe('leader moments', () => {
                 ...moment,
                 old: reign(moment.old.node),
                 next: reign(moment.next.node),
-                isCut: truth.link(moment.next.node, moment.old.node) !== 'open',
+                isPartitioned: truth.link(moment.next.node, moment.old.node) !== 'open',
               }
             : { ...moment, leader: reign(moment.leader.node, moment.kind === 'paused' ? 'paused' : 'ok') },
         )
       }
-      Array.from(playAgain(scenarios['election']!, recording, [{ look, alsoAtMs: lookMs }]))
+      Array.from(
+        replayWithObservers(scenarios['election']!, recording, [{ onSample: look, extraSampleTimesMs: lookMs }]),
+      )
       expect(seen).toEqual(ofLeaders)
       expect(ofLeaders.length).toBeGreaterThan(1)
     },
@@ -48,7 +50,7 @@ describe('leader moments', () => {
   test('additional violations fill the remaining rows without displacing other kinds', () => {
     const { facts, rounds } = playedRound('election', { seats: [0, 1, 2, 3, 4], slips: 60, durationMs: 200_000 })
     const broken = new Set(facts.flatMap(fact => (fact.kind === 'breached' ? [fact.claim] : [])))
-    const { moments } = leaderMap.givenShape.parse(leaderMap.given(rounds[0]!))
+    const { moments } = leaderMap.prefillSchema.parse(leaderMap.prefill(rounds[0]!))
     const invariants = moments.flatMap(moment => ('invariant' in moment ? [moment.invariant] : []))
     expect(invariants).toEqual([...broken].slice(0, invariants.length))
     expect([invariants.length > 0, invariants.length < broken.size, moments.length]).toEqual([true, true, 5])
@@ -56,12 +58,12 @@ describe('leader moments', () => {
   })
 
   test('are absent from a round that ends before its first fault', () =>
-    expect(leaderMap.given(playedRound('election', { durationMs: 30_000 }).rounds[0]!)).toBeNull())
+    expect(leaderMap.prefill(playedRound('election', { durationMs: 30_000 }).rounds[0]!)).toBeNull())
 })
 
 test('counts each failure mode once, and compares "other" by its text', () => {
-  const row = (what: Row['what'], other = ''): Row => ({ what, other, sign: '', seenBy: null })
-  const ways = (...rows: Row[]) => leaderMap.count(leaderMap.exampleGiven, { rows })[0]?.have
+  const row = (what: Row['failureMode'], other = ''): Row => ({ failureMode: what, other, symptom: '', observer: null })
+  const ways = (...rows: Row[]) => leaderMap.evaluate(leaderMap.examplePrefill, { rows })[0]?.actual
   expect(ways(row('two-leaders'), row('two-leaders', 'left over'), row('other'), row(null), row('lost-write'))).toBe(2)
   expect(ways(row('other', 'No leader'), row('other', ' no leader '), row('other', 'full disk'))).toBe(2)
 })

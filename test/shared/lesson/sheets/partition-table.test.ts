@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import { text } from '#shared/lesson/sheets/partition-table/en.ts'
 import { PRACTICE_STATES } from '#shared/lesson/sheets/partition-table/example.ts'
-import { EMPTY_ROW, KINDS } from '#shared/lesson/sheets/partition-table/shape.ts'
-import type { Row, State } from '#shared/lesson/sheets/partition-table/shape.ts'
+import { EMPTY_ROW, STATE_KINDS } from '#shared/lesson/sheets/partition-table/shape.ts'
+import type { Row, ReplicaState } from '#shared/lesson/sheets/partition-table/shape.ts'
 import { partitionTable } from '#shared/lesson/sheets/partition-table/sheet.ts'
-import { statesOf } from '#shared/lesson/sheets/partition-table/states.ts'
+import { collectStates } from '#shared/lesson/sheets/partition-table/states.ts'
 import type { OwnRound } from '#shared/lesson/sheets/worksheet.ts'
 import type { Message, Operation, QuorumStore, Reply } from '#shared/missions/quorum-store/types.ts'
 import type { Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
@@ -14,7 +14,7 @@ import { botsRound } from './bots-round.ts'
 const all = <K extends FactKind>(facts: readonly Fact[], kind: K): FactOf<K>[] =>
   facts.filter((fact): fact is FactOf<K> => fact.kind === kind)
 
-const copiesOf = ({ key, far, near }: State): string => JSON.stringify([key, far, near])
+const copiesOf = ({ key, far, near }: ReplicaState): string => JSON.stringify([key, far, near])
 
 /** Turns client timeouts into failure replies, which bots never send. */
 const withRefusals = (round: OwnRound): OwnRound => ({
@@ -37,7 +37,7 @@ const rounds = seedsTo(draws({ test: 3, soak: 200 }), [16]).flatMap(seed => {
 rounds.push(botsRound('quorum-store', { seed: 12, nodes: 3, durationMs: 110_000 }))
 
 /** Checks a row's diagram and each of its English sentences against the facts, by parsing the text. */
-function holds(state: State, facts: readonly Fact[], nodes: readonly string[]): boolean {
+function holds(state: ReplicaState, facts: readonly Fact[], nodes: readonly string[]): boolean {
   const valueIn = ({ disk }: FactOf<'stored'>) => (disk as QuorumStore['disk']).copies[state.key]?.value ?? null
   const stored = all(facts, 'stored')
   const on = (node: string) =>
@@ -75,7 +75,7 @@ function holds(state: State, facts: readonly Fact[], nodes: readonly string[]): 
       )
     )
   }
-  const about = state.about.value ?? ''
+  const about = state.subject.value ?? ''
   const [newest] = nodes
     .flatMap(
       node =>
@@ -151,7 +151,7 @@ describe('the partition table', () => {
   test('describes every collected state accurately, and covers every kind', () => {
     const kinds = new Set<string>()
     for (const round of rounds)
-      for (const state of statesOf(round)) {
+      for (const state of collectStates(round)) {
         kinds.add(state.kind)
         const { facts, header } = round
         const isTrue = facts.some(
@@ -159,14 +159,14 @@ describe('the partition table', () => {
         )
         expect(isTrue, `seed ${header.seed}, ${state.atMs} ms: ${text.describeState(state, null)}`).toBe(true)
       }
-    expect(KINDS.filter(kind => !kinds.has(kind))).toEqual([])
+    expect(STATE_KINDS.filter(kind => !kinds.has(kind))).toEqual([])
   })
 
   test('prefills as many distinct states and kinds as possible, and flags the examples', () => {
     for (const round of rounds) {
-      const states = partitionTable.given(round)?.states ?? PRACTICE_STATES
+      const states = partitionTable.prefill(round)?.states ?? PRACTICE_STATES
       const own = states.filter(({ isExample }) => !isExample)
-      const found = statesOf(round)
+      const found = collectStates(round)
       const kinds = new Set(own.map(({ kind }) => kind))
       const leftOut = found.filter(state => !own.some(taken => copiesOf(taken) === copiesOf(state)))
       expect(states).toHaveLength(4)
@@ -181,26 +181,28 @@ describe('the partition table', () => {
   })
 
   test('has no prefill for a round without a partition', () => {
-    expect(partitionTable.given(botsRound('quorum-store', { chaos: 'none' }))).toBeNull()
+    expect(partitionTable.prefill(botsRound('quorum-store', { chaos: 'none' }))).toBeNull()
   })
 
   test('counts two prefilled states of one kind separately', () => {
-    const states = PRACTICE_STATES.map((state): State => ({ ...state, kind: 'behind' }))
-    const rows = states.map((): Row => ({ state: '', mark: 'safe', how: 'Why' }))
-    expect(partitionTable.count({ states }, { rows }).map(({ have }) => have)).toEqual([4, 4])
+    const states = PRACTICE_STATES.map((state): ReplicaState => ({ ...state, kind: 'behind' }))
+    const rows = states.map((): Row => ({ state: '', verdict: 'safe', explanation: 'Why' }))
+    expect(partitionTable.evaluate({ states }, { rows }).map(({ actual: have }) => have)).toEqual([4, 4])
   })
 
   test('ignores rows without a state, duplicate states and empty explanations', () => {
     const count = (...added: Partial<Row>[]) =>
       partitionTable
-        .count(partitionTable.exampleGiven, {
-          rows: [{ mark: 'safe', how: '...' } as const, {}, { how: 'Why' }, {}, ...added].map(row => ({
-            ...EMPTY_ROW,
-            ...row,
-          })),
+        .evaluate(partitionTable.examplePrefill, {
+          rows: [{ verdict: 'safe', explanation: '...' } as const, {}, { explanation: 'Why' }, {}, ...added].map(
+            row => ({
+              ...EMPTY_ROW,
+              ...row,
+            }),
+          ),
         })
-        .map(({ have }) => have)
-    const added = { state: 'Only A has it', mark: 'repair', how: 'Send it' } as const
+        .map(({ actual: have }) => have)
+    const added = { state: 'Only A has it', verdict: 'repair', explanation: 'Send it' } as const
     expect(count()).toEqual([1, 0])
     expect(count({ ...added, state: ' ' })).toEqual([1, 0])
     expect(count(added, { ...added, state: 'only a has it ' })).toEqual([2, 1])

@@ -1,21 +1,21 @@
 import { describe, expect, test } from 'vitest'
-import { Knowledge } from '#shared/analysis/causality/causal-past.ts'
-import { beginWork, countsOf, markersCountsOf } from '#shared/lesson/sheets/sheet-work.ts'
-import { PAIRS, concurrencyOf, stampedAt, stampsOf } from '#shared/lesson/sheets/stamps/history.ts'
-import { judge } from '#shared/lesson/sheets/stamps/judge.ts'
-import { EXAMPLE_SOLVED } from '#shared/lesson/sheets/stamps/shape.ts'
+import { CausalHistory } from '#shared/analysis/causality/causal-past.ts'
+import { createSheetWork, criteriaOf, graderCriteriaOf } from '#shared/lesson/sheets/sheet-work.ts'
+import { PAIRS, concurrentPairs, creationIndexOf, computeTimestamps } from '#shared/lesson/sheets/stamps/history.ts'
+import { checkTimestamps } from '#shared/lesson/sheets/stamps/judge.ts'
+import { EXAMPLE_SOLUTION } from '#shared/lesson/sheets/stamps/shape.ts'
 import type { Answers } from '#shared/lesson/sheets/stamps/shape.ts'
-import { stamps } from '#shared/lesson/sheets/stamps/sheet.ts'
+import { timestamps } from '#shared/lesson/sheets/stamps/sheet.ts'
 import { relationOf } from '#shared/missions/logical-clocks/state.ts'
 import type { Entry, Reply } from '#shared/missions/logical-clocks/types.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
 import { draws, seedsTo } from '../../../draws.ts'
 import { playedRound } from './played-round.ts'
 
-const example = stamps.exampleGiven
+const example = timestamps.examplePrefill
 /** Builds answers from rows for create, pay, ship and cancel. Each row is a Lamport clock followed by a vector. */
-const written = (rows: number[][], concurrent = EXAMPLE_SOLVED.concurrent): Answers => ({
-  stamps: rows.map(([clock = null, ...vector]) => ({ clock, vector })),
+const written = (rows: number[][], concurrent = EXAMPLE_SOLUTION.concurrent): Answers => ({
+  timestamps: rows.map(([clock = null, ...vector]) => ({ clock, vector })),
   concurrent,
   note: '',
 })
@@ -26,12 +26,12 @@ const right = [
   [2, 2, 0, 0],
 ]
 const checked = (answers: Answers): { [code: string]: number } =>
-  Object.fromEntries(stamps.check!(example, answers).map(({ code, have }) => [code, have]))
+  Object.fromEntries(timestamps.check!(example, answers).map(({ code, actual: have }) => [code, have]))
 
 describe('checking timestamps', () => {
   test('gives the hand-computed example all 14 points', () => {
-    expect(stampsOf(example)).toEqual(written(right).stamps)
-    expect(checked({ ...EXAMPLE_SOLVED, note: '' })).toEqual({ grow: 1, points: 14 })
+    expect(computeTimestamps(example)).toEqual(written(right).timestamps)
+    expect(checked({ ...EXAMPLE_SOLUTION, note: '' })).toEqual({ grow: 1, points: 14 })
   })
 
   test('deducts one point for a mistake that later timestamps build on', () => {
@@ -54,32 +54,32 @@ describe('checking timestamps', () => {
     const whole = written(right)
     const lazy = {
       ...whole,
-      stamps: whole.stamps.map(one => ({ ...one, vector: one.vector.map(n => (n === 0 ? null : n)) })),
+      timestamps: whole.timestamps.map(one => ({ ...one, vector: one.vector.map(n => (n === 0 ? null : n)) })),
     }
     expect(checked(lazy)['points']).toBe(14)
-    expect(stamps.count(example, lazy)).toEqual(stamps.count(example, whole))
+    expect(timestamps.evaluate(example, lazy)).toEqual(timestamps.evaluate(example, whole))
   })
 
   test('gives a blank worksheet no points', () =>
-    expect(checked(stamps.blank(example))).toEqual({ grow: 0, points: 0 }))
+    expect(checked(timestamps.blank(example))).toEqual({ grow: 0, points: 0 }))
 })
 
 describe('the solution is not leaked', () => {
   test('students get the same feedback for right and wrong numbers, but graders do not', () => {
     const work = (answers: Answers) => ({ sheet: 'stamps' as const, from: null, given: example, answers })
-    const wrong = written(right.toReversed(), EXAMPLE_SOLVED.concurrent.toReversed())
-    expect(countsOf(work(wrong))).toEqual(countsOf(work(written(right))))
-    expect(markersCountsOf(work(wrong))).not.toEqual(markersCountsOf(work(written(right))))
+    const wrong = written(right.toReversed(), EXAMPLE_SOLUTION.concurrent.toReversed())
+    expect(criteriaOf(work(wrong))).toEqual(criteriaOf(work(written(right))))
+    expect(graderCriteriaOf(work(wrong))).not.toEqual(graderCriteriaOf(work(written(right))))
   })
 
   test('the practice diagram cannot be solved by copying the example', () => {
-    const given = stamps.givenShape.parse(beginWork('stamps').given)
-    expect(concurrencyOf(stampsOf(given))).toContain(true)
-    expect(judge(given, written(right).stamps, []).vectors).not.toContain(true)
+    const given = timestamps.prefillSchema.parse(createSheetWork('stamps').given)
+    expect(concurrentPairs(computeTimestamps(given))).toContain(true)
+    expect(checkTimestamps(given, written(right).timestamps, []).vectors).not.toContain(true)
   })
 
   test('rejects a diagram in which a request has no event', () =>
-    expect(stamps.givenShape.safeParse({ ...example, events: example.events.slice(0, -1) }).success).toBe(false))
+    expect(timestamps.prefillSchema.safeParse({ ...example, events: example.events.slice(0, -1) }).success).toBe(false))
 })
 
 describe('selectFourRequests', () => {
@@ -91,14 +91,14 @@ describe('selectFourRequests', () => {
 
   test.each(sittings)("agrees on concurrency with the mission's vector clocks and with all facts: %o", sitting => {
     const { facts, rounds } = playedRound('logical-clocks', { ...sitting, durationMs: 200_000 })
-    const knowledge = new Knowledge(facts, rounds[0]!.header.nodes)
+    const knowledge = new CausalHistory(facts, rounds[0]!.header.nodes)
     const entries = facts
       .flatMap(fact => (fact.kind === 'replied' ? [fact.reply as Reply] : []))
       .flatMap(reply => (reply.kind === 'placed' ? [reply.entry] : []))
     for (const round of rounds.slice(0, 2)) {
-      const given = stamps.givenShape.parse(stamps.given(round))
-      const made = given.stampedAtMs.map((atMs, request) => {
-        const maker = given.nodes[given.events[stampedAt(given, request)]!.lane]
+      const given = timestamps.prefillSchema.parse(timestamps.prefill(round))
+      const made = given.createdAtMs.map((atMs, request) => {
+        const maker = given.nodes[given.events[creationIndexOf(given, request)]!.lane]
         const isIt = (entry: Entry, fact: FactOf<'acted'>) =>
           entry.name === `${maker}${fact.action.request}` &&
           entry.order === given.order &&
@@ -109,7 +109,7 @@ describe('selectFourRequests', () => {
         const act = acts.find(fact => fact.action.kind === 'stamp' && entries.some(entry => isIt(entry, fact)))!
         return { n: act.n, stamp: entries.find(entry => isIt(entry, act))!.stamp }
       })
-      const drawn = concurrencyOf(stampsOf(given))
+      const drawn = concurrentPairs(computeTimestamps(given))
       expect(drawn).toContain(true)
       expect(drawn).toEqual(PAIRS.map(([a, b]) => relationOf(made[a]!.stamp, made[b]!.stamp) === 'concurrent'))
       expect(drawn).toEqual(PAIRS.map(([a, b]) => !knowledge.isInPast(made[a]!.n, made[b]!.n)))
@@ -117,5 +117,5 @@ describe('selectFourRequests', () => {
   })
 
   test('returns null for a ten-second round', () =>
-    expect(stamps.given(playedRound('logical-clocks', { durationMs: 10_000 }).rounds[0]!)).toBeNull())
+    expect(timestamps.prefill(playedRound('logical-clocks', { durationMs: 10_000 }).rounds[0]!)).toBeNull())
 })

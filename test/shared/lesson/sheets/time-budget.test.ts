@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { oneInThatFits } from '#shared/lesson/sheets/time-budget/budget.ts'
+import { requiredLateOneIn } from '#shared/lesson/sheets/time-budget/budget.ts'
 import { text } from '#shared/lesson/sheets/time-budget/en.ts'
 import { EMPTY_STEP } from '#shared/lesson/sheets/time-budget/shape.ts'
 import type { Answers, BudgetStep } from '#shared/lesson/sheets/time-budget/shape.ts'
@@ -12,8 +12,8 @@ import { playedRound } from './played-round.ts'
 const counted = (part: Partial<Answers>): { [code: string]: [have: number, isMet: boolean] } =>
   Object.fromEntries(
     timeBudget
-      .count(timeBudget.exampleGiven, { ...text.example, ...part })
-      .map(({ code, have, isMet }) => [code, [have, isMet]]),
+      .evaluate(timeBudget.examplePrefill, { ...text.example, ...part })
+      .map(({ code, actual: have, isMet }) => [code, [have, isMet]]),
   )
 const step = (lateOneIn: number | null, limitMs: number | null = 10): BudgetStep => ({
   name: 'x',
@@ -39,9 +39,9 @@ describe('budget totals', () => {
 
   test('the suggested late rate fits, and accounts for parallel calls', () => {
     const steps = [step(100), step(100), { ...step(100), calls: 3 }]
-    const lateOneIn = oneInThatFits([...steps, EMPTY_STEP])
+    const lateOneIn = requiredLateOneIn([...steps, EMPTY_STEP])
     const mended = steps.map(one => ({ ...one, lateOneIn }))
-    expect([lateOneIn, counted({ steps: mended })['late'], oneInThatFits(mended)]).toEqual([500, [10, true], null])
+    expect([lateOneIn, counted({ steps: mended })['late'], requiredLateOneIn(mended)]).toEqual([500, [10, true], null])
   })
 
   test('an incomplete step fails both totals, and an empty row is ignored', () => {
@@ -67,14 +67,14 @@ describe('the slowest request of a round', () => {
     const sentOf = (fact: Fact) => facts[fact.before.at(-1)!] as FactOf<'sent'>
     let flights = 0
     for (const round of own) {
-      const given = timeBudget.given(round)
+      const given = timeBudget.prefill(round)
       if (given === null) continue
       const replies = facts.filter(
         (fact): fact is FactOf<'replied'> => fact.kind === 'replied' && fact.node === round.node,
       )
       const [slowest] = replies.toSorted((a, b) => b.tookMs - a.tookMs)
       let atMs = given.atMs
-      for (const { kind, ms, node } of timeBudget.givenShape.parse(given).steps) {
+      for (const { kind, ms, node } of timeBudget.prefillSchema.parse(given).steps) {
         atMs += ms
         const isStored = facts.some(fact => fact.kind === 'stored' && fact.node === node && fact.atMs === atMs)
         expect(kind !== 'disk' || isStored, `the disk of ${node} at ${atMs}`).toBe(true)
@@ -96,5 +96,5 @@ describe('the slowest request of a round', () => {
   })
 
   test('is null in a mission without clients', () =>
-    expect(timeBudget.given(playedRound('heartbeat', { durationMs: 30_000 }).rounds[0]!)).toBeNull())
+    expect(timeBudget.prefill(playedRound('heartbeat', { durationMs: 30_000 }).rounds[0]!)).toBeNull())
 })

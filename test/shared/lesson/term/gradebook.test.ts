@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { gradebookCsv } from '#shared/lesson/term/gradebook/gradebook.ts'
-import { matchAll, personOf } from '#shared/lesson/term/gradebook/match.ts'
-import type { Choices } from '#shared/lesson/term/gradebook/match.ts'
-import { PEOPLE_MAX, readRoster } from '#shared/lesson/term/gradebook/roster.ts'
+import { matchStudents, personOf } from '#shared/lesson/term/gradebook/match.ts'
+import type { ManualMatches } from '#shared/lesson/term/gradebook/match.ts'
+import { PEOPLE_MAX, parseRoster } from '#shared/lesson/term/gradebook/roster.ts'
 import { gradebookFor, LISTS, POINTS, rosterOf, term } from './small-term.ts'
 
 describe('parseRoster', () => {
@@ -16,7 +16,7 @@ describe('parseRoster', () => {
   test('accepts files re-saved by Excel: semicolons or tabs, Windows-1252 or UTF-16', () => {
     const text = 'Vorname;Nachname;E-Mail-Adresse\r\n"Zoë ""Z""";"Müller; Dr.";z@uni.example\r\n\r\n'
     for (const bytes of [Buffer.from(text, 'latin1'), Buffer.from(`\ufeff${text.replace(/;(?! )/g, '\t')}`, 'utf16le')])
-      expect(readRoster(bytes)).toMatchObject({
+      expect(parseRoster(bytes)).toMatchObject({
         roster: { people: [{ name: 'Zoë "Z" Müller; Dr.', id: 'z@uni.example' }] },
       })
   })
@@ -28,7 +28,7 @@ describe('parseRoster', () => {
     ['Name,Grade\nAna,"1', 'unknown'],
     [`Name,Mail\n${'Ana,a@b.c\n'.repeat(PEOPLE_MAX + 1)}`, 'too-large'],
   ])('rejects an invalid file with a reason (%#)', (text, why) => {
-    expect(readRoster(Buffer.from(text))).toEqual({ ok: false, why })
+    expect(parseRoster(Buffer.from(text))).toEqual({ ok: false, reason: why })
   })
 })
 
@@ -44,7 +44,8 @@ describe('matchStudents', () => {
     'Bo Ek Lund',
   ]
   const { people } = rosterOf(['Name,Mail', ...NAMES.map((name, at) => `${name},${at}@uni.example`)].join('\n'))
-  const matchOf = (name: string, choices: Choices = {}) => matchAll([{ id: 's', name }], people, choices).get('s')
+  const matchOf = (name: string, choices: ManualMatches = {}) =>
+    matchStudents([{ id: 's', name }], people, choices).get('s')
 
   test.each([
     ['ruiz, ana', 'same', 'Ana Ruiz'],
@@ -102,7 +103,7 @@ describe('gradebookCsv', () => {
   test('gives a student who joined twice the better grades, and makes headings unique and safe', () => {
     const roster = rosterOf('Name,Mail\n=cmd(),a@uni.example')
     const key = roster.people[0]?.key ?? ''
-    const matches = matchAll(term.rows, roster.people, { zoe: key, jose: key })
+    const matches = matchStudents(term.rows, roster.people, { zoe: key, jose: key })
     expect(
       gradebookCsv(term, roster, matches, { points: POINTS, titleOf: () => '=DS (12)', roundsTitle: 'Rounds' }),
     ).toBe("Name,Mail,DS 12,DS 12 #2,Rounds\r\n'=cmd(),a@uni.example,7.5,10,2\r\n")

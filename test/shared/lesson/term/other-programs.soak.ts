@@ -4,14 +4,14 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { afterAll, describe, expect, test } from 'vitest'
-import { dialectOf } from '#shared/export/csv-dialect.ts'
+import { csvDialectFor } from '#shared/export/csv-dialect.ts'
 import { TERM_TABLES, termCsv } from '#shared/lesson/term/csv.ts'
 import type { PlatformId } from '#shared/lesson/term/gradebook/roster.ts'
 import { termText as spanish } from '#shared/lesson/term/words-es.ts'
 import { recordRound } from '#shared/recording/play-headless.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { REPORT_TABLES, reportCsv } from '#shared/report/csv.ts'
-import { reportOf } from '#shared/report/index.ts'
+import { buildReport } from '#shared/report/index.ts'
 import { reportText } from '#shared/report/words.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { needs } from '../../../needs.ts'
@@ -72,13 +72,13 @@ function opened(files: { [name: string]: string }, separator: string, language: 
 describe.skipIf(needs('soffice'))('tables in LibreOffice (needs soffice)', () => {
   const mission = scenarios['election']!
   const round = recordRound(mission, { seed: 7, nodes: 5, durationMs: 300_000, rules: 'eager', chaos: 'default' })
-  const named = [{ report: reportOf(replay(round), mission), about: null }]
+  const named = [{ report: buildReport(replay(round), mission), recordingInfo: null }]
   const filesFor = (locale: string, context: typeof naming): { [name: string]: string } =>
     Object.fromEntries(
       [
-        ...TERM_TABLES.map(table => [table, termCsv(table, term, POINTS, context, dialectOf(locale))] as const),
+        ...TERM_TABLES.map(table => [table, termCsv(table, term, POINTS, context, csvDialectFor(locale))] as const),
         ...REPORT_TABLES.map(
-          table => [table, reportCsv(table, named, mission.title, reportText, dialectOf(locale))] as const,
+          table => [table, reportCsv(table, named, mission.title, reportText, csvDialectFor(locale))] as const,
         ),
       ].map(([table, parts]) => [table, [...parts].join('')]),
     )
@@ -98,7 +98,7 @@ describe.skipIf(needs('soffice'))('tables in LibreOffice (needs soffice)', () =>
     const { careless, ...held } = opened(
       {
         ...filesFor(locale, context),
-        careless: `2024-03-04${separator}=1+1${separator}7${dialectOf(locale).point === ',' ? '.' : ','}5\r\n`,
+        careless: `2024-03-04${separator}=1+1${separator}7${csvDialectFor(locale).decimalMark === ',' ? '.' : ','}5\r\n`,
       },
       separator,
       language,

@@ -1,24 +1,24 @@
 import type { Exercise } from '#shared/classroom/exercises.ts'
 import type { RoundMetrics } from '#shared/lesson/term/figures.ts'
 import { gradebookCsv } from '#shared/lesson/term/gradebook/gradebook.ts'
-import { matchAll } from '#shared/lesson/term/gradebook/match.ts'
-import { readRoster } from '#shared/lesson/term/gradebook/roster.ts'
+import { matchStudents } from '#shared/lesson/term/gradebook/match.ts'
+import { parseRoster } from '#shared/lesson/term/gradebook/roster.ts'
 import type { PlatformId, Roster } from '#shared/lesson/term/gradebook/roster.ts'
 import { fullTitle } from '#shared/lesson/term/items.ts'
-import type { Naming } from '#shared/lesson/term/items.ts'
-import type { Points } from '#shared/lesson/term/points.ts'
-import { termOf } from '#shared/lesson/term/table.ts'
-import type { Reckoned } from '#shared/lesson/term/table.ts'
+import type { LabelContext } from '#shared/lesson/term/items.ts'
+import type { PointScale } from '#shared/lesson/term/points.ts'
+import { buildTermTable } from '#shared/lesson/term/table.ts'
+import type { ComputedRounds } from '#shared/lesson/term/table.ts'
 import { termText } from '#shared/lesson/term/words.ts'
 import type { SeatedRound } from '#shared/wire/rounds.ts'
-import type { ClassWork, HandedPiece, Item, MarkLevel } from '#shared/wire/work.ts'
+import type { ClassWork, SubmittedPiece, WorkItem, GradeLevel } from '#shared/wire/work.ts'
 
 /**
  * A fixture that is small enough to check by hand: a term with two rounds, a worksheet and one homework, and its
  * students' platform rosters.
  */
 
-export const POINTS: Points = { 'not-yet': 0, minimum: 6, target: 7.5, excellent: 10 }
+export const POINTS: PointScale = { 'not-yet': 0, minimum: 6, target: 7.5, excellent: 10 }
 const DUE_MS = 1_000
 
 export const exercise: Exercise = {
@@ -32,21 +32,27 @@ export const exercise: Exercise = {
   dueAtMs: DUE_MS,
   par: { total: 20, low: 18, high: 22 },
 }
-export const naming: Naming = { language: 'en', t: termText, exercises: [exercise] }
-export const sheet: Item = { kind: 'sheet', name: 'explain', occasion: 'r2' }
-export const homework: Item = { kind: 'round', name: 'election', occasion: 'hone' }
+export const naming: LabelContext = { language: 'en', t: termText, exercises: [exercise] }
+export const sheet: WorkItem = { kind: 'sheet', name: 'explain', occasion: 'r2' }
+export const homework: WorkItem = { kind: 'round', name: 'election', occasion: 'hone' }
 
-export const piece = (student: string, item: Item, level: MarkLevel | null, line = '', atMs = 1): HandedPiece => ({
+export const piece = (
+  student: string,
+  item: WorkItem,
+  level: GradeLevel | null,
+  line = '',
+  atMs = 1,
+): SubmittedPiece => ({
   student,
   item,
-  handed: {
+  submission: {
     n: 1,
     atMs,
     firstAtMs: atMs,
     by: 'student',
     found: item.kind === 'round' ? { earned: -4, offered: 8, agreed: 6, madeAtMs: atMs } : null,
   },
-  mark: level === null ? null : { level, line, of: 1, atMs },
+  grade: level === null ? null : { level, line, of: 1, atMs },
 })
 
 export const work: ClassWork = {
@@ -80,7 +86,7 @@ const roundMetrics = (earned: number, ...seats: [number, number, number][]): Rou
   })),
 })
 
-export const reckoned: Reckoned = {
+export const reckoned: ComputedRounds = {
   figures: new Map([
     ['r1', roundMetrics(-12, [100, 1, 2], [100, 0, 4], [0, 0, 0])],
     ['r2', roundMetrics(30, [20, 1, 1], [100, 18, 18], [70, 2, 3])],
@@ -88,7 +94,7 @@ export const reckoned: Reckoned = {
   pars: new Map([['r1', { total: 25, low: 22, high: 28 }]]),
 }
 
-export const term = termOf(work, rounds, reckoned)
+export const term = buildTermTable(work, rounds, reckoned)
 
 /** Rosters in each platform's export format. */
 export const LISTS: { readonly [P in PlatformId]: string } = {
@@ -114,14 +120,14 @@ export const LISTS: { readonly [P in PlatformId]: string } = {
 }
 
 export function rosterOf(text: string): Roster {
-  const read = readRoster(new TextEncoder().encode(text))
-  if (!read.ok) throw new Error(read.why)
+  const read = parseRoster(new TextEncoder().encode(text))
+  if (!read.ok) throw new Error(read.reason)
   return read.roster
 }
 
 export function gradebookFor(platform: PlatformId): string {
   const roster = rosterOf(LISTS[platform])
-  return gradebookCsv(term, roster, matchAll(term.rows, roster.people, {}), {
+  return gradebookCsv(term, roster, matchStudents(term.rows, roster.people, {}), {
     points: POINTS,
     titleOf: item => fullTitle(item, naming),
     roundsTitle: null,

@@ -1,19 +1,19 @@
 import { describe, expect, test } from 'vitest'
-import { dialectOf } from '#shared/export/csv-dialect.ts'
-import { typedText } from '#shared/export/typed-text.ts'
+import { csvDialectFor } from '#shared/export/csv-dialect.ts'
+import { escapeSpreadsheetText } from '#shared/export/typed-text.ts'
 import { TERM_TABLES, termCsv } from '#shared/lesson/term/csv.ts'
 import type { TermTable } from '#shared/lesson/term/csv.ts'
 import { computeRoundMetrics } from '#shared/lesson/term/figures.ts'
-import { levelOf, DEFAULT_THRESHOLDS, withHomeworkLevels } from '#shared/lesson/term/homework-levels.ts'
-import { readPoints } from '#shared/lesson/term/points.ts'
-import { sortedBy, summaryOf, termOf } from '#shared/lesson/term/table.ts'
-import { packedAll } from '#shared/recording/compact-facts.ts'
+import { gradeLevelOf, DEFAULT_THRESHOLDS, withAutomaticGrades } from '#shared/lesson/term/homework-levels.ts'
+import { parsePoints } from '#shared/lesson/term/points.ts'
+import { sortedBy, summaryOf, buildTermTable } from '#shared/lesson/term/table.ts'
+import { packFacts } from '#shared/recording/compact-facts.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { replay } from '#shared/recording/replay.ts'
-import { reportOf } from '#shared/report/index.ts'
+import { buildReport } from '#shared/report/index.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
-import { MARK_LEVELS } from '#shared/wire/work.ts'
+import { GRADE_LEVELS } from '#shared/wire/work.ts'
 import { play } from '../../analysis/decisions.ts'
 import { readCsv } from '../../export/csv-reader.ts'
 import { homework, naming, piece, POINTS, reckoned, rounds, sheet, term, work } from './small-term.ts'
@@ -26,8 +26,8 @@ describe('computeRoundMetrics', () => {
   const metrics = computeRoundMetrics(encodeRecording(recording))
 
   test("matches the report, and gives a bot's seat no time or decisions", () => {
-    const report = reportOf(replayed, mission)
-    const { offered = 0, agreed } = report.seats[0]?.quality ?? {}
+    const report = buildReport(replayed, mission)
+    const { decisionCount: offered = 0, soundCount: agreed } = report.seats[0]?.quality ?? {}
     expect(offered).toBeGreaterThan(0)
     expect(metrics?.earned).toBe(report.metrics.earned.total)
     expect(metrics?.seats.slice(0, 2)).toEqual([
@@ -50,7 +50,7 @@ describe('computeRoundMetrics', () => {
       ...recording,
       header: { ...header, scenarioVersion: header.scenarioVersion + 1, seed: 5 },
     })
-    const facts = JSON.stringify(packedAll(replayed.facts))
+    const facts = JSON.stringify(packFacts(replayed.facts))
     expect([computeRoundMetrics(other), computeRoundMetrics('nonsense'), computeRoundMetrics(other, '[]')]).toEqual([
       null,
       null,
@@ -67,7 +67,7 @@ describe('the term table', () => {
   const [jose, zoe, jan] = term.rows
 
   test('excludes absent students from means instead of counting zero', () => {
-    expect(jan?.parts).toEqual([{ is: 'absent' }, { is: 'absent' }])
+    expect(jan?.participations).toEqual([{ status: 'absent' }, { status: 'absent' }])
     expect(term.rows.slice(0, 3).map(row => summaryOf(row, POINTS))).toEqual([
       // 19 of 20 decisions, not the mean of 50% and 100%.
       { rounds: 2, quality: 95, handedIn: 2, marked: 2, pointsSum: 17.5, pointsMean: 8.75 },
@@ -81,13 +81,18 @@ describe('the term table', () => {
   })
 
   test('combines both seats of a student who was moved', () => {
-    expect(zoe?.parts[1]).toMatchObject({ node: 'C', played: 90, decisions: { agreed: 3, offered: 4 }, par: 'pending' })
+    expect(zoe?.participations[1]).toMatchObject({
+      node: 'C',
+      played: 90,
+      decisions: { agreed: 3, offered: 4 },
+      par: 'pending',
+    })
   })
 
   test('distinguishes pending and unknown rounds from absence', () => {
     const unseated = { round: 3, mission: 'cap', clusters: [{ id: 'r3', name: 'Heron', seats: [] }] }
-    const [row] = termOf(work, [...rounds, unseated], { ...reckoned, figures: new Map([['r1', null]]) }).rows
-    expect(row?.parts.map(({ is }) => is)).toEqual(['unknown', 'pending', 'unknown'])
+    const [row] = buildTermTable(work, [...rounds, unseated], { ...reckoned, figures: new Map([['r1', null]]) }).rows
+    expect(row?.participations.map(({ status: is }) => is)).toEqual(['unknown', 'pending', 'unknown'])
     expect(summaryOf(row!, POINTS).rounds).toBeNull()
   })
 
@@ -97,25 +102,25 @@ describe('the term table', () => {
 
   test('grades a homework round by decision quality, unless an instructor graded it', () => {
     const level = (agreed: number, offered: number) =>
-      levelOf({ agreed, offered, earned: 0, madeAtMs: 0 }, DEFAULT_THRESHOLDS)
-    expect([49, 50, 75, 90].map(agreed => level(agreed, 100))).toEqual(MARK_LEVELS)
+      gradeLevelOf({ agreed, offered, earned: 0, madeAtMs: 0 }, DEFAULT_THRESHOLDS)
+    expect([49, 50, 75, 90].map(agreed => level(agreed, 100))).toEqual(GRADE_LEVELS)
     expect(level(0, 0)).toBeNull()
     const pieces = [piece('zoe', homework, null), piece('jan', homework, 'minimum'), piece('jan', sheet, null)]
     const levels = (from: typeof DEFAULT_THRESHOLDS | null) =>
-      withHomeworkLevels({ ...work, pieces }, from).pieces.map(({ mark }) => mark?.level)
+      withAutomaticGrades({ ...work, pieces }, from).pieces.map(({ grade: mark }) => mark?.level)
     expect(levels(DEFAULT_THRESHOLDS)).toEqual(['target', 'minimum', undefined])
     expect(levels(null)).toEqual([undefined, 'minimum', undefined])
   })
 
   test('parses points with a decimal point or comma', () => {
-    expect(['7,5', ' 7.25 ', '0', '1000'].map(typed => readPoints(typed))).toEqual([7.5, 7.25, 0, 1_000])
-    for (const wrong of ['', '-1', '1e2', '1001', '1,000', 'ten']) expect(readPoints(wrong)).toBeNull()
+    expect(['7,5', ' 7.25 ', '0', '1000'].map(typed => parsePoints(typed))).toEqual([7.5, 7.25, 0, 1_000])
+    for (const wrong of ['', '-1', '1e2', '1001', '1,000', 'ten']) expect(parsePoints(wrong)).toBeNull()
   })
 })
 
 describe('termCsv', () => {
   const lines = (table: TermTable, locale: string): string[] =>
-    [...termCsv(table, term, POINTS, naming, dialectOf(locale))].join('').split('\r\n')
+    [...termCsv(table, term, POINTS, naming, csvDialectFor(locale))].join('').split('\r\n')
 
   test('writes rectangular tables with distinct headings', () => {
     for (const table of TERM_TABLES) {
@@ -157,8 +162,8 @@ describe('termCsv', () => {
       '2024-01-02T03:04',
       'True',
     ])
-      expect(typedText(text)).toBe(`'${text}`)
+      expect(escapeSpreadsheetText(text)).toBe(`'${text}`)
     for (const text of ['Ana 2', 'Jan', 'April May', 'R2D2', 'Jan Smith 2', '李 2', ''])
-      expect(typedText(text)).toBe(text)
+      expect(escapeSpreadsheetText(text)).toBe(text)
   })
 })

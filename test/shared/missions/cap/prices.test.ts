@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { watchEarned } from '#shared/analysis/earned.ts'
-import { playRound, startOf } from '#shared/recording/play-headless.ts'
-import type { RoundPlan } from '#shared/recording/play-headless.ts'
+import { playRound, roundStartOf } from '#shared/recording/play-headless.ts'
+import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { cap } from '#shared/missions/cap/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
@@ -19,16 +19,18 @@ const PRICES = {
 } as const
 
 /** Good rules refuse a balance where its mark costs more; so each way is played at the prices that bring it out. */
-const WAYS: { readonly [way: string]: Pick<RoundPlan, 'rules' | 'chosen'> } = {
+const WAYS: { readonly [way: string]: Pick<HeadlessOptions, 'rules' | 'parameters'> } = {
   marks: { rules: 'good' },
   'pays everybody': { rules: 'pays-everywhere' },
-  'is sure or refuses': { rules: 'good', chosen: PRICES['old news is dear'] },
+  'is sure or refuses': { rules: 'good', parameters: PRICES['old news is dear'] },
 }
 
 /** What the nights of one way earn at each set of prices, in their order. */
-function earnedBy(way: Pick<RoundPlan, 'rules' | 'chosen'>): number[] {
+function earnedBy(way: Pick<HeadlessOptions, 'rules' | 'parameters'>): number[] {
   const nights = seedsTo(NIGHTS).map(seed => {
-    const watches = Object.values(PRICES).map(chosen => watchEarned(mission, startOf({ seed, nodes: 5, chosen })))
+    const watches = Object.values(PRICES).map(chosen =>
+      watchEarned(mission, roundStartOf({ seed, nodes: 5, parameters: chosen })),
+    )
     playRound(mission, { ...way, seed, nodes: 5, durationMs: NIGHT_MS, chaos: 'default' }, fact => {
       for (const watch of watches) watch.onFact(fact)
     })
@@ -45,7 +47,7 @@ test('under the same cuts each set of prices has another winner', () => {
 
 test('each answer costs its seat the price that was chosen, and silence costs more than a refusal', () => {
   const chosen = { refusedCosts: 4, markedCosts: 3, wrongCosts: 7 }
-  const watch = watchEarned(mission, startOf({ seed: 1, nodes: 5, chosen }))
+  const watch = watchEarned(mission, roundStartOf({ seed: 1, nodes: 5, parameters: chosen }))
   const facts = [
     { kind: 'replied', node: 'A', reply: { kind: 'balance', isSure: true } },
     { kind: 'replied', node: 'B', reply: { kind: 'balance', isSure: false } },

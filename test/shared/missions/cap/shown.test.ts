@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { chiefMoments } from '#shared/reveal/chief-moments.ts'
+import { selectKeyMoments } from '#shared/reveal/chief-moments.ts'
 import type { Moment } from '#shared/reveal/moments.ts'
 import { balanceOf, ownPart } from '#shared/missions/cap/account.ts'
 import { cap } from '#shared/missions/cap/index.ts'
@@ -98,11 +98,11 @@ test('a customer who left is told before slow answers where that cost points, th
     atMs: at * 20_000,
     verdict: 'mistake',
     cost: 0,
-    what: 'withdraw',
-    key,
+    subject: 'withdraw',
+    buttonLabel: key,
   }))
   const isTold = (price: number): boolean =>
-    chiefMoments([
+    selectKeyMoments([
       ...slow,
       {
         kind: 'left',
@@ -112,7 +112,7 @@ test('a customer who left is told before slow answers where that cost points, th
         price,
         command: 'withdraw',
         hold: '',
-        key: null,
+        buttonLabel: null,
         isByRule: false,
       },
     ]).some(({ kind }) => kind === 'left')

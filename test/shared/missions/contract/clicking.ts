@@ -1,4 +1,4 @@
-import { watchTrials } from '#shared/analysis/trials.ts'
+import { watchCoverage } from '#shared/analysis/trials.ts'
 import { faults } from '#shared/faults/index.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
 import { cloneJson } from '#shared/sim/model/json.ts'
@@ -37,13 +37,13 @@ export function clickAtRandom(mission: Mission, from: Seed, to: Seed): void {
           level: LEVELS[seed % LEVELS.length] ?? 'L0',
         },
         sim => {
-          const trials = watchTrials(mission, sim.world)
+          const trials = watchCoverage(mission, sim.world)
           const laws = physics(cloneJson(sim.world), sim.world.settings, faults)
           return fact => {
             laws.watch(fact, sim.world)
-            if (fact.kind === 'breached' && trials.standing(fact.claim, fact.atMs).state === 'untried')
+            if (fact.kind === 'breached' && trials.outcomeOf(fact.claim, fact.atMs).state === 'untried')
               throw new Error(`${fact.claim} broke, and nothing had tried it`)
-            trials.take(fact)
+            trials.onFact(fact)
             if (
               fact.kind === 'breached' &&
               !(mission.invariants[fact.claim]?.sentence(fact.values) ?? '').endsWith('.')

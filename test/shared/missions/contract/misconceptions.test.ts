@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
-import { watchTrials } from '#shared/analysis/trials.ts'
+import { watchCoverage } from '#shared/analysis/trials.ts'
 import { describeFact } from '#shared/describe/facts.ts'
 import { describeFact as enEspanol } from '#shared/describe/facts-es.ts'
-import { startOf } from '#shared/recording/play-headless.ts'
-import type { RoundPlan } from '#shared/recording/play-headless.ts'
-import { eachTries } from '#shared/invariants/common/trials.ts'
+import { roundStartOf } from '#shared/recording/play-headless.ts'
+import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
+import { exercisedByEach } from '#shared/invariants/common/trials.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Invariant } from '#shared/sim/model/claim.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -27,7 +27,7 @@ const SEEDS = draws({ test: 1, soak: 20 })
 const WHOLE_EVERY = draws({ test: 4, soak: 20 })
 
 /** The first few rounds of each misconception, those that are kept of how each breaks its claims, and good ones. */
-const plansOf = (mission: Mission): RoundPlan[] =>
+const plansOf = (mission: Mission): HeadlessOptions[] =>
   Object.entries({ good: { breaks: [] }, ...mission.misconceptions }).flatMap(([rules, { breaks }]) => [
     ...Array.from({ length: SEEDS }, (_, seed) => wrongPlan(mission, rules, seed + 1)),
     ...breaks.map(invariant => planKept(mission.id, rules, invariant)),
@@ -72,11 +72,11 @@ function look(mission: Mission, spanish: Mission): Seen {
     const told = runMission(mission, plan)
     for (const one of invariantsAgainst(mission, told, at % WHOLE_EVERY === 0))
       seen.invariants.push(`${one}\n${repeat(mission.id, plan)}`)
-    const trials = watchTrials(mission, startOf(plan))
+    const trials = watchCoverage(mission, roundStartOf(plan))
     for (const fact of told.facts) {
-      if (fact.kind === 'breached' && trials.standing(fact.claim, 0).state === 'untried')
+      if (fact.kind === 'breached' && trials.outcomeOf(fact.claim, 0).state === 'untried')
         seen.unexercised.push(`${fact.claim}: ${repeat(mission.id, plan)}`)
-      trials.take(fact)
+      trials.onFact(fact)
       seen.kinds.add(fact.kind)
       if (fact.kind === 'breached') seen.broken.add(fact.claim)
       const wrong = untranslated(fact, mission, spanish)
@@ -138,7 +138,7 @@ describe('in as many rounds is found', () => {
 
   test('a mission whose breaches have no Spanish', () => {
     const half = { ...inSpanish['election']!, invariants: election.invariants }
-    const isFound = (plan: RoundPlan): boolean =>
+    const isFound = (plan: HeadlessOptions): boolean =>
       runMission(election, plan).facts.some(fact => untranslated(fact, election, half) !== null)
     expect(plansOf(election).some(isFound)).toBe(true)
   })
@@ -157,7 +157,7 @@ test('stories made by hand are held to it too: a court throws when a witness alo
         if (++state.seen === 2) judge.reportViolation('twice', [fact.n], {})
       },
     },
-    coverage: eachTries<string>({ crashed: ({ node }) => node }),
+    coverage: exercisedByEach<string>({ crashed: ({ node }) => node }),
     sentence: () => 'A node crashed twice.',
   }
   const one = court(

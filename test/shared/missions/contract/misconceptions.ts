@@ -1,6 +1,6 @@
-import { createMetricFold, meets } from '#shared/analysis/figures.ts'
-import { playRound, startOf, whereItShows } from '#shared/recording/play-headless.ts'
-import type { RoundPlan } from '#shared/recording/play-headless.ts'
+import { createMetricFold, meetsObjective } from '#shared/analysis/figures.ts'
+import { playRound, roundStartOf, withStartPosition } from '#shared/recording/play-headless.ts'
+import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
@@ -11,8 +11,8 @@ const SEEDS_MAX = 1_000
 const DURATION_MS = 300_000
 
 /** Round number `seed` of a misconception: half of them under the mission's own plan, half under random chaos. */
-export function wrongPlan(mission: Mission, rules: string, seed: Seed): RoundPlan {
-  return whereItShows(mission, {
+export function wrongPlan(mission: Mission, rules: string, seed: Seed): HeadlessOptions {
+  return withStartPosition(mission, {
     seed,
     rules,
     nodes: nodesFor(mission, seed),
@@ -27,7 +27,7 @@ export function wrongPlan(mission: Mission, rules: string, seed: Seed): RoundPla
  */
 export function firstViolation(
   mission: Mission,
-  plan: RoundPlan,
+  plan: HeadlessOptions,
   invariant: string,
   factsMax = Infinity,
 ): Fact[] | null {
@@ -42,15 +42,15 @@ export function firstViolation(
 }
 
 /** Whether the figure misses its objective at the end of the round, and by which value. */
-export function missed(mission: Mission, plan: RoundPlan, id: string): { value: number; missed: boolean } {
+export function missed(mission: Mission, plan: HeadlessOptions, id: string): { value: number; missed: boolean } {
   const metric = mission.metrics[id]
   if (metric === undefined || metric.objective === null)
     throw new Error(`mission ${mission.id} has no objective for a figure ${id}`)
-  const { state } = createMetricFold(mission, id, metric, startOf(plan))
+  const { state } = createMetricFold(mission, id, metric, roundStartOf(plan))
   playRound(mission, plan, fact => metric.fold(state, fact))
   const value = metric.value(state, plan.durationMs)
   if (value === null) throw new Error(`figure ${id} has no value after a whole round`)
-  return { value, missed: meets(metric, value) === false }
+  return { value, missed: meetsObjective(metric, value) === false }
 }
 
 /**
@@ -61,7 +61,7 @@ export function shortestMiss(
   mission: Mission,
   rules: string,
   metric: string,
-): { plan: RoundPlan; facts: Fact[] } | null {
+): { plan: HeadlessOptions; facts: Fact[] } | null {
   return shortestMissUnder(mission, rules, metric, 'none') ?? shortestMissUnder(mission, rules, metric, 'default')
 }
 
@@ -70,10 +70,10 @@ function shortestMissUnder(
   rules: string,
   metric: string,
   chaos: 'none' | 'default',
-): { plan: RoundPlan; facts: Fact[] } | null {
-  let best: { plan: RoundPlan; facts: Fact[] } | null = null
+): { plan: HeadlessOptions; facts: Fact[] } | null {
+  let best: { plan: HeadlessOptions; facts: Fact[] } | null = null
   for (let seed = 1; seed <= SEEDS_MAX; seed++) {
-    const plan: RoundPlan = { ...wrongPlan(mission, rules, seed), chaos }
+    const plan: HeadlessOptions = { ...wrongPlan(mission, rules, seed), chaos }
     const facts: Fact[] = []
     playRound(mission, plan, fact => facts.push(fact))
     if (facts.length >= (best?.facts.length ?? Infinity)) continue
@@ -88,8 +88,8 @@ export function shortest(
   mission: Mission,
   rules: string,
   invariant: string,
-): { plan: RoundPlan; facts: Fact[] } | null {
-  let best: { plan: RoundPlan; facts: Fact[] } | null = null
+): { plan: HeadlessOptions; facts: Fact[] } | null {
+  let best: { plan: HeadlessOptions; facts: Fact[] } | null = null
   for (let seed = 1; seed <= SEEDS_MAX; seed++) {
     const plan = wrongPlan(mission, rules, seed)
     const facts = firstViolation(mission, plan, invariant, best?.facts.length)

@@ -1,4 +1,4 @@
-import type { RoundPlan } from '#shared/recording/play-headless.ts'
+import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 
 /**
  * Rounds that once went wrong, or that come close to it, and what they are kept for. Nothing is ever taken off this
@@ -6,11 +6,11 @@ import type { RoundPlan } from '#shared/recording/play-headless.ts'
  */
 export interface Pinned {
   mission: string
-  plan: RoundPlan
+  plan: HeadlessOptions
   why: string
 }
 
-const good = (seed: number, nodes: number, change: Partial<RoundPlan> = {}): RoundPlan => ({
+const good = (seed: number, nodes: number, change: Partial<HeadlessOptions> = {}): HeadlessOptions => ({
   seed,
   nodes,
   durationMs: 600_000,

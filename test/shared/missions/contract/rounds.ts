@@ -1,6 +1,6 @@
 import { faults } from '#shared/faults/index.ts'
 import { botSettings, playRound } from '#shared/recording/play-headless.ts'
-import type { RoundPlan } from '#shared/recording/play-headless.ts'
+import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { createWorld, nodeIds } from '#shared/sim/create.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
@@ -17,7 +17,7 @@ export function missionOf(id: string): Mission {
 }
 
 /** The one command that plays this very round again. */
-export function repeat(id: string, plan: RoundPlan): string {
+export function repeat(id: string, plan: HeadlessOptions): string {
   const level = plan.level === undefined || plan.level === 'L2' ? '' : ` --level ${plan.level}`
   return `npm run -s netsplit -- sim --scenario ${id} --seed ${plan.seed} --rules ${plan.rules} --chaos ${typeof plan.chaos === 'string' ? plan.chaos : 'a plan'} --minutes ${plan.durationMs / 60_000} --nodes ${plan.nodes}${level}${plan.position === undefined ? '' : ` --position ${plan.position}`}`
 }
@@ -32,7 +32,7 @@ export function nodesFor(mission: Mission, seed: Seed): number {
  * Hostile chaos for six minutes, then four in which nothing breaks: as long as any mission may take to return. Every
  * tenth round at the pace of L0, whose timings are others.
  */
-export function goodPlan(mission: Mission, seed: Seed): RoundPlan {
+export function goodPlan(mission: Mission, seed: Seed): HeadlessOptions {
   return {
     seed,
     nodes: nodesFor(mission, seed),
@@ -54,7 +54,7 @@ export function sharedMetrics(mission: Mission): [id: string, Metric][] {
 }
 
 /** Plays a round of bots under the eyes of physics. What goes wrong is thrown with the command that repeats it. */
-export function playWatched(id: string, plan: RoundPlan): Outcome {
+export function playWatched(id: string, plan: HeadlessOptions): Outcome {
   const mission = missionOf(id)
   const violations: FactOf<'breached'>[] = []
   const ids = nodeIds(plan.nodes)

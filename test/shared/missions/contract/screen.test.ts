@@ -3,7 +3,7 @@ import { deskOf } from '#client/model/student/actions.ts'
 import { sceneOf } from '#client/model/student/scene.ts'
 import { texts } from '#client/texts/play.ts'
 import { faults } from '#shared/faults/index.ts'
-import { settingsFor } from '#shared/recording/header.ts'
+import { createSettings } from '#shared/recording/header.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { cloneJson } from '#shared/sim/model/json.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
@@ -35,7 +35,7 @@ function playSnapshots(mission: Mission): Snapshot[] {
   const sim = startSimulation(
     { mission: mission, faults, sink: () => undefined },
     11,
-    settingsFor(mission, 11, NODES, ROUND_MS, 'L1', playedBy),
+    createSettings(mission, 11, NODES, ROUND_MS, 'L1', playedBy),
   )
   for (let atMs = LOOK_MS; atMs < ROUND_MS; atMs += LOOK_MS) {
     if (atMs === 60_000)

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { registry } from '#shared/faults/index.ts'
-import { inputOf } from '#shared/chaos/plan-runner.ts'
+import { faultRegistry } from '#shared/faults/index.ts'
+import { toFaultInput } from '#shared/chaos/plan-runner.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { saidAt } from '#shared/missions/said-at.ts'
@@ -116,17 +116,17 @@ describe.each(Object.entries(scenarios))('%s', (id, mission) => {
   })
 
   test('its plan and its limits are faults that physics allows, for every size', () => {
-    for (const type of Object.keys(mission.chaosLimits)) expect(registry).toHaveProperty([type])
+    for (const type of Object.keys(mission.chaosLimits)) expect(faultRegistry).toHaveProperty([type])
     for (let nodes = mission.nodes.min; nodes <= mission.nodes.max; nodes++) {
       const ids = nodeIds(nodes)
       for (const planned of mission.chaos) {
         if (planned.do === 'halt') continue
-        const input = inputOf(planned, 'plan', {
+        const input = toFaultInput(planned, 'plan', {
           world: { nowMs: planned.atMs, faults: [], violations: {}, seed: 1 },
           ids,
           leader: 'B',
         })
-        const fault = registry[input.type]
+        const fault = faultRegistry[input.type]
         if (fault === undefined) throw new Error(`there is no fault ${input.type}`)
         expect(validateFaultParams(fault, input.params, ids)).toBeNull()
         expect(validateFaultDuration(fault, input.durationMs)).toBeNull()

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import { watchTrials } from '#shared/analysis/trials.ts'
-import type { TrialsWatch } from '#shared/analysis/trials.ts'
-import { eachTries } from '#shared/invariants/common/trials.ts'
-import { playRound, startOf } from '#shared/recording/play-headless.ts'
-import type { RoundPlan } from '#shared/recording/play-headless.ts'
+import { watchCoverage } from '#shared/analysis/trials.ts'
+import type { CoverageWatcher } from '#shared/analysis/trials.ts'
+import { exercisedByEach } from '#shared/invariants/common/trials.ts'
+import { playRound, roundStartOf } from '#shared/recording/play-headless.ts'
+import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Invariant } from '#shared/sim/model/claim.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -26,13 +26,13 @@ const election = scenarios['election'] as Mission
 /** Plays a night under the eyes of a watch, which is asked before it learns of a breach. */
 function watched(
   mission: Mission,
-  plan: RoundPlan,
-  onViolation: (invariant: string, trials: TrialsWatch) => void = () => {},
-): TrialsWatch {
-  const trials = watchTrials(mission, startOf(plan))
+  plan: HeadlessOptions,
+  onViolation: (invariant: string, trials: CoverageWatcher) => void = () => {},
+): CoverageWatcher {
+  const trials = watchCoverage(mission, roundStartOf(plan))
   playRound(mission, plan, fact => {
     if (fact.kind === 'breached') onViolation(fact.claim, trials)
-    trials.take(fact)
+    trials.onFact(fact)
   })
   return trials
 }
@@ -44,7 +44,7 @@ const brokeUntried = (mission: Mission): string[] =>
       const found: string[] = []
       const plan = wrongPlan(mission, rules, seed)
       watched(mission, plan, (invariant, trials) => {
-        if (trials.standing(invariant, 0).state === 'untried') found.push(`${invariant}: ${rules}, seed ${seed}`)
+        if (trials.outcomeOf(invariant, 0).state === 'untried') found.push(`${invariant}: ${rules}, seed ${seed}`)
       })
       return found
     }),
@@ -58,7 +58,7 @@ const keptAsleep = (mission: Mission): string[] =>
   (['L0', 'L2'] as const).flatMap(level =>
     seedsTo(NIGHTS).flatMap(seed => {
       const chaos = (['default', 'monkey', 'none'] as const)[seed % 3] ?? 'none'
-      const plan: RoundPlan = {
+      const plan: HeadlessOptions = {
         seed,
         nodes: nodesFor(mission, seed),
         durationMs: NIGHT_MS,
@@ -69,7 +69,7 @@ const keptAsleep = (mission: Mission): string[] =>
       const trials = watched(playedBy(mission, 'idle', level), plan)
       const states = Object.keys(mission.invariants).map(invariant => ({
         invariant,
-        ...trials.standing(invariant, NIGHT_MS),
+        ...trials.outcomeOf(invariant, NIGHT_MS),
       }))
       const isUnsafe = states.some(
         ({ invariant, state }) => state === 'broken' && mission.invariants[invariant]?.severity !== 'liveness',
@@ -78,7 +78,7 @@ const keptAsleep = (mission: Mission): string[] =>
         ...states.flatMap(({ invariant, state }) =>
           state === 'kept' && needsKeys(mission, invariant, level) ? [`${invariant}: ${level}, seed ${seed}`] : [],
         ),
-        ...(trials.isSafetyTried() === isUnsafe ? [] : [`safety: ${level}, seed ${seed}`]),
+        ...(trials.isSafetyExercised() === isUnsafe ? [] : [`safety: ${level}, seed ${seed}`]),
       ]
     }),
   )
@@ -95,14 +95,14 @@ function neverTried(mission: Mission): string[] {
     }),
   )
   return Object.keys(mission.invariants).filter(invariant =>
-    nights.every(trials => trials.standing(invariant, NIGHT_MS).state !== 'kept'),
+    nights.every(trials => trials.outcomeOf(invariant, NIGHT_MS).state !== 'kept'),
   )
 }
 
 /** What a night leaves behind: its facts, and the digest of its world. */
 function leftBy(mission: Mission): { facts: Fact[]; digest: string } {
   const facts: Fact[] = []
-  const plan: RoundPlan = { seed: 1, nodes: 5, durationMs: NIGHT_MS, rules: 'good', chaos: 'default' }
+  const plan: HeadlessOptions = { seed: 1, nodes: 5, durationMs: NIGHT_MS, rules: 'good', chaos: 'default' }
   const { sim } = playRound(mission, plan, fact => facts.push(fact))
   return { facts, digest: sim.digest() }
 }
@@ -132,8 +132,8 @@ describe.each(missions.map(one => [one.id, one] as const))('%s', (_id, mission) 
     ])
     const alone = leftBy({ ...mission, invariants: Object.fromEntries(invariants) as Mission['invariants'] })
     expect(alone.digest).toBe(digest)
-    const trials = watchTrials(mission, startOf({ seed: 1, nodes: 5 }))
-    for (const fact of facts) trials.take(fact)
+    const trials = watchCoverage(mission, roundStartOf({ seed: 1, nodes: 5 }))
+    for (const fact of facts) trials.onFact(fact)
     expect(JSON.stringify(facts)).toBe(before)
     expect(JSON.stringify(alone.facts)).toBe(before)
   })
@@ -141,14 +141,16 @@ describe.each(missions.map(one => [one.id, one] as const))('%s', (_id, mission) 
 
 describe('in as many nights is found', () => {
   test('a claim of which nobody says what tries it', () => {
-    const silent = withInvariant(election, 'quorum-to-lead', { coverage: eachTries({}) })
+    const silent = withInvariant(election, 'quorum-to-lead', { coverage: exercisedByEach({}) })
     expect(brokeUntried(silent).join()).toContain('quorum-to-lead: eager')
     expect(neverTried(silent)).toEqual(['quorum-to-lead'])
   })
   test('a claim that customers try who get no answer, and one that time tries', () => {
-    const asking = withInvariant(election, 'no-stale-serve', { coverage: eachTries({ requested: ({ node }) => node }) })
+    const asking = withInvariant(election, 'no-stale-serve', {
+      coverage: exercisedByEach({ requested: ({ node }) => node }),
+    })
     expect(keptAsleep(asking).join()).toContain('no-stale-serve: L2')
-    const ageing = withInvariant(election, 'one-vote', { coverage: eachTries({ timer: ({ node }) => node }) })
+    const ageing = withInvariant(election, 'one-vote', { coverage: exercisedByEach({ timer: ({ node }) => node }) })
     expect(keptAsleep(ageing).join()).toContain('one-vote: L2')
   })
   test('a claim that tells its trials as facts', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { meets } from '#shared/analysis/figures.ts'
+import { meetsObjective } from '#shared/analysis/figures.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
 import { metrics } from '#shared/missions/election/figures.ts'
 import { holdsLease } from '#shared/missions/election/state.ts'
@@ -70,7 +70,7 @@ describe('leaderless', () => {
     const met = ['good', 'in-step'].map(rules => {
       const state = metric.init(clusterOf(5))
       playRound(election, { seed: 1, nodes: 5, durationMs, rules, chaos: 'default' }, fact => metric.fold(state, fact))
-      return meets(metric, metric.value(state, durationMs))
+      return meetsObjective(metric, metric.value(state, durationMs))
     })
     expect(met).toEqual([true, false])
   })

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
-import { settingsFor } from '#shared/recording/header.ts'
+import { createSettings } from '#shared/recording/header.ts'
 import { election } from '#shared/missions/election/index.ts'
 import { timeoutOf } from '#shared/missions/election/state.ts'
 import type { Self } from '#shared/missions/election/types.ts'
@@ -14,7 +14,7 @@ const mission = scenarios['election'] as Mission
 /** Node A in a hundred rounds of three students, after what `happens`. */
 const nodesAfter = (happens: (sim: Simulation) => void): Self[] =>
   Array.from({ length: 100 }, (_, seed) => {
-    const settings = settingsFor(mission, seed, 3, 300_000, 'L2', ['student', 'student', 'student'])
+    const settings = createSettings(mission, seed, 3, 300_000, 'L2', ['student', 'student', 'student'])
     const sim = startSimulation({ mission, faults, sink: () => {} }, seed, settings)
     happens(sim)
     return sim.self(0) as Self

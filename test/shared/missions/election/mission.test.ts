@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
-import { settingsFor } from '#shared/recording/header.ts'
+import { createSettings } from '#shared/recording/header.ts'
 import { election } from '#shared/missions/election/index.ts'
 import { majority } from '#shared/missions/voting/ballots.ts'
 import { holdsLease, leaseEndsAtMs, mustWait } from '#shared/missions/election/state.ts'
@@ -179,7 +179,7 @@ describe('by hand', () => {
   function table(): Table {
     const facts: Fact[] = []
     const settings = {
-      ...settingsFor(mission, 1, 3, 300_000, 'L0', ['student', 'student', 'student']),
+      ...createSettings(mission, 1, 3, 300_000, 'L0', ['student', 'student', 'student']),
       customers: false,
       latency: { shape: 'constant' as const, ms: 2_000 },
     }
@@ -295,7 +295,7 @@ describe('rules that take over from a hand', () => {
   function cluster(level: 'L2' | 'L3'): { sim: Simulation; led(fromMs: number): string[] } {
     const facts: Fact[] = []
     const settings = {
-      ...settingsFor(mission, 1, 3, 300_000, level, ['student', 'student', 'student']),
+      ...createSettings(mission, 1, 3, 300_000, level, ['student', 'student', 'student']),
       customers: false,
       latency: { shape: 'constant' as const, ms: 2_000 },
     }

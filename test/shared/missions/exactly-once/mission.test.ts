@@ -4,14 +4,14 @@ import { dialsOf } from '#client/model/student/sliders.ts'
 import { inRole } from '#shared/missions/said-at.ts'
 import { watchEarned } from '#shared/analysis/earned.ts'
 import { faults } from '#shared/faults/index.ts'
-import { settingsFor } from '#shared/recording/header.ts'
-import { playRound, startOf } from '#shared/recording/play-headless.ts'
-import type { RoundPlan } from '#shared/recording/play-headless.ts'
-import { truthOf } from '#shared/reveal/truth.ts'
+import { createSettings } from '#shared/recording/header.ts'
+import { playRound, roundStartOf } from '#shared/recording/play-headless.ts'
+import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
+import { groundTruthOf } from '#shared/reveal/truth.ts'
 import { exactlyOnce } from '#shared/missions/exactly-once/index.ts'
 import type { Message, Self } from '#shared/missions/exactly-once/types.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import { actionOf } from '#shared/seat/action.ts'
+import { parseAction } from '#shared/seat/action.ts'
 import { specialSeatOf } from '#shared/sim/create.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
@@ -30,7 +30,7 @@ function shop({ byHand = false, scenario = mission, beliefs = {}, customers: cli
     ...scenario,
     workload: { ...scenario.workload, clientCount: () => clients, thinkTimeMs: () => [1_000, 1_000] },
   }
-  const settings = settingsFor(lone, 1, 3, ROUND_MS, 'L1', [byHand ? 'student' : 'bot', 'bot', 'bot'], beliefs)
+  const settings = createSettings(lone, 1, 3, ROUND_MS, 'L1', [byHand ? 'student' : 'bot', 'bot', 'bot'], beliefs)
   const sim = startSimulation({ mission: lone, faults, sink: fact => facts.push(fact) }, 1, {
     ...settings,
     turn: 0,
@@ -51,7 +51,7 @@ function shop({ byHand = false, scenario = mission, beliefs = {}, customers: cli
       ),
     press(atMs: number, kind: string) {
       sim.runUntil(atMs)
-      const read = actionOf({ mission: lone, sim }, 0, { kind })
+      const read = parseAction({ mission: lone, sim }, 0, { kind })
       if (read.ok) sim.submit({ kind: 'act', atMs, seat: 0, action: read.action })
     },
     broken: () => facts.flatMap(fact => (fact.kind === 'breached' ? fact.claim : [])),
@@ -129,7 +129,7 @@ describe('the bank', () => {
 })
 
 describe('each role', () => {
-  const night = (seed: number, rules: string): RoundPlan => ({
+  const night = (seed: number, rules: string): HeadlessOptions => ({
     seed,
     nodes: 5,
     durationMs: ROUND_MS,
@@ -144,10 +144,10 @@ describe('each role', () => {
     const sum = { bank: 0, tills: 0 }
     const scenario = playedBy(mission, way)
     for (const plan of nights.map(seed => night(seed, way in mission.misconceptions ? way : 'good'))) {
-      const earned = watchEarned(scenario, startOf(plan))
+      const earned = watchEarned(scenario, roundStartOf(plan))
       playRound(scenario, plan, earned.onFact)
       for (const [seat, points] of earned.result(ROUND_MS).seats.entries())
-        sum[seat === specialSeatOf(startOf(plan)) ? 'bank' : 'tills'] += points
+        sum[seat === specialSeatOf(roundStartOf(plan)) ? 'bank' : 'tills'] += points
     }
     return sum
   }
@@ -226,7 +226,7 @@ function headlinesOf(rules: string): string[] {
   for (let atMs = 0; atMs < ROUND_MS; atMs += 3_000) {
     while (inputs[0]!.atMs <= atMs) sim.submit(inputs.shift()!)
     sim.runUntil(atMs)
-    const truth = truthOf(sim)
+    const truth = groundTruthOf(sim)
     for (const { self } of truth.nodes.filter(({ state }) => state === 'ok'))
       found.add(`${self.role} ${mission.debrief?.surprise(self, truth)?.headline[1]}`)
   }

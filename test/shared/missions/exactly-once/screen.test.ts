@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
-import { settingsFor } from '#shared/recording/header.ts'
+import { createSettings } from '#shared/recording/header.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
 import { isSound } from '#shared/missions/exactly-once/allows.ts'
 import { exactlyOnce } from '#shared/missions/exactly-once/index.ts'
 import type { Self } from '#shared/missions/exactly-once/types.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import { actionOf } from '#shared/seat/action.ts'
+import { parseAction } from '#shared/seat/action.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import { seedsTo } from '../../../draws.ts'
@@ -25,7 +25,7 @@ function till() {
       contactNodes: () => ['B'],
     },
   }
-  const settings = settingsFor(scenario, 1, 3, 60_000, 'L2', ['bot', 'student', 'bot'])
+  const settings = createSettings(scenario, 1, 3, 60_000, 'L2', ['bot', 'student', 'bot'])
   const sim = startSimulation({ mission: scenario, faults, sink: () => {} }, 1, {
     ...settings,
     turn: 0,
@@ -35,7 +35,7 @@ function till() {
     sim,
     press(atMs: number, kind: string) {
       sim.runUntil(atMs)
-      const read = actionOf({ mission: scenario, sim }, 1, { kind, request: 1 })
+      const read = parseAction({ mission: scenario, sim }, 1, { kind, request: 1 })
       if (read.ok) sim.submit({ kind: 'act', atMs, seat: 1, action: read.action })
     },
     at(atMs: number) {

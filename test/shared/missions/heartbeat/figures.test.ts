@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { recordRound } from '#shared/recording/play-headless.ts'
 import { replay } from '#shared/recording/replay.ts'
-import { reportOf } from '#shared/report/index.ts'
+import { buildReport } from '#shared/report/index.ts'
 import { metrics } from '#shared/missions/heartbeat/figures.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { nodeIds } from '#shared/sim/create.ts'
@@ -129,7 +129,7 @@ test('detection: a crash that one node did not notice in time is not hidden by t
 
 test('detection: in whole rounds no crash that was noticed too late leaves the objective met', () => {
   const told = [1, 2, 3, 4, 5, 6].flatMap(seed => {
-    const { violations, missionMetrics: mission } = reportOf(
+    const { violations, missionMetrics: mission } = buildReport(
       replay(recordRound(heartbeat, { seed, nodes: 5, durationMs: 300_000, rules: 'trusting', chaos: 'default' })),
       heartbeat,
     )

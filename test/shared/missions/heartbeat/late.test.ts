@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
-import { settingsFor } from '#shared/recording/header.ts'
+import { createSettings } from '#shared/recording/header.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
-import type { ChaosPlan } from '#shared/chaos/plan.ts'
+import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
@@ -42,7 +42,7 @@ describe('strong-completeness', () => {
       durationMs: 30_000,
     })),
   ]
-  const chaos: ChaosPlan = { format: PLAN_FORMAT, title: 'Slow', scenario: null, seed: null, steps }
+  const chaos: FaultPlan = { format: PLAN_FORMAT, title: 'Slow', scenario: null, seed: null, steps }
   const blamed = (rules: string): Set<string> => {
     const found = new Set<string>()
     for (let seed = 1; seed <= 20; seed++)
@@ -98,7 +98,7 @@ describe('suspicion-earned', () => {
         },
       },
       1,
-      settingsFor(heartbeat, 1, 4, 120_000, 'L1', ['student', 'bot', 'bot', 'bot']),
+      createSettings(heartbeat, 1, 4, 120_000, 'L1', ['student', 'bot', 'bot', 'bot']),
     )
     sim.submit({ kind: 'fault', atMs: 30_000, id: 'p', type: 'pause', params: { nodes: ['A'] }, durationMs: 45_000 })
     sim.submit({ kind: 'act', atMs: 60_000, seat: 0, action: suspect('B') })

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
 import { botSettings } from '#shared/recording/play-headless.ts'
-import { settingsFor } from '#shared/recording/header.ts'
+import { createSettings } from '#shared/recording/header.ts'
 import { tunedMs } from '#shared/missions/heartbeat/state.ts'
 import type { Self } from '#shared/missions/heartbeat/types.ts'
 import { scenarios } from '#shared/missions/index.ts'
@@ -74,7 +74,7 @@ test('what was heard before a suspicion says nothing against it; the next heartb
   const sim = startSimulation(
     { mission: heartbeat, faults, sink: () => undefined },
     3,
-    settingsFor(heartbeat, 3, 3, 300_000, 'L1', ['student', 'bot', 'bot']),
+    createSettings(heartbeat, 3, 3, 300_000, 'L1', ['student', 'bot', 'bot']),
   )
   /** What the letters of B offer, and whether they say why. */
   const offers = (): string[] =>

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { deskOf } from '#client/model/student/actions.ts'
 import { nowLine } from '#client/model/student/now-line.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
-import { runThrough } from '#shared/recording/run-steps.ts'
+import { runToCompletion } from '#shared/recording/run-steps.ts'
 import { debriefSteps } from '#shared/reveal/reveal.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { closedForMs } from '#shared/missions/latency-budget/desk.ts'
@@ -223,7 +223,7 @@ describe('wrong ideas', () => {
     ['both-at-once', /^You asked twice, to be quick\. /],
   ])('a student who plays %s has a headline of their own when the fog lifts', (who, headline) => {
     const { recording } = play(mission, { seed: 2, level: 'L1', who, together: true, minutes: 3 })
-    const error = runThrough(debriefSteps(mission, recording, 0)).worst?.error
+    const error = runToCompletion(debriefSteps(mission, recording, 0)).worst?.error
     expect(error?.kind === 'mission' && error.headline.join(' ')).toMatch(headline)
   })
 })

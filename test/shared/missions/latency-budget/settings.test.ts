@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest'
 import { dialsOf } from '#client/model/student/sliders.ts'
 import { watchEarned } from '#shared/analysis/earned.ts'
-import { meets } from '#shared/analysis/figures.ts'
+import { meetsObjective } from '#shared/analysis/figures.ts'
 import { watchMetrics } from '#shared/analysis/recent-figures.ts'
 import { faults } from '#shared/faults/index.ts'
-import { originOf } from '#shared/fork/run.ts'
-import { settingsFor } from '#shared/recording/header.ts'
-import { playRound, recordRound, startOf } from '#shared/recording/play-headless.ts'
-import type { RoundPlan } from '#shared/recording/play-headless.ts'
+import { forkOriginOf } from '#shared/fork/run.ts'
+import { createSettings } from '#shared/recording/header.ts'
+import { playRound, recordRound, roundStartOf } from '#shared/recording/play-headless.ts'
+import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { replay } from '#shared/recording/replay.ts'
-import { runThrough } from '#shared/recording/run-steps.ts'
+import { runToCompletion } from '#shared/recording/run-steps.ts'
 import { parRounds } from '#shared/report/par.ts'
 import { debriefSteps } from '#shared/reveal/reveal.ts'
 import { scenarios } from '#shared/missions/index.ts'
@@ -28,7 +28,7 @@ import { misfitsIn } from '../misfits.ts'
 
 const mission = scenarios['latency-budget']!
 const MINUTE_MS = 60_000
-const planOf = (minutes: number): RoundPlan => ({
+const planOf = (minutes: number): HeadlessOptions => ({
   seed: 1,
   nodes: 5,
   durationMs: minutes * MINUTE_MS,
@@ -39,17 +39,17 @@ const planOf = (minutes: number): RoundPlan => ({
 
 /** Five students at L3, in a round in which nothing breaks. */
 function cluster() {
-  const settings = settingsFor(mission, 1, 5, 120 * MINUTE_MS, 'L3', Array(5).fill('student'))
+  const settings = createSettings(mission, 1, 5, 120 * MINUTE_MS, 'L3', Array(5).fill('student'))
   const watch = watchMetrics(mission, { seed: 1, settings })
-  const sim = startSimulation({ mission: mission, faults, sink: fact => watch.take(fact) }, 1, settings)
+  const sim = startSimulation({ mission: mission, faults, sink: fact => watch.onFact(fact) }, 1, settings)
   return {
     sim,
-    p99Ms: () => watch.at(sim.world.nowMs).values['p99'],
+    p99Ms: () => watch.valuesAt(sim.world.nowMs).values['p99'],
     sets: (seat: number, action: { kind: string; [field: string]: string | number }) =>
       sim.submit({ kind: 'act', atMs: sim.world.nowMs, seat, action }),
     after(ms: number): Tail {
       sim.runUntil(sim.world.nowMs + ms)
-      return watch.at(sim.world.nowMs).chart as Tail
+      return watch.valuesAt(sim.world.nowMs).chart as Tail
     },
   }
 }
@@ -60,12 +60,12 @@ describe('settings', () => {
     const measured = TRADE.map(([hedge, places]) => {
       const set = { ...wellSet('L3'), hedgeMs: Number(hedge) * 1_000, places: Number(places) }
       const tuned: Mission = { ...mission, timings: level => ({ ...mission.timings(level), ...set }) }
-      const [metrics, earned] = [watchMetrics(tuned, startOf(plan)), watchEarned(tuned, startOf(plan))]
+      const [metrics, earned] = [watchMetrics(tuned, roundStartOf(plan)), watchEarned(tuned, roundStartOf(plan))]
       playRound(tuned, plan, fact => {
-        metrics.take(fact)
+        metrics.onFact(fact)
         earned.onFact(fact)
       })
-      const { p99, asks } = metrics.at(plan.durationMs).values
+      const { p99, asks } = metrics.valuesAt(plan.durationMs).values
       const { total } = earned.result(plan.durationMs)
       expect(Number(p99) <= BUDGET_MS).toBe(
         set.hedgeMs === wellSet('L3').hedgeMs && set.places === wellSet('L3').places,
@@ -79,7 +79,9 @@ describe('settings', () => {
     const replayed = replay(recordRound(mission, planOf(10)))
     const earned = watchEarned(mission, replayed.recording.header)
     for (const fact of replayed.facts) earned.onFact(fact)
-    expect(earned.result(replayed.endMs).total).toBeLessThan(0.85 * parRounds(originOf(mission, replayed, 0))(1).total)
+    expect(earned.result(replayed.endMs).total).toBeLessThan(
+      0.85 * parRounds(forkOriginOf(mission, replayed, 0))(1).total,
+    )
   })
 
   test('each slider says what it costs, and moves for the whole cluster', () => {
@@ -107,11 +109,11 @@ describe('what is judged', () => {
 
   test('below L3 good play misses no objective, and a round that ends in a fault keeps its last recovery', () => {
     for (const seed of seedsTo(3)) {
-      const plan: RoundPlan = { ...planOf(13), seed, level: 'L2' }
-      const watch = watchMetrics(mission, startOf(plan))
-      playRound(mission, plan, fact => watch.take(fact))
-      const { values } = watch.at(plan.durationMs)
-      expect(Object.keys(values).filter(id => meets(mission.metrics[id]!, values[id]!) === false)).toEqual([])
+      const plan: HeadlessOptions = { ...planOf(13), seed, level: 'L2' }
+      const watch = watchMetrics(mission, roundStartOf(plan))
+      playRound(mission, plan, fact => watch.onFact(fact))
+      const { values } = watch.valuesAt(plan.durationMs)
+      expect(Object.keys(values).filter(id => meetsObjective(mission.metrics[id]!, values[id]!) === false)).toEqual([])
       expect(values['recovery']).not.toBeNull()
     }
   })
@@ -119,7 +121,7 @@ describe('what is judged', () => {
   test('the headline tells what a slider has gained, and only if one was moved', () => {
     const headlineAfter = (more: Input[]): string => {
       const { recording } = play(mission, { seed: 1, level: 'L3', who: 'idle', minutes: 4, more })
-      const error = runThrough(debriefSteps(mission, recording, 0)).worst?.error
+      const error = runToCompletion(debriefSteps(mission, recording, 0)).worst?.error
       return error?.kind === 'mission' ? error.headline.join(' ') : ''
     }
     expect(headlineAfter([])).toMatch(/^You waited \d+ s for /)

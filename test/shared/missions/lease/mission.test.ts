@@ -3,12 +3,12 @@ import { deskOf } from '#client/model/student/actions.ts'
 import { dialsOf } from '#client/model/student/sliders.ts'
 import { watchEarned } from '#shared/analysis/earned.ts'
 import { faults } from '#shared/faults/index.ts'
-import { settingsFor } from '#shared/recording/header.ts'
-import { truthOf } from '#shared/reveal/truth.ts'
+import { createSettings } from '#shared/recording/header.ts'
+import { groundTruthOf } from '#shared/reveal/truth.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { COUNT_START, cast } from '#shared/missions/lease/state.ts'
 import type { Message, Self } from '#shared/missions/lease/types.ts'
-import { actionOf } from '#shared/seat/action.ts'
+import { parseAction } from '#shared/seat/action.ts'
 import { nodeIds, specialSeatOf } from '#shared/sim/create.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
@@ -36,7 +36,7 @@ function office(students: readonly string[]) {
   }
   const playedBy = IDS.map(id => (students.includes(id) ? ('student' as const) : ('bot' as const)))
   const settings = {
-    ...settingsFor(scenario, 1, 4, 300_000, 'L2', playedBy),
+    ...createSettings(scenario, 1, 4, 300_000, 'L2', playedBy),
     turn: 0,
     latency: { shape: 'constant', ms: 1_000 } as const,
     clockOffsetsMs: [5_000, -5_000, 0, 2_000],
@@ -69,7 +69,7 @@ function office(students: readonly string[]) {
       const find = () => keys(id).find(({ action }) => action.kind === kind)
       until(() => find() !== undefined)
       const seat = IDS.indexOf(id)
-      const read = actionOf({ mission: scenario, sim }, seat, find()!.action as never)
+      const read = parseAction({ mission: scenario, sim }, seat, find()!.action as never)
       if (read.ok) sim.submit({ kind: 'act', atMs: sim.world.nowMs, seat, action: read.action })
     },
     fault: (type: string, params: Json, durationMs: number) =>
@@ -77,7 +77,7 @@ function office(students: readonly string[]) {
     heard: (id: string, kind: Message['kind']) => self(id).inbox.some(({ body }) => body.kind === kind),
     served: () => facts.filter(({ kind }) => kind === 'replied').length,
     broken: () => [...new Set(facts.flatMap(fact => (fact.kind === 'breached' ? fact.claim : [])))],
-    headline: (id: string) => mission.debrief!.surprise(self(id), truthOf(sim))?.headline.join(' '),
+    headline: (id: string) => mission.debrief!.surprise(self(id), groundTruthOf(sim))?.headline.join(' '),
     wrongAt: (id: string) => earned.result(sim.world.nowMs).seats[IDS.indexOf(id)]! < 0,
   }
 }

@@ -1,9 +1,9 @@
 import { faults } from '#shared/faults/index.ts'
 import { RunningPlan } from '#shared/chaos/plan-runner.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
-import { sceneOf } from '#shared/chaos/run-plan.ts'
-import { settingsFor } from '#shared/recording/header.ts'
-import { stepsOf } from '#shared/recording/play-headless.ts'
+import { planContextOf } from '#shared/chaos/run-plan.ts'
+import { createSettings } from '#shared/recording/header.ts'
+import { faultStepsOf } from '#shared/recording/play-headless.ts'
 import { logicalClocks } from '#shared/missions/logical-clocks/index.ts'
 import type { Self, Stamp } from '#shared/missions/logical-clocks/types.ts'
 import { scenarios } from '#shared/missions/index.ts'
@@ -95,7 +95,7 @@ export function playByHand(seed: Seed, mission = scenarios['logical-clocks'] as 
   const hasty = chance(0, 4) === 0
   const wanted = seed % 3 === 0 ? null : (SLIPS[chance(0, SLIPS.length - 1)] ?? null)
   const slipAt = chance(1, 10)
-  const settings = settingsFor(
+  const settings = createSettings(
     mission,
     seed,
     nodes,
@@ -125,7 +125,7 @@ export function playByHand(seed: Seed, mission = scenarios['logical-clocks'] as 
   const sim = startSimulation({ mission, faults, sink }, seed, settings)
   const observer = watch(sim.ids)
   const plan = new RunningPlan(
-    stepsOf(mission, {
+    faultStepsOf(mission, {
       seed,
       nodes,
       durationMs: DURATION_MS,
@@ -138,9 +138,9 @@ export function playByHand(seed: Seed, mission = scenarios['logical-clocks'] as 
   if (node === undefined) throw new Error(`no seat ${seat}`)
   for (let atMs = 0; atMs < DURATION_MS; atMs += chance(500, 4_000)) {
     sim.runUntil(atMs)
-    for (const input of plan.look(sceneOf(sim, leaders))) {
+    for (const input of plan.poll(planContextOf(sim, leaders))) {
       sim.submit(input)
-      plan.took(input)
+      plan.markApplied(input)
     }
     if (!node.isUp || node.pausedAtMs !== null || pending !== null) continue
     const self = sim.self(seat) as unknown as Self

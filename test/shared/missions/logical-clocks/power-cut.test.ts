@@ -2,9 +2,9 @@ import { expect, test } from 'vitest'
 import { refusalOf } from '#client/model/faults/preview.ts'
 import { faults } from '#shared/faults/index.ts'
 import { playRound, recordRound } from '#shared/recording/play-headless.ts'
-import { readPlan } from '#shared/chaos/validate-plan.ts'
+import { parsePlan } from '#shared/chaos/validate-plan.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
-import type { ChaosPlan } from '#shared/chaos/plan.ts'
+import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { checkFaultAllowed, validateFaultStart } from '#shared/sim/fault-check.ts'
@@ -21,7 +21,7 @@ const steps = Array.from({ length: 40 }, (_, n): PlanStep => ({
   params: { nodes: ['any'] },
   durationMs: 2_000,
 }))
-const plan: ChaosPlan = { format: PLAN_FORMAT, title: 'Power cuts', scenario: null, seed: null, steps }
+const plan: FaultPlan = { format: PLAN_FORMAT, title: 'Power cuts', scenario: null, seed: null, steps }
 const refusal = { code: 'lost-writes' }
 const words = 'In this mission nothing that was written is lost: its nodes count on from what their disks have.'
 
@@ -34,7 +34,7 @@ test('power cuts make bots that play well break clock-condition, so neither a pe
   expect(broken).toContain('clock-condition')
   expect(validateFaultStart(faults['power-cut'], all, 2_000, all.nodes, mission)).toEqual(refusal)
   expect(refusalOf(faults['power-cut'], all, all.nodes, mission)).toBe(words)
-  expect(readPlan(plan, { mission })).toEqual({
+  expect(parsePlan(plan, { mission })).toEqual({
     ok: false,
     error: { code: 'refused', path: 'steps[0].type', refusal },
   })
@@ -52,5 +52,5 @@ test('one that was recorded before plays as it was, and a plan for no mission op
     kinds.add(fact.kind === 'crashed' && fact.lostWrite ? 'power lost' : fact.kind)
   expect(kinds).toContain('power lost')
   expect(kinds).not.toContain('fault-refused')
-  expect(readPlan(plan).ok).toBe(true)
+  expect(parsePlan(plan).ok).toBe(true)
 })

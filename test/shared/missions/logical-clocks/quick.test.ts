@@ -2,9 +2,9 @@ import { expect, test } from 'vitest'
 import { deskOf } from '#client/model/student/actions.ts'
 import { makeHands } from '#client/model/student/selection.ts'
 import { faults } from '#shared/faults/index.ts'
-import { settingsFor } from '#shared/recording/header.ts'
+import { createSettings } from '#shared/recording/header.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import { actionOf } from '#shared/seat/action.ts'
+import { parseAction } from '#shared/seat/action.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 
@@ -28,7 +28,7 @@ test.each([0, 4_000])(
           },
         },
         seed,
-        settingsFor(scenario, seed, 5, 240_000, 'L1', ['student', 'bot', 'bot', 'bot', 'bot']),
+        createSettings(scenario, seed, 5, 240_000, 'L1', ['student', 'bot', 'bot', 'bot', 'bot']),
       )
       if (workMs > 0)
         sim.submit({
@@ -57,7 +57,7 @@ test.each([0, 4_000])(
             throw new Error(text)
           },
           act(sent) {
-            const read = actionOf({ mission: scenario, sim }, 0, sent)
+            const read = parseAction({ mission: scenario, sim }, 0, sent)
             if (read.ok) sim.submit({ kind: 'act', atMs, seat: 0, action: read.action })
             return Promise.resolve({ ok: true })
           },

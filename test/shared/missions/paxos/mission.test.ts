@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { deskOf } from '#client/model/student/actions.ts'
 import { faults } from '#shared/faults/index.ts'
-import { settingsFor } from '#shared/recording/header.ts'
+import { createSettings } from '#shared/recording/header.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { isSound } from '#shared/missions/paxos/allows.ts'
@@ -173,7 +173,7 @@ test('no number is used twice, though the power fails everywhere again and again
     if (fact.kind === 'sent' && fact.body.kind === 'prepare') numbers.push((fact.body as Message).number)
   }
   const sim = startSimulation({ mission: oneFlight, faults, sink }, 1, {
-    ...settingsFor(oneFlight, 1, 3, 200_000, 'L2', ['bot', 'bot', 'bot']),
+    ...createSettings(oneFlight, 1, 3, 200_000, 'L2', ['bot', 'bot', 'bot']),
     // No prepare arrives: only its own disk tells a node which numbers it has used.
     latency: { shape: 'constant', ms: 60_000 },
   })

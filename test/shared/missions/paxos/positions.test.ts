@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { captionOf, headlineOf } from '#client/localized/reveal-words.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
-import { wrongPlan } from '#shared/chaos/validate-plan.ts'
+import { validatePlan } from '#shared/chaos/validate-plan.ts'
 import { describeFact } from '#shared/describe/facts.ts'
-import { runThrough } from '#shared/recording/run-steps.ts'
+import { runToCompletion } from '#shared/recording/run-steps.ts'
 import { debriefSteps } from '#shared/reveal/reveal.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { english } from '#shared/missions/paxos/positions/words-en.ts'
@@ -19,7 +19,7 @@ describe.each(Object.entries(mission.positions!))('%s', (id, position) => {
   test('has a short brief, and a plan that may be played', () => {
     expect(position.brief.split(' ').length).toBeLessThanOrEqual(60)
     const plan = { format: PLAN_FORMAT, title: id, scenario: mission.id, seed: null, steps: position.chaos } as const
-    expect(wrongPlan(plan, { nodes: position.nodes })).toBeNull()
+    expect(validatePlan(plan, { nodes: position.nodes })).toBeNull()
   })
 
   test('from it, bots that play well break nothing under random faults', () => {
@@ -64,12 +64,12 @@ describe('a second gate', () => {
     .find(({ claim: invariant }) => invariant === 'agreement')!
 
   test('is pictured in the reveal when it is chosen, with both majorities, whatever comes later', () => {
-    const debrief = runThrough(debriefSteps(mission, recording, 0))
+    const debrief = runToCompletion(debriefSteps(mission, recording, 0))
     const worst = debrief.worst!
     expect(worst.atMs).toBe(Math.ceil(violation.atMs / 1_000) * 1_000)
     expect(headlineOf(worst)).toEqual(['You proposed south.', 'Now flight 1 has two gates.'])
     expect(captionOf(worst, debrief)).toContain('C, D and E had chosen west #15. Then A, B and C chose south #21.')
-    expect(worst.peers.map(({ held }) => held).slice(0, 2)).toEqual([
+    expect(worst.peers.map(({ stateText: held }) => held).slice(0, 2)).toEqual([
       'In one majority: south #21.',
       'In both majorities: west #15, then south #21.',
     ])

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { playRound } from '#shared/recording/play-headless.ts'
-import type { RoundPlan } from '#shared/recording/play-headless.ts'
+import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import { copyOf, holders, newest } from '#shared/missions/quorum-store/state.ts'
 import { actionsIn } from '#shared/missions/quorum-store/actions.ts'
@@ -12,7 +12,7 @@ import type { Effects, Mission } from '#shared/sim/model/scenario.ts'
 import { initialTimings } from '#shared/sim/create.ts'
 
 const store = scenarios['quorum-store'] as Mission
-const cut: RoundPlan['chaos'] = {
+const cut: HeadlessOptions['chaos'] = {
   format: PLAN_FORMAT,
   title: 'A cut',
   scenario: null,
@@ -21,7 +21,7 @@ const cut: RoundPlan['chaos'] = {
 }
 
 /** All breaches of the first so many seeds. */
-function violationsOf(rules: string, chaos: RoundPlan['chaos'], seeds: number): FactOf<'breached'>[] {
+function violationsOf(rules: string, chaos: HeadlessOptions['chaos'], seeds: number): FactOf<'breached'>[] {
   const found: FactOf<'breached'>[] = []
   for (let seed = 1; seed <= seeds; seed++)
     playRound(store, { seed, nodes: 5, durationMs: 300_000, rules, chaos }, fact => {
@@ -77,7 +77,7 @@ describe('quorums', () => {
 
 describe('no-lost-write', () => {
   /** Everybody's process dies, or everybody's power fails, one after the other. */
-  const outages = (...types: ('crash' | 'power-cut')[]): RoundPlan['chaos'] => ({
+  const outages = (...types: ('crash' | 'power-cut')[]): HeadlessOptions['chaos'] => ({
     format: PLAN_FORMAT,
     title: 'Outages',
     scenario: null,

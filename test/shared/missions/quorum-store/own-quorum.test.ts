@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
-import { settingsFor } from '#shared/recording/header.ts'
+import { createSettings } from '#shared/recording/header.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { QuorumStore } from '#shared/missions/quorum-store/types.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -34,7 +34,7 @@ const begin = (seed: number): Round => {
       },
     },
     seed,
-    settingsFor(store, seed, 5, 120_000, 'L2', ['student', 'bot', 'bot', 'bot', 'bot']),
+    createSettings(store, seed, 5, 120_000, 'L2', ['student', 'bot', 'bot', 'bot', 'bot']),
   )
   // Three disks can take a write, no more.
   sim.submit({ kind: 'fault', atMs: 0, id: 'cut', type: 'partition', params: { side: ['D', 'E'] }, durationMs: null })

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
-import { wrongPlan } from '#shared/chaos/validate-plan.ts'
+import { validatePlan } from '#shared/chaos/validate-plan.ts'
 import { playRound, recordRound } from '#shared/recording/play-headless.ts'
-import type { RoundPlan } from '#shared/recording/play-headless.ts'
+import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { english } from '#shared/missions/replicated-log/positions/words-en.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
@@ -13,11 +13,11 @@ import type { Sitting } from '../../reveal/students.ts'
 import { playWatched } from '../contract/rounds.ts'
 import { inSpanish } from '../in-spanish.ts'
 import { counting, mission } from './counting.ts'
-import { futuresOf } from '#shared/fork/futures.ts'
-import { originOf } from '#shared/fork/run.ts'
+import { createFutureRunner } from '#shared/fork/futures.ts'
+import { forkOriginOf } from '#shared/fork/run.ts'
 import { replay } from '#shared/recording/replay.ts'
-import { chiefMoments } from '#shared/reveal/chief-moments.ts'
-import { runThrough } from '#shared/recording/run-steps.ts'
+import { selectKeyMoments } from '#shared/reveal/chief-moments.ts'
+import { runToCompletion } from '#shared/recording/run-steps.ts'
 import { debriefSteps } from '#shared/reveal/reveal.ts'
 import { parRounds } from '#shared/report/par.ts'
 
@@ -39,7 +39,7 @@ function seen(position: string, play: (take: (fact: Fact) => void) => unknown): 
   return { ...watch.outcome(), broken: [...broken] }
 }
 
-const planOf = (position: string, own: Partial<RoundPlan>): RoundPlan => ({
+const planOf = (position: string, own: Partial<HeadlessOptions>): HeadlessOptions => ({
   seed: 1,
   nodes: positions[position]!.nodes,
   durationMs: 120_000,
@@ -48,7 +48,7 @@ const planOf = (position: string, own: Partial<RoundPlan>): RoundPlan => ({
   position,
   ...own,
 })
-const byBots = (position: string, own: Partial<RoundPlan> = {}): Seen =>
+const byBots = (position: string, own: Partial<HeadlessOptions> = {}): Seen =>
   seen(position, take => playRound(mission, planOf(position, own), take))
 const byStudents = (who: Mission, sitting: Sitting): Seen =>
   seen('figure-8', onFact => sit(who, { ...sitting, position: 'figure-8', onFact }))
@@ -61,7 +61,7 @@ describe.each(Object.entries(positions))('%s', (id, position) => {
     expect(spanish.runbook.map(({ atMs }) => atMs)).toEqual(position.runbook.map(({ atMs }) => atMs))
     expect(Object.keys(position.closing.picture.rows)).toEqual(expect.arrayContaining([...position.seats]))
     const plan = { format: PLAN_FORMAT, title: id, scenario: mission.id, seed: null, steps: position.chaos } as const
-    expect(wrongPlan(plan, { nodes: position.nodes })).toBeNull()
+    expect(validatePlan(plan, { nodes: position.nodes })).toBeNull()
   })
 
   test('from it, bots that play well break nothing under random faults', () => {
@@ -118,9 +118,9 @@ describe('figure 8', () => {
 
   test('is where its forks begin: the promise breaks in every future after the commit, and par has a number', () => {
     const played = replay(recordRound(mission, planOf('figure-8', { rules: 'counts-old-terms', durationMs: 90_000 })))
-    const future = futuresOf(originOf(mission, played, 10_000), { atMs: 10_000, changes: [] })
+    const future = createFutureRunner(forkOriginOf(mission, played, 10_000), { atMs: 10_000, changes: [] })
     expect([1, 2, 3].map(n => future(n).length > 0)).toEqual([true, true, true])
-    expect(parRounds(originOf(mission, played, 0))(1).total).toBeGreaterThan(0)
+    expect(parRounds(forkOriginOf(mission, played, 0))(1).total).toBeGreaterThan(0)
   })
 
   test('with the other ending entry 3 saves entry 2, and E is never elected', () => {
@@ -143,14 +143,14 @@ describe('figure 8', () => {
         position: 'figure-8',
         durationMs: 90_000,
       })
-      return runThrough(debriefSteps(mission, recording, 0)).moments
+      return runToCompletion(debriefSteps(mission, recording, 0)).moments
     }
     const praise = expect.objectContaining({
       verdict: 'good',
       review: expect.objectContaining({ did: 'You did not commit entry 2 of term 2.' }),
     })
     const waited = momentsOf(mission)
-    expect(chiefMoments(waited)).toContainEqual(praise)
+    expect(selectKeyMoments(waited)).toContainEqual(praise)
     expect(waited.filter(({ kind }) => kind === 'left')).toEqual([])
     expect(momentsOf(counting)).not.toContainEqual(praise)
   })

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { waitsFor } from '#shared/analysis/decisions/waiting.ts'
+import { backlogOf } from '#shared/analysis/decisions/waiting.ts'
 import { replicatedLog } from '#shared/missions/replicated-log/index.ts'
 import type { ReplicatedLog, Self } from '#shared/missions/replicated-log/types.ts'
 import { CANVASES } from '#shared/sim/model/shown/drawing.ts'
@@ -71,7 +71,7 @@ describe('the desk', () => {
 
   test('one no speaks for all letters that do not fit, until entries are taken', () => {
     const a = node([1, 1, 1])
-    const asked = (level: 'L0' | 'L2') => waitsFor(mission, level, a.self).rule
+    const asked = (level: 'L0' | 'L2') => backlogOf(mission, level, a.self).rule
     const first = a.hears('B', append(2, [4, 2]))
     a.hears('B', append(2, [3, 2], 1))
     a.does({ kind: 'refuse', letter: first })

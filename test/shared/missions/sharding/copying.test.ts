@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { watchEarned } from '#shared/analysis/earned.ts'
-import { playRound, recordRound, startOf } from '#shared/recording/play-headless.ts'
-import type { RoundPlan } from '#shared/recording/play-headless.ts'
-import { runThrough } from '#shared/recording/run-steps.ts'
+import { playRound, recordRound, roundStartOf } from '#shared/recording/play-headless.ts'
+import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
+import { runToCompletion } from '#shared/recording/run-steps.ts'
 import { counterfactualSteps } from '#shared/reveal/counterfactual.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { RANGES, rangeOf } from '#shared/missions/sharding/state.ts'
@@ -16,7 +16,7 @@ import { inSpanish } from '../in-spanish.ts'
 
 const sharding = scenarios['sharding']!
 const copying = await sharding.counterfactual!.load()
-const plan: RoundPlan = {
+const plan: HeadlessOptions = {
   seed: 1,
   nodes: 5,
   durationMs: draws({ test: 150_000, soak: 300_000 }),
@@ -26,7 +26,7 @@ const plan: RoundPlan = {
 
 function played(mission: Mission): { facts: Fact[]; served: ReplyCounts } {
   const facts: Fact[] = []
-  const earned = watchEarned(mission, startOf(plan))
+  const earned = watchEarned(mission, roundStartOf(plan))
   playRound(mission, plan, fact => facts.push(fact))
   for (const fact of facts) earned.onFact(fact)
   const { right, wrong } = earned.result(plan.durationMs)
@@ -51,7 +51,7 @@ test('with copies nothing moves: one node writes a range, two read it, and some 
 test('the fork has the seed and the faults of its round, and rounds add up', () => {
   const recording = recordRound(sharding, plan)
   const twice = ({ right, wrong }: ReplyCounts): ReplyCounts => ({ right: 2 * right, wrong: 2 * wrong })
-  expect(runThrough(counterfactualSteps(sharding, copying, [recording, recording]))).toEqual({
+  expect(runToCompletion(counterfactualSteps(sharding, copying, [recording, recording]))).toEqual({
     round: twice(moved.served),
     fork: twice(copied.served),
   })
@@ -64,7 +64,7 @@ test('the round is what its students did, and bots play the fork: copies beat a 
     seats: [0, 1, 2, 3, 4],
     slips: 'idle',
   })
-  const { round, fork } = runThrough(counterfactualSteps(sharding, copying, [recording]))
+  const { round, fork } = runToCompletion(counterfactualSteps(sharding, copying, [recording]))
   expect(fork).toEqual(copied.served)
   expect([round.right < fork.right, fork.right < moved.served.right]).toEqual([true, true])
 })

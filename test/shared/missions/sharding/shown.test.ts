@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { deskOf } from '#client/model/student/actions.ts'
 import { hintsOf } from '#client/model/student/hint.ts'
 import { undealtOf } from '#client/solo/solo-game.ts'
-import { truthOf } from '#shared/reveal/truth.ts'
+import { groundTruthOf } from '#shared/reveal/truth.ts'
 import { lineOf, waitingFor } from '#shared/missions/sharding/load.ts'
 import { CANVASES } from '#shared/sim/model/shown/drawing.ts'
 import { A, B, E, NOTHING_PICKED, sharding, students } from './students.ts'
@@ -36,14 +36,14 @@ test('of an only range that is hot, screen, hint and end say that no move helps'
     drawn: expect.stringContaining('a copy or a finer split'),
     hints: [expect.stringMatching(/^Keep your only range/)],
   })
-  expect(sharding.debrief!.surprise(self(A), truthOf(sim))?.headline[1]).toBe('It needed a copy or a split.')
+  expect(sharding.debrief!.surprise(self(A), groundTruthOf(sim))?.headline[1]).toBe('It needed a copy or a split.')
 
   act(A, { kind: 'pick', range: '0' })
   expect(screenOf(cluster, A).hints).toEqual([expect.stringMatching(/^Go back/)])
   for (const to of self(A).peers) {
     const give = { kind: 'give', to }
     expect(sharding.allows(self(A), { on: 'alarm', name: 'picked', dueMs: 0 }, give)).toBe(false)
-    expect(sharding.debrief!.review(self(A), give, truthOf(sim))).toMatchObject({
+    expect(sharding.debrief!.review(self(A), give, groundTruthOf(sim))).toMatchObject({
       actual: `It was your only range: the line only moved to ${to}.`,
       suitedActual: false,
     })
@@ -77,7 +77,9 @@ test('where the own map was behind, the end gives both counts', () => {
   const { sim, self, give } = students()
   const offer = { kind: 'offer', to: 'B' }
   give(3)
-  expect(sharding.debrief!.review(self(A), offer, truthOf(sim))?.actual).toContain('B owned 4 ranges (your map said 5)')
+  expect(sharding.debrief!.review(self(A), offer, groundTruthOf(sim))?.actual).toContain(
+    'B owned 4 ranges (your map said 5)',
+  )
 })
 
 test('before and after a move it is said what it does for the line, and why no second one can be made', () => {
@@ -90,7 +92,7 @@ test('before and after a move it is said what it does for the line, and why no s
   const wanted = ranges.find(range => waitingFor(self(B), range) === 1)!
   act(B, { kind: 'pick', range: String(wanted) })
   expect(screenOf(cluster, B).now).toBe(`Give range ${wanted} to whom? Line drops to 3.`)
-  const relief = sharding.debrief!.review(self(B), toE, truthOf(sim))!
+  const relief = sharding.debrief!.review(self(B), toE, groundTruthOf(sim))!
 
   act(B, { kind: 'put-back' })
   act(B, { kind: 'pick', range: String(idle) })
@@ -98,7 +100,7 @@ test('before and after a move it is said what it does for the line, and why no s
     now: `Give range ${idle} to whom? Line stays at 4.`,
     drawn: expect.stringContaining('helps only later'),
   })
-  const noRelief = sharding.debrief!.review(self(B), toE, truthOf(sim))!
+  const noRelief = sharding.debrief!.review(self(B), toE, groundTruthOf(sim))!
   expect(noRelief.actual).toContain('your line stayed')
   expect(noRelief.weight).toBeLessThan(relief.weight)
 

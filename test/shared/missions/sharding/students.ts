@@ -1,6 +1,6 @@
 import { deskOf } from '#client/model/student/actions.ts'
 import { faults } from '#shared/faults/index.ts'
-import { settingsFor } from '#shared/recording/header.ts'
+import { createSettings } from '#shared/recording/header.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Self } from '#shared/missions/sharding/types.ts'
 import { nodeIds } from '#shared/sim/create.ts'
@@ -22,7 +22,7 @@ export function students(nodes = 5, seed = 3, others: PlayedBy = 'student', leve
   const sim = startSimulation(
     { mission: sharding, faults, sink: fact => facts.push(fact) },
     seed,
-    settingsFor(sharding, seed, nodes, 300_000, level, playedBy),
+    createSettings(sharding, seed, nodes, 300_000, level, playedBy),
   )
   const wait = (ms: number): void => sim.runUntil(sim.world.nowMs + ms)
   const act = (seat: number, action: RecordedAction): void =>

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
-import type { RoundPlan } from '#shared/recording/play-headless.ts'
+import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 
 /** Where the transcripts are. */
 export const folder = fileURLToPath(new URL('.', import.meta.url))
@@ -11,7 +11,7 @@ export const nameOf = (mission: string, rules: string, failure: string): string 
 const PLAN = /^plan: seed (\d+), (\d+) nodes, chaos (default|monkey|none), (\d+) ms(?:, from ([\w-]+))?$/m
 
 /** The plan of the round that a transcript tells of. */
-export function planIn(text: string, rules: string): RoundPlan {
+export function planIn(text: string, rules: string): HeadlessOptions {
   const found = PLAN.exec(text)
   if (found === null) throw new Error('the transcript has no line that starts with "plan:"')
   const chaos = found[3] === 'default' || found[3] === 'none' ? found[3] : 'monkey'
@@ -26,5 +26,5 @@ export function planIn(text: string, rules: string): RoundPlan {
 }
 
 /** The plan of the round that was kept of how a misconception breaks a claim. */
-export const planKept = (mission: string, rules: string, invariant: string): RoundPlan =>
+export const planKept = (mission: string, rules: string, invariant: string): HeadlessOptions =>
   planIn(readFileSync(`${folder}${nameOf(mission, rules, invariant)}`, 'utf8'), rules)

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { playRound } from '#shared/recording/play-headless.ts'
-import type { RoundPlan } from '#shared/recording/play-headless.ts'
+import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
@@ -19,7 +19,7 @@ const write = process.env['TRANSCRIPTS'] === 'write'
 
 function textOf(
   mission: Mission,
-  plan: RoundPlan,
+  plan: HeadlessOptions,
   what: string,
   facts: readonly Fact[],
   told: readonly Fact[] = facts,
@@ -36,7 +36,7 @@ function textOf(
   ].join('\n')
 }
 
-function violationText(mission: Mission, plan: RoundPlan, invariant: string): string {
+function violationText(mission: Mission, plan: HeadlessOptions, invariant: string): string {
   const facts = firstViolation(mission, plan, invariant)
   return facts === null
     ? `${invariant} is not broken by this plan any more.\n`
@@ -46,7 +46,7 @@ function violationText(mission: Mission, plan: RoundPlan, invariant: string): st
 /** How much is told of a round in which the same happens over and over. */
 const BEGINNING_MS = 45_000
 
-function missText(mission: Mission, plan: RoundPlan, id: string): string {
+function missText(mission: Mission, plan: HeadlessOptions, id: string): string {
   const facts: Fact[] = []
   playRound(mission, plan, fact => facts.push(fact))
   const metric = mission.metrics[id]
@@ -64,8 +64,8 @@ function missText(mission: Mission, plan: RoundPlan, id: string): string {
 function keep(
   name: string,
   rules: string,
-  find: () => { plan: RoundPlan } | null,
-  tell: (plan: RoundPlan) => string,
+  find: () => { plan: HeadlessOptions } | null,
+  tell: (plan: HeadlessOptions) => string,
 ): void {
   const path = `${folder}${name}`
   if (write) {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
-import { headerOf } from '#shared/recording/header.ts'
+import { createHeader } from '#shared/recording/header.ts'
 import { decodeRecording, encodeRecording, inputsOf } from '#shared/recording/format.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
@@ -69,7 +69,7 @@ const clones: Play = (mission, seed, settings, inputs) => {
 /** Encodes and decodes the inputs as a recording first. */
 const recorded: Play = (mission, seed, settings, inputs) => {
   const text = encodeRecording({
-    header: headerOf(mission, seed, settings, 'Heron', 1),
+    header: createHeader(mission, seed, settings, 'Heron', 1),
     entries: inputs.map(input => ({ t: 'input', input })),
   })
   const decoded = decodeRecording(

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { scenarios } from '#shared/missions/index.ts'
 import { faults } from '#shared/faults/index.ts'
 import { digestHex, mixValue } from '#shared/sim/engine/digest.ts'
-import { settingsFor } from '#shared/recording/header.ts'
+import { createSettings } from '#shared/recording/header.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import { bench } from '../probe.ts'
 
@@ -40,7 +40,11 @@ describe('the digest', () => {
 
 test("reading a node's `self` does not change the world", () => {
   const make = () =>
-    startSimulation({ mission: election, faults }, 3, settingsFor(election, 3, 3, 60_000, 'L2', ['bot', 'bot', 'bot']))
+    startSimulation(
+      { mission: election, faults },
+      3,
+      createSettings(election, 3, 3, 60_000, 'L2', ['bot', 'bot', 'bot']),
+    )
   const looked = make()
   const left = make()
   for (let atMs = 0; atMs <= 30_000; atMs += 137) {

@@ -4,9 +4,9 @@ import type { Invariant, ClusterInfo } from '#shared/sim/model/claim.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { bench, probe } from '../probe.ts'
 import { scenarios } from '#shared/missions/index.ts'
-import { settingsFor } from '#shared/recording/header.ts'
+import { createSettings } from '#shared/recording/header.ts'
 import { createMetricFolds } from '#shared/analysis/figures.ts'
-import { recordRound, stepsOf } from '#shared/recording/play-headless.ts'
+import { recordRound, faultStepsOf } from '#shared/recording/play-headless.ts'
 import { seedsTo } from '../../../draws.ts'
 import { madeUp } from './made-up-position.ts'
 
@@ -105,7 +105,7 @@ test('metrics receive the same roles and parameters as the nodes', () => {
   const world = createWorld(
     mission,
     5,
-    settingsFor(mission, 5, 3, 60_000, 'L2', ['bot', 'bot', 'bot'], {}, { [name]: 1 }),
+    createSettings(mission, 5, 3, 60_000, 'L2', ['bot', 'bot', 'bot'], {}, { [name]: 1 }),
   )
   expect(createMetricFolds(mission, world)[0]?.state).toMatchObject({
     cluster: { timings: { [name]: 1 }, roles: Object.fromEntries(world.nodes.map(({ self }) => [self.id, self.role])) },
@@ -119,13 +119,13 @@ test('a start position supplies its own fault plan and is stored in the recordin
     positions: { late: madeUp({ chaos }) },
   }
   const plan = { seed: 1, nodes: 3, durationMs: 60_000, rules: 'good', chaos: 'default', position: 'late' } as const
-  expect(stepsOf(mission, plan)).toEqual(chaos)
+  expect(faultStepsOf(mission, plan)).toEqual(chaos)
   expect(recordRound(mission, plan).header.settings.position).toBe('late')
 })
 
 test("initial clock offsets stay within the mission's bound, and larger ones are rejected", () => {
   const mission: Mission = { ...heartbeat, timings: level => ({ ...heartbeat.timings(level), clockErrorMs: 200 }) }
-  const settingsAt = (seed: number) => settingsFor(mission, seed, 3, 60_000, 'L2', ['bot', 'bot', 'bot'])
+  const settingsAt = (seed: number) => createSettings(mission, seed, 3, 60_000, 'L2', ['bot', 'bot', 'bot'])
   const furthestMs = Math.max(...seedsTo(50).flatMap(seed => settingsAt(seed).clockOffsetsMs.map(Math.abs)))
   expect(furthestMs).toBeGreaterThan(150)
   expect(furthestMs).toBeLessThanOrEqual(200)

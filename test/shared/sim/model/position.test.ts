@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import { encodePlan, PLAN_FORMAT } from '#shared/chaos/plan.ts'
-import { readPlan } from '#shared/chaos/validate-plan.ts'
-import { atBestSeats } from '#shared/classroom/seats.ts'
-import { playRound, whereItShows } from '#shared/recording/play-headless.ts'
-import type { RoundPlan } from '#shared/recording/play-headless.ts'
-import { verdictsOf } from '#shared/reveal/ending.ts'
+import { parsePlan } from '#shared/chaos/validate-plan.ts'
+import { moveToPreferredSeats } from '#shared/classroom/seats.ts'
+import { playRound, withStartPosition } from '#shared/recording/play-headless.ts'
+import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
+import { countVerdicts } from '#shared/reveal/ending.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 import { validatePosition } from '#shared/sim/model/shown/position.ts'
@@ -28,9 +28,16 @@ const mission: Mission = {
     }),
   },
 }
-const plan: RoundPlan = { seed: 1, nodes: 3, durationMs: 90_000, rules: 'good', chaos: 'default', position: 'late' }
+const plan: HeadlessOptions = {
+  seed: 1,
+  nodes: 3,
+  durationMs: 90_000,
+  rules: 'good',
+  chaos: 'default',
+  position: 'late',
+}
 
-function factsOf(played: RoundPlan): Fact[] {
+function factsOf(played: HeadlessOptions): Fact[] {
   const facts: Fact[] = []
   playRound(mission, played, fact => facts.push(fact))
   return facts
@@ -50,8 +57,8 @@ describe('a start position', () => {
 
   test('lets a plan file name its milestones, and rejects unknown ones', () => {
     const file = { format: PLAN_FORMAT, title: 'Late', scenario: null, seed: null, steps: chaos } as const
-    expect(readPlan(encodePlan(file), { mission })).toEqual({ ok: true, plan: file })
-    expect(readPlan(encodePlan(file), { mission: election })).toMatchObject({
+    expect(parsePlan(encodePlan(file), { mission })).toEqual({ ok: true, plan: file })
+    expect(parsePlan(encodePlan(file), { mission: election })).toMatchObject({
       ok: false,
       error: { path: 'steps[1].when.milestone', expected: { code: 'milestone', names: [] } },
     })
@@ -71,8 +78,8 @@ describe('a start position', () => {
     const eager = { ...election.misconceptions['eager']!, position: 'late' }
     const held = { ...mission, misconceptions: { eager } }
     const { position: _none, ...plain } = { ...plan, nodes: 7 }
-    expect(whereItShows(held, { ...plain, rules: 'eager' })).toMatchObject({ position: 'late', nodes: 3 })
-    expect(whereItShows(held, plain)).toEqual(plain)
+    expect(withStartPosition(held, { ...plain, rules: 'eager' })).toMatchObject({ position: 'late', nodes: 3 })
+    expect(withStartPosition(held, plain)).toEqual(plain)
   })
 
   test.each([
@@ -97,12 +104,12 @@ describe('a start position', () => {
       [null, null, null, null, null],
     ],
   ])('moves students to its preferred seats, except those already there (%#)', (seats, seated) => {
-    expect(atBestSeats({ name: 'Oak', seats }, ['A', 'E']).seats).toEqual(seated)
+    expect(moveToPreferredSeats({ name: 'Oak', seats }, ['A', 'E']).seats).toEqual(seated)
   })
 
   test('counts clusters by outcome, the most common first', () => {
     const endings = ['Lost.', 'Kept.', 'Kept.'].map(verdict => ({ verdict, story: '', lostFrom: {} }))
-    expect(verdictsOf(endings)).toEqual([
+    expect(countVerdicts(endings)).toEqual([
       { verdict: 'Kept.', rounds: 2 },
       { verdict: 'Lost.', rounds: 1 },
     ])

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
-import { settingsFor } from '#shared/recording/header.ts'
+import { createSettings } from '#shared/recording/header.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import { INTERCEPT_MODES } from '#shared/sim/model/inputs.ts'
@@ -21,7 +21,7 @@ function inFlight(): { sim: Simulation; facts: Fact[]; sent: FactOf<'sent'>; due
   const sim = startSimulation(
     { mission: heartbeat, faults, sink: fact => facts.push(fact) },
     5,
-    settingsFor(heartbeat, 5, 3, 300_000, 'L2', bots),
+    createSettings(heartbeat, 5, 3, 300_000, 'L2', bots),
   )
   const isSlow = (fact: Fact): fact is FactOf<'sent'> => fact.kind === 'sent' && (fact.arrivals[0] ?? 0) > 3_000
   for (let atMs = 10_000; ; atMs += 100) {

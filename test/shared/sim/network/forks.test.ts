@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
 import { botSettings, playRound } from '#shared/recording/play-headless.ts'
-import type { RoundPlan } from '#shared/recording/play-headless.ts'
+import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { FaultRegistry } from '#shared/sim/model/fault.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -23,7 +23,7 @@ interface Fate {
 
 function fatesOf(
   mission: Mission,
-  plan: RoundPlan,
+  plan: HeadlessOptions,
   inputs: readonly Input[],
   registry: FaultRegistry = faults,
 ): { fates: Map<string, Fate>; deliveries: Map<string, SimMs> } {
@@ -75,7 +75,7 @@ function withoutOne(
   let all = 0
   // A mission with little traffic needs more rounds for the same number of messages.
   for (let seed = 1; seed <= (compared > COMPARED_MIN ? SEEDS : 4 * SEEDS); seed++) {
-    const plan: RoundPlan = {
+    const plan: HeadlessOptions = {
       seed,
       nodes: mission.nodes.defaultCount,
       durationMs: 240_000,
@@ -141,7 +141,7 @@ describe.each(Object.entries(engineMissions))('%s', (_id, mission) => {
   })
 
   test('a fault that affects no link changes no delivery', () => {
-    const plan: RoundPlan = {
+    const plan: HeadlessOptions = {
       seed: 5,
       nodes: mission.nodes.defaultCount,
       durationMs: 120_000,

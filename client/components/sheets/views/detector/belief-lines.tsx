@@ -1,28 +1,28 @@
-import { clockText } from '#shared/i18n/format.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 import type { DetectorText } from '#shared/lesson/sheets/detector/en.ts'
-import type { Given, Line } from '#shared/lesson/sheets/detector/shape.ts'
+import type { Prefill, StateTimeline } from '#shared/lesson/sheets/detector/shape.ts'
 import { NodeGlyph, PacketGlyph } from '../../../stage/glyphs.tsx'
 import { SeeIt, useOwnNode } from '../../parts/origin.tsx'
 
 const TICKS = 5
 
 /** Draws a timeline of the heartbeats that a node received and what it believed about a peer, above the true state. */
-export function BeliefLines({ given, text }: { given: Given; text: DetectorText }) {
-  const { node, peer, fromMs, toMs, beatsAtMs } = given
+export function BeliefLines({ given, text }: { given: Prefill; text: DetectorText }) {
+  const { node, peer, fromMs, toMs, heartbeatTimesMs: beatsAtMs } = given
   const own = useOwnNode()
   const percent = (ms: number): string => `${Math.max(0, Math.min(100, (100 * ms) / Math.max(1, toMs - fromMs)))}%`
   const doubtMs = given.belief.find(({ state }) => state === 'suspected')?.atMs ?? fromMs
-  const spans = (line: Line<keyof DetectorText['lineStates']>) => (
+  const spans = (line: StateTimeline<keyof DetectorText['timelineStates']>) => (
     <dd>
       {line.map(({ atMs, state }, at) => (
         <span
           key={at}
           class={`detector-span is-${state}`}
           style={{ left: percent(atMs - fromMs), width: percent((line[at + 1]?.atMs ?? toMs) - atMs) }}
-          title={`${clockText(atMs, 'm:ss')} ${text.lineStates[state]}`}
+          title={`${formatClock(atMs, 'm:ss')} ${text.timelineStates[state]}`}
         >
-          <span class="sr-only">{clockText(atMs, 'm:ss')} </span>
-          <small>{text.lineStates[state]}</small>
+          <span class="sr-only">{formatClock(atMs, 'm:ss')} </span>
+          <small>{text.timelineStates[state]}</small>
         </span>
       ))}
     </dd>
@@ -33,9 +33,9 @@ export function BeliefLines({ given, text }: { given: Given; text: DetectorText 
         <b>{text.about(node, peer)}</b> <small>{text.horizon(node)}</small> <SeeIt atMs={doubtMs} />
       </p>
       <dl class="detector-lines">
-        <dt>{text.heard(node)}</dt>
+        <dt>{text.heartbeatsReceived(node)}</dt>
         <dd>
-          <span class="sr-only">{text.beats(beatsAtMs.length)}</span>
+          <span class="sr-only">{text.heartbeatCount(beatsAtMs.length)}</span>
           {beatsAtMs.map((atMs, at) => (
             <span key={at} class="detector-beat" style={{ left: percent(atMs - fromMs) }}>
               <PacketGlyph family="beat" letter="H" sizePx={16} />
@@ -55,7 +55,7 @@ export function BeliefLines({ given, text }: { given: Given; text: DetectorText 
       </dl>
       <div class="detector-times mono" aria-hidden="true">
         {Array.from({ length: TICKS + 1 }, (_, tick) => (
-          <span key={tick}>{clockText(fromMs + (tick * (toMs - fromMs)) / TICKS, 'm:ss')}</span>
+          <span key={tick}>{formatClock(fromMs + (tick * (toMs - fromMs)) / TICKS, 'm:ss')}</span>
         ))}
       </div>
     </div>

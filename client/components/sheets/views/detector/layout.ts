@@ -1,5 +1,5 @@
-import { namedIn, wholeArrows } from '#shared/lesson/sheets/detector/machine.ts'
-import type { WholeArrow } from '#shared/lesson/sheets/detector/machine.ts'
+import { namedStates, completeArrows } from '#shared/lesson/sheets/detector/machine.ts'
+import type { CompleteArrow } from '#shared/lesson/sheets/detector/machine.ts'
 import type { Answers } from '#shared/lesson/sheets/detector/shape.ts'
 
 /**
@@ -21,7 +21,7 @@ const LINE_CHARS_MAX = 22
 const LABEL_GAP = 10
 const STATE_GAP_MIN = 26
 
-export interface PlacedArrow extends WholeArrow {
+export interface PlacedArrow extends CompleteArrow {
   side: -1 | 1
   lines: string[]
   fromY: number
@@ -69,12 +69,12 @@ const heightOf = (arrows: readonly PlacedArrow[]): number =>
  * band is as tall as its labels need.
  */
 export function layOut(machine: Answers): Layout {
-  const named = namedIn(machine)
+  const named = namedStates(machine)
   const bands = Array.from({ length: Math.max(0, 2 * named.length - 1) }, (): PlacedArrow[] => [])
   const onSide = (band: number, side: number): PlacedArrow[] => bands[band]?.filter(one => one.side === side) ?? []
   const bandOf = (state: number): number => 2 * named.indexOf(state)
-  const lengthOf = ({ from, to }: WholeArrow): number => Math.abs(bandOf(from) - bandOf(to))
-  for (const arrow of wholeArrows(machine).toSorted((a, b) => lengthOf(a) - lengthOf(b))) {
+  const lengthOf = ({ from, to }: CompleteArrow): number => Math.abs(bandOf(from) - bandOf(to))
+  for (const arrow of completeArrows(machine).toSorted((a, b) => lengthOf(a) - lengthOf(b))) {
     const side = arrow.to < arrow.from ? -1 : 1
     const top = Math.min(bandOf(arrow.from), bandOf(arrow.to))
     const middle = top + lengthOf(arrow) / 2

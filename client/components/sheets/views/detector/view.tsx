@@ -1,10 +1,10 @@
 import './detector.css'
 import type { DetectorText } from '#shared/lesson/sheets/detector/en.ts'
-import { isWhole, namedIn } from '#shared/lesson/sheets/detector/machine.ts'
+import { isCompleteArrow, namedStates } from '#shared/lesson/sheets/detector/machine.ts'
 import { ARROWS_MAX, EMPTY_ARROW, STATE_CHARS_MAX, WHEN_CHARS_MAX } from '#shared/lesson/sheets/detector/shape.ts'
-import type { Answers, Arrow, Given } from '#shared/lesson/sheets/detector/shape.ts'
+import type { Answers, Arrow, Prefill } from '#shared/lesson/sheets/detector/shape.ts'
 import { detector } from '#shared/lesson/sheets/detector/sheet.ts'
-import { isWritten } from '#shared/lesson/sheets/prose.ts'
+import { hasContent } from '#shared/lesson/sheets/prose.ts'
 import { Button } from '../../../controls.tsx'
 import { Lines, TextField } from '../../parts/fields.tsx'
 import { ChoiceField } from '../../parts/short-fields.tsx'
@@ -13,9 +13,9 @@ import type { FormProps, PaperProps } from '../../parts/view.ts'
 import { BeliefLines } from './belief-lines.tsx'
 import { MachineDrawing } from './machine-drawing.tsx'
 
-function Form({ given, answers, text, onChange }: FormProps<Given, Answers, DetectorText>) {
+function Form({ given, answers, text, onChange }: FormProps<Prefill, Answers, DetectorText>) {
   const { states, arrows } = answers
-  const options = namedIn(answers).map(state => [state, states[state] ?? ''] as const)
+  const options = namedStates(answers).map(state => [state, states[state] ?? ''] as const)
   const arrowFields = (arrow: Arrow, place: number) => {
     const change = (part: Partial<Arrow>) => onChange({ states, arrows: arrows.with(place, { ...arrow, ...part }) })
     return (
@@ -84,8 +84,8 @@ function Form({ given, answers, text, onChange }: FormProps<Given, Answers, Dete
   )
 }
 
-function Paper({ given, answers, text }: PaperProps<Given, Answers, DetectorText>) {
-  const unfinished = answers.arrows.filter(arrow => !isWhole(answers, arrow) && isWritten(arrow.when))
+function Paper({ given, answers, text }: PaperProps<Prefill, Answers, DetectorText>) {
+  const unfinished = answers.arrows.filter(arrow => !isCompleteArrow(answers, arrow) && hasContent(arrow.when))
   return (
     <>
       <BeliefLines given={given} text={text} />

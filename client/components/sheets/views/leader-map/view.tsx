@@ -1,8 +1,8 @@
 import './leader-map.css'
 import type { ComponentChildren } from 'preact'
 import type { LeaderMapText } from '#shared/lesson/sheets/leader-map/en.ts'
-import { OTHER_CHARS_MAX, SIGN_CHARS_MAX, WATCHERS, WAYS } from '#shared/lesson/sheets/leader-map/shape.ts'
-import type { Answers, Given, Row } from '#shared/lesson/sheets/leader-map/shape.ts'
+import { OTHER_CHARS_MAX, SYMPTOM_CHARS_MAX, OBSERVERS, FAILURE_MODES } from '#shared/lesson/sheets/leader-map/shape.ts'
+import type { Answers, Prefill, Row } from '#shared/lesson/sheets/leader-map/shape.ts'
 import { leaderMap } from '#shared/lesson/sheets/leader-map/sheet.ts'
 import { Lines, TextField, Tick } from '../../parts/fields.tsx'
 import { ChoiceField } from '../../parts/short-fields.tsx'
@@ -10,7 +10,7 @@ import { viewOf } from '../../parts/view.ts'
 import type { FormProps, PaperProps } from '../../parts/view.ts'
 import { MomentShown } from './moment.tsx'
 
-type Props = PaperProps<Given, Answers, LeaderMapText>
+type Props = PaperProps<Prefill, Answers, LeaderMapText>
 
 function Rows({ given, answers, text, work }: Props & { work: (row: Row, place: number) => ComponentChildren }) {
   return (
@@ -26,7 +26,7 @@ function Rows({ given, answers, text, work }: Props & { work: (row: Row, place: 
   )
 }
 
-function Form(props: FormProps<Given, Answers, LeaderMapText>) {
+function Form(props: FormProps<Prefill, Answers, LeaderMapText>) {
   const { answers, text, onChange } = props
   const fields = (row: Row, place: number) => {
     const change = (part: Partial<Row>) => onChange({ rows: answers.rows.with(place, { ...row, ...part }) })
@@ -36,11 +36,11 @@ function Form(props: FormProps<Given, Answers, LeaderMapText>) {
           <ChoiceField
             label={text.ofRow(text.what, place + 1)}
             hint={text.what}
-            options={WAYS.map(way => [way, text.ways[way]] as const)}
-            value={row.what}
-            onInput={what => change({ what })}
+            options={FAILURE_MODES.map(way => [way, text.ways[way]] as const)}
+            value={row.failureMode}
+            onInput={what => change({ failureMode: what })}
           />
-          {row.what === 'other' && (
+          {row.failureMode === 'other' && (
             <TextField
               label={text.ofRow(text.other, place + 1)}
               isLabelHidden
@@ -55,17 +55,17 @@ function Form(props: FormProps<Given, Answers, LeaderMapText>) {
           label={text.ofRow(text.sign, place + 1)}
           isLabelHidden
           hint={text.signHint}
-          value={row.sign}
-          charsMax={SIGN_CHARS_MAX}
+          value={row.symptom}
+          charsMax={SYMPTOM_CHARS_MAX}
           rows={3}
-          onInput={sign => change({ sign })}
+          onInput={sign => change({ symptom: sign })}
         />
         <ChoiceField
           label={text.ofRow(text.seenBy, place + 1)}
           hint={text.seenBy}
-          options={WATCHERS.map(watcher => [watcher, text.watchers[watcher]] as const)}
-          value={row.seenBy}
-          onInput={seenBy => change({ seenBy })}
+          options={OBSERVERS.map(watcher => [watcher, text.watchers[watcher]] as const)}
+          value={row.observer}
+          onInput={seenBy => change({ observer: seenBy })}
         />
       </>
     )
@@ -75,10 +75,10 @@ function Form(props: FormProps<Given, Answers, LeaderMapText>) {
 
 function Paper(props: Props) {
   const { text } = props
-  const written = ({ what, other, sign, seenBy }: Row) => (
+  const written = ({ failureMode: what, other, symptom: sign, observer: seenBy }: Row) => (
     <>
       <div class="leaders-ticks">
-        {WAYS.map(way => (
+        {FAILURE_MODES.map(way => (
           <Tick key={way} isTicked={way === what}>
             {text.ways[way]}
             {way === 'other' && (
@@ -92,7 +92,7 @@ function Paper(props: Props) {
       <Lines label={`${text.sign}:`} text={sign} lines={2} />
       <div class="leaders-ticks">
         <small>{text.seenBy}</small>
-        {WATCHERS.map(watcher => (
+        {OBSERVERS.map(watcher => (
           <Tick key={watcher} isTicked={watcher === seenBy}>
             {text.watchers[watcher]}
           </Tick>

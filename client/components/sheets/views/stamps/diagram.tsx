@@ -1,7 +1,7 @@
 import { useId } from 'preact/hooks'
 import type { TimestampsText } from '#shared/lesson/sheets/stamps/en.ts'
-import { stampedAt } from '#shared/lesson/sheets/stamps/history.ts'
-import type { Given } from '#shared/lesson/sheets/stamps/shape.ts'
+import { creationIndexOf } from '#shared/lesson/sheets/stamps/history.ts'
+import type { Prefill } from '#shared/lesson/sheets/stamps/shape.ts'
 import { NodeGlyph, PacketGlyph } from '../../../stage/glyphs.tsx'
 import { SeeIt, useOwnNode } from '../../parts/origin.tsx'
 
@@ -16,7 +16,7 @@ const STAMP_WIDTH = 72
 const APPLY_WIDTH = 38
 
 /** Names the four requests by their verbs, and numbers repeated verbs. */
-export const namesOf = ({ verbs }: Given, t: TimestampsText): string[] =>
+export const namesOf = ({ verbs }: Prefill, t: TimestampsText): string[] =>
   verbs.map((verb, request) => {
     const nth = verbs.slice(0, request + 1).filter(one => one === verb).length
     return nth === 1 ? t.verbs[verb] : t.again(t.verbs[verb], nth)
@@ -31,10 +31,10 @@ interface Spot {
   right: number
 }
 
-function spotsOf(given: Given): Spot[] {
+function spotsOf(given: Prefill): Spot[] {
   let right = LANES_LEFT
   return given.events.map(({ lane, request }, place) => {
-    const isStamp = stampedAt(given, request) === place
+    const isStamp = creationIndexOf(given, request) === place
     const width = isStamp ? STAMP_WIDTH : APPLY_WIDTH
     right += width
     return { lane, request, isStamp, x: right - width / 2, y: LANES_TOP + lane * LANE_HEIGHT, right }
@@ -54,7 +54,7 @@ function wayOf(from: Spot, to: Spot, spots: readonly Spot[]): string {
 const Stamped = () => <PacketGlyph family="order" letter="P" sizePx={20} />
 
 /** Draws the four requests as a space-time diagram without clock values, with a legend. */
-export function Diagram({ given, t }: { given: Given; t: TimestampsText }) {
+export function Diagram({ given, t }: { given: Prefill; t: TimestampsText }) {
   const own = useOwnNode()
   const tip = useId()
   const names = namesOf(given, t)
@@ -67,7 +67,7 @@ export function Diagram({ given, t }: { given: Given; t: TimestampsText }) {
   return (
     <>
       <p>
-        <b>{t.about(given.order)}</b> <SeeIt atMs={given.stampedAtMs.at(-1) ?? 0} />
+        <b>{t.about(given.order)}</b> <SeeIt atMs={given.createdAtMs.at(-1) ?? 0} />
       </p>
       <svg
         class="stamps-diagram"
@@ -109,7 +109,7 @@ export function Diagram({ given, t }: { given: Given; t: TimestampsText }) {
         ))}
       </svg>
       <p class="stamps-legend">
-        <Stamped /> {t.stampsIt} <i /> {t.appliesIt}
+        <Stamped /> {t.timestampsIt} <i /> {t.appliesIt}
       </p>
       <small>{t.rule}</small>
     </>

@@ -1,12 +1,18 @@
 import './stamps.css'
 import type { ComponentChildren } from 'preact'
 import type { TimestampsText } from '#shared/lesson/sheets/stamps/en.ts'
-import { PAIRS, concurrencyOf, hasVector, stampsOf, withZeros } from '#shared/lesson/sheets/stamps/history.ts'
-import type { WrittenStamp } from '#shared/lesson/sheets/stamps/history.ts'
-import { judge, pointsOf } from '#shared/lesson/sheets/stamps/judge.ts'
+import {
+  PAIRS,
+  concurrentPairs,
+  hasVector,
+  computeTimestamps,
+  withZeros,
+} from '#shared/lesson/sheets/stamps/history.ts'
+import type { EnteredTimestamp } from '#shared/lesson/sheets/stamps/history.ts'
+import { checkTimestamps, pointsOf } from '#shared/lesson/sheets/stamps/judge.ts'
 import { COUNTER_MAX, NOTE_CHARS_MAX } from '#shared/lesson/sheets/stamps/shape.ts'
-import type { Answers, Given } from '#shared/lesson/sheets/stamps/shape.ts'
-import { stamps } from '#shared/lesson/sheets/stamps/sheet.ts'
+import type { Answers, Prefill } from '#shared/lesson/sheets/stamps/shape.ts'
+import { timestamps } from '#shared/lesson/sheets/stamps/sheet.ts'
 import { Icon } from '../../../icon.tsx'
 import { Halves, Lines, TextField, Tick } from '../../parts/fields.tsx'
 import { NumberField } from '../../parts/short-fields.tsx'
@@ -14,9 +20,9 @@ import { viewOf } from '../../parts/view.ts'
 import type { FormProps, PaperProps } from '../../parts/view.ts'
 import { Diagram, namesOf } from './diagram.tsx'
 
-type Props = PaperProps<Given, Answers, TimestampsText>
+type Props = PaperProps<Prefill, Answers, TimestampsText>
 /** Renders the four cells of a request's timestamp. */
-type Cells = (stamp: WrittenStamp, request: number, name: string) => ComponentChildren
+type Cells = (stamp: EnteredTimestamp, request: number, name: string) => ComponentChildren
 
 function Table({ given, answers, text, cells }: Props & { cells: Cells }) {
   const names = namesOf(given, text)
@@ -34,7 +40,7 @@ function Table({ given, answers, text, cells }: Props & { cells: Cells }) {
         </tr>
       </thead>
       <tbody>
-        {answers.stamps.map((stamp, request) => (
+        {answers.timestamps.map((stamp, request) => (
           <tr key={request}>
             <th scope="row" class="is-words">
               <b>{names[request]}</b>
@@ -57,11 +63,11 @@ function Pairs({ given, text, box }: Props & { box: (pair: number, name: string)
   )
 }
 
-function Form(props: FormProps<Given, Answers, TimestampsText>) {
+function Form(props: FormProps<Prefill, Answers, TimestampsText>) {
   const { given, answers, text, onChange } = props
   const cells: Cells = (stamp, request, name) => {
-    const change = (part: Partial<WrittenStamp>) =>
-      onChange({ ...answers, stamps: answers.stamps.with(request, { ...stamp, ...part }) })
+    const change = (part: Partial<EnteredTimestamp>) =>
+      onChange({ ...answers, timestamps: answers.timestamps.with(request, { ...stamp, ...part }) })
     return (
       <>
         <td>
@@ -130,9 +136,9 @@ function Correction({ hasPoint, right, t }: { hasPoint: boolean; right: string |
 
 function Paper(props: Props & { isMarking: boolean }) {
   const { given, answers, text, isMarking } = props
-  const right = stampsOf(given)
-  const truly = concurrencyOf(right)
-  const judged = judge(given, answers.stamps, answers.concurrent)
+  const right = computeTimestamps(given)
+  const truly = concurrentPairs(right)
+  const judged = checkTimestamps(given, answers.timestamps, answers.concurrent)
   const { earned, of } = pointsOf(judged)
   const cell = (written: number | null, expected: number | undefined, hasPoint: boolean | undefined) => (
     <td>
@@ -179,4 +185,4 @@ function Paper(props: Props & { isMarking: boolean }) {
   )
 }
 
-export const stampsView = viewOf(stamps, { Form, Paper })
+export const stampsView = viewOf(timestamps, { Form, Paper })

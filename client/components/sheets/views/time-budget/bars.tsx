@@ -1,6 +1,6 @@
-import { isBegun } from '#shared/lesson/sheets/time-budget/budget.ts'
+import { isStepUsed } from '#shared/lesson/sheets/time-budget/budget.ts'
 import type { TimeBudgetText } from '#shared/lesson/sheets/time-budget/en.ts'
-import type { Answers, Given } from '#shared/lesson/sheets/time-budget/shape.ts'
+import type { Answers, Prefill } from '#shared/lesson/sheets/time-budget/shape.ts'
 import { NodeGlyph, PacketGlyph } from '../../../stage/glyphs.tsx'
 import { SeeIt, useOwnNode } from '../../parts/origin.tsx'
 
@@ -8,11 +8,11 @@ const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a +
 const percent = (part: number, all: number): string => `${(100 * part) / Math.max(1, all)}%`
 
 /** Draws a request as a trace: one bar for the total time, and below it a span for each step. */
-export function RequestBar({ given: { node, atMs, steps }, t }: { given: Given; t: TimeBudgetText }) {
+export function RequestBar({ given: { node, atMs, steps }, t }: { given: Prefill; t: TimeBudgetText }) {
   const own = useOwnNode()
   const times = steps.map(({ ms }) => ms)
   const allMs = sum(times)
-  const piece = ({ kind, ms, node: at, packet }: Given['steps'][number], place: number) => (
+  const piece = ({ kind, ms, node: at, packet }: Prefill['steps'][number], place: number) => (
     <i
       key={place}
       class={`budget-piece is-${kind === 'wait' && at === own ? 'own' : (packet?.family ?? kind)}`}
@@ -48,7 +48,7 @@ export function RequestBar({ given: { node, atMs, steps }, t }: { given: Given; 
 
 /** Draws the student's timeouts end to end against the objective. The part that exceeds the objective is hatched. */
 export function BudgetBar({ answers: { objectiveMs, steps }, t }: { answers: Answers; t: TimeBudgetText }) {
-  const limits = steps.map(step => (isBegun(step) ? (step.limitMs ?? 0) : 0))
+  const limits = steps.map(step => (isStepUsed(step) ? (step.limitMs ?? 0) : 0))
   const sumMs = sum(limits)
   const allMs = Math.max(sumMs, objectiveMs ?? 0)
   return (

@@ -1,7 +1,7 @@
 import './time-budget.css'
 import type { ComponentChildren } from 'preact'
 import { useId } from 'preact/hooks'
-import { isBegun, oneInThatFits } from '#shared/lesson/sheets/time-budget/budget.ts'
+import { isStepUsed, requiredLateOneIn } from '#shared/lesson/sheets/time-budget/budget.ts'
 import type { TimeBudgetText } from '#shared/lesson/sheets/time-budget/en.ts'
 import {
   CALLS_MAX,
@@ -9,9 +9,9 @@ import {
   EMPTY_STEP,
   NAME_CHARS_MAX,
   NUMBER_MAX,
-  STEPS,
+  STEP_COUNT,
 } from '#shared/lesson/sheets/time-budget/shape.ts'
-import type { Answers, BudgetStep, Given } from '#shared/lesson/sheets/time-budget/shape.ts'
+import type { Answers, BudgetStep, Prefill } from '#shared/lesson/sheets/time-budget/shape.ts'
 import { timeBudget } from '#shared/lesson/sheets/time-budget/sheet.ts'
 import { Button } from '../../../controls.tsx'
 import { Halves, Lines, TextField, Tick } from '../../parts/fields.tsx'
@@ -42,10 +42,10 @@ function Steps({ t: { columns }, children }: { t: TimeBudgetText; children: Comp
   )
 }
 
-function Form({ given, answers, text, onChange }: FormProps<Given, Answers, TimeBudgetText>) {
+function Form({ given, answers, text, onChange }: FormProps<Prefill, Answers, TimeBudgetText>) {
   const group = useId()
   const { steps } = answers
-  const oneIn = oneInThatFits(steps)
+  const oneIn = requiredLateOneIn(steps)
   const row = (step: BudgetStep, place: number) => {
     const change = (part: Partial<BudgetStep>) =>
       onChange({ ...answers, steps: steps.with(place, { ...step, ...part }) })
@@ -114,7 +114,7 @@ function Form({ given, answers, text, onChange }: FormProps<Given, Answers, Time
         <BudgetBar answers={answers} t={text} />
         <Button
           icon="plus"
-          refusal={steps.length < STEPS.max ? null : text.stepsFull(STEPS.max)}
+          refusal={steps.length < STEP_COUNT.max ? null : text.stepsFull(STEP_COUNT.max)}
           onClick={() => onChange({ ...answers, steps: [...steps, EMPTY_STEP] })}
         >
           {text.addStep}
@@ -133,8 +133,8 @@ function Form({ given, answers, text, onChange }: FormProps<Given, Answers, Time
   )
 }
 
-function Paper({ given, answers, text }: PaperProps<Given, Answers, TimeBudgetText>) {
-  const steps = answers.steps.some(isBegun) ? answers.steps : Array.from({ length: BLANK_ROWS }, () => EMPTY_STEP)
+function Paper({ given, answers, text }: PaperProps<Prefill, Answers, TimeBudgetText>) {
+  const steps = answers.steps.some(isStepUsed) ? answers.steps : Array.from({ length: BLANK_ROWS }, () => EMPTY_STEP)
   return (
     <Halves given={<RequestBar given={given} t={text} />}>
       <p>
@@ -149,7 +149,7 @@ function Paper({ given, answers, text }: PaperProps<Given, Answers, TimeBudgetTe
             </td>
             {NUMBERS.map(column => (
               <td key={column} class="mono">
-                {step[column] ?? (column === 'calls' && isBegun(step) && 1)}
+                {step[column] ?? (column === 'calls' && isStepUsed(step) && 1)}
               </td>
             ))}
             <td>

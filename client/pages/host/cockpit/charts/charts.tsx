@@ -28,11 +28,15 @@ export function Charts({ session, cluster }: { session: Session; cluster: Cluste
             <Errors metrics={metrics} />
           </>
         )}
-        {metrics.behind !== null && (
-          <Behind title={texts.behind(metrics.behind.unit)} nodes={nodes} values={metrics.behind.by} />
+        {metrics.replicationLag !== null && (
+          <Behind
+            title={texts.behind(metrics.replicationLag.unit)}
+            nodes={nodes}
+            values={metrics.replicationLag.byNode}
+          />
         )}
         {cluster.hasClients && <Queue metrics={metrics} nodes={nodes} marks={marks} />}
-        {metrics.missed !== null && <Missed nodes={nodes} values={metrics.missed} />}
+        {metrics.missedHeartbeats !== null && <Missed nodes={nodes} values={metrics.missedHeartbeats} />}
         <Skew nodes={nodes} offsetsMs={nodes.map(node => cluster.above.offsetMs(node, nowMs))} />
       </section>
       {cluster.hasClients && (

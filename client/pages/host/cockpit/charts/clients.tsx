@@ -1,7 +1,7 @@
 import { ERROR_CAUSES } from '#shared/analysis/load.ts'
 import type { ErrorCause } from '#shared/analysis/load.ts'
 import type { Metrics } from '#shared/analysis/metrics.ts'
-import { inSeconds } from '#shared/i18n/format.ts'
+import { formatSeconds } from '#shared/i18n/format.ts'
 import { Chart } from '../../../../components/timeline/chart.tsx'
 import { texts as all } from '../../../../texts/cockpit.ts'
 import { theme } from '../../state/theme.ts'
@@ -15,7 +15,7 @@ const barsHeight = 40
 const barsWidth = 120
 
 const seconds = (ms: number | null | undefined): string =>
-  ms === null || ms === undefined ? all.none : inSeconds(ms, 'tenths')
+  ms === null || ms === undefined ? all.none : formatSeconds(ms, 'tenths')
 
 /** Draws a sample of a percentile's line for the legend. */
 export function Line({ percent }: { percent: keyof typeof dashes }) {

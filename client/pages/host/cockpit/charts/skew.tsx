@@ -1,4 +1,4 @@
-import { inSeconds } from '#shared/i18n/format.ts'
+import { formatSeconds } from '#shared/i18n/format.ts'
 import { texts as all } from '../../../../texts/cockpit.ts'
 
 const texts = all.metrics
@@ -33,14 +33,14 @@ export function Skew({ nodes, offsetsMs }: { nodes: readonly string[]; offsetsMs
     <div class="chart-cell">
       <h3>
         <span>{texts.skew}</span>
-        <b>{inSeconds(spreadMs, 'tenths')}</b>
+        <b>{formatSeconds(spreadMs, 'tenths')}</b>
       </h3>
       <div
         class="chart-skew"
         role="img"
         aria-label={texts.perNode(
           texts.skew,
-          nodes.map((node, at) => `${node} ${inSeconds(offsetsMs[at] ?? 0, 'tenths')}`).join(', '),
+          nodes.map((node, at) => `${node} ${formatSeconds(offsetsMs[at] ?? 0, 'tenths')}`).join(', '),
         )}
       >
         {groups.map(({ label, shares }) => (

@@ -1,4 +1,4 @@
-import { and } from '#shared/i18n/format.ts'
+import { formatList } from '#shared/i18n/format.ts'
 import { saidAt } from '#shared/missions/said-at.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { findPosition } from '#shared/sim/model/shown/position.ts'
@@ -34,7 +34,7 @@ export function needsNow({ session, lobby }: InRound): Need[] {
 }
 
 /** Describes what is waiting at an idle student's node, and for how long. */
-export const describeIdleSeat = ({ forMs, letters: messages, requests }: IdleSeat): string =>
+export const describeIdleSeat = ({ idleMs: forMs, letters: messages, requests }: IdleSeat): string =>
   texts.idleFor(Math.round(forMs / 1_000), messages, requests)
 
 /** Shows which clusters need the instructor's attention, why, and what to say to them. */
@@ -85,19 +85,20 @@ function adviceOf(need: Need, mission: Mission, { level, clusters }: InRound['lo
   const { name, idle } = need
   const sum = (of: 'letters' | 'requests'): number => idle.reduce((total, one) => total + one[of], 0)
   // Prefer student names, but use node ids when there are more than two, to save space.
-  const who = and(
+  const who = formatList(
     idle.map(({ cluster, seat }) => clusters[cluster]?.seats[seat]?.[idle.length > 2 ? 'node' : 'name'] ?? ''),
   )
   if (need.kind === 'awaits' || need.kind === 'held-up') {
     const until = texts.milestones[need.milestone] ?? texts.until(need.milestone)
     const seats = idle.flatMap(({ cluster, seat }) => clusters[cluster]?.seats[seat] ?? [])
     const named = seats.map(one => (seats.length > 2 ? one.node : `${one.name} (${one.node})`))
-    return named.length === 0 ? until : `${texts.heldUp(and(named))} ${until}`
+    return named.length === 0 ? until : `${texts.heldUp(formatList(named))} ${until}`
   }
-  if (need.kind === 'idle') return texts.idleWho(who, Math.round(Math.max(...idle.map(({ forMs }) => forMs)) / 1_000))
+  if (need.kind === 'idle')
+    return texts.idleWho(who, Math.round(Math.max(...idle.map(({ idleMs: forMs }) => forMs)) / 1_000))
   if (need.kind === 'away') return texts.awayAdvice
   if (need.kind === 'stood-in') return texts.stoodIn(who)
-  if (need.kind === 'leaders') return texts.leadersAdvice(and(need.leaders))
+  if (need.kind === 'leaders') return texts.leadersAdvice(formatList(need.leaders))
   if (need.kind === 'breach') return mission.invariants[need.violation.invariant]?.sentence(need.violation.values) ?? ''
   const rule = mission.rules[idle.find(one => one.rule !== null)?.rule ?? '']
   const sentence = rule === undefined ? null : saidAt(rule.sentence, mission, level)

@@ -1,4 +1,4 @@
-import { meets } from '#shared/analysis/figures.ts'
+import { meetsObjective } from '#shared/analysis/figures.ts'
 import { MiniTopology, Verdict } from '../../../../components/index.ts'
 import type { LobbyView } from '../../../../link/room/connection.ts'
 import type { ClusterSeen, MetricReading } from '../../../../model/cluster/cockpit.ts'
@@ -69,7 +69,7 @@ export function Tiles({
 
 /** Shows a cross if the cluster misses an objective. The tooltip names the objective. */
 function Missed({ metrics }: { metrics: readonly MetricReading[] }) {
-  const missed = metrics.find(metric => meets(metric, metric.value) === false)
+  const missed = metrics.find(metric => meetsObjective(metric, metric.value) === false)
   return missed === undefined ? null : (
     <span class="tile-missed" title={`${missed.title}: ${formatMetric(missed, '')}, ${objectiveText(missed)}`}>
       <Verdict objective={missed.objective} value={missed.value} />

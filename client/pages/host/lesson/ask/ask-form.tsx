@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks'
-import { questionsOf } from '#shared/lesson/asking/mission-questions.ts'
-import type { ReadyQuestion } from '#shared/lesson/asking/mission-questions.ts'
+import { missionQuestions } from '#shared/lesson/asking/mission-questions.ts'
+import type { PreparedQuestion } from '#shared/lesson/asking/mission-questions.ts'
 import { OPTION_LENGTH_MAX, OPTIONS_MAX, QUESTION_LENGTH_MAX } from '#shared/wire/question.ts'
 import { Button, Segmented } from '../../../../components/index.ts'
 import { texts } from '../../../../texts/direct.ts'
@@ -21,12 +21,12 @@ const unmarked: Marked = { option: null, why: '' }
  */
 export function PollForm({ session, ready, inRound }: { session: Session; ready: string; inRound: boolean }) {
   const mission = session.mission()
-  const atHand = mission === null ? [] : questionsOf(mission, missionAnswers)
-  const named = (questionText: string): ReadyQuestion | undefined => atHand.find(one => one.text === questionText)
+  const atHand = mission === null ? [] : missionQuestions(mission, missionAnswers)
+  const named = (questionText: string): PreparedQuestion | undefined => atHand.find(one => one.text === questionText)
   const [text, setText] = useState(ready === '' ? (atHand[0]?.text ?? '') : ready)
   const [sort, setSort] = useState<Sort>('free')
   const [free, setFree] = useState(named(text)?.options ?? ['', ''])
-  const [marked, setMarked] = useState<Marked>(named(text)?.right ?? unmarked)
+  const [marked, setMarked] = useState<Marked>(named(text)?.correctAnswer ?? unmarked)
   const nodes = selectedCluster(session)?.nodes ?? []
   const typed = (sort === 'nodes' ? nodes : sort === 'yes-no' ? [t.yes, t.no, t.cannotKnow] : free).map(one =>
     one.trim(),
@@ -60,7 +60,7 @@ export function PollForm({ session, ready, inRound }: { session: Session; ready:
               const one = named(event.currentTarget.value)
               setText(one?.text ?? '')
               setFree(one?.options ?? ['', ''])
-              setMarked(one?.right ?? unmarked)
+              setMarked(one?.correctAnswer ?? unmarked)
               setSort('free')
             }}
           >

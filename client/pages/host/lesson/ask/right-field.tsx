@@ -1,4 +1,4 @@
-import { WHY_LENGTH_MAX } from '#shared/wire/question.ts'
+import { EXPLANATION_LENGTH_MAX } from '#shared/wire/question.ts'
 import { texts } from '../../../../texts/vote.ts'
 
 /** The index of the correct option (null if there is none) and its explanation. */
@@ -46,7 +46,7 @@ export function RightField({ options, marked, onChange }: RightFieldProps) {
             class="field"
             rows={2}
             value={marked.why}
-            maxLength={WHY_LENGTH_MAX}
+            maxLength={EXPLANATION_LENGTH_MAX}
             onInput={event => onChange({ ...marked, why: event.currentTarget.value }, false)}
             onChange={event => onChange({ ...marked, why: event.currentTarget.value }, true)}
           />

@@ -39,7 +39,7 @@ function Sitting({ session, time }: { session: Session; time: SurveyTime }) {
   }
   const isOpen = sitting?.open === true
   const asksFirst = isOpen && isClosing
-  const mayOpen = after === null && before?.open !== true && (sitting?.sums ?? null) === null
+  const mayOpen = after === null && before?.open !== true && (sitting?.counts ?? null) === null
   return (
     <section class="ask-sitting" aria-label={all.times[time]}>
       <div>

@@ -19,7 +19,7 @@ interface VotePanelProps {
 
 /** Shows a running poll: incoming votes, advice on the next step, and the controls. */
 export function VotePanel({ session, question, inRound }: VotePanelProps) {
-  const { open, shows, right, first } = question
+  const { open, disclosure: shows, correctAnswer: right, firstVote: first } = question
   const advice = adviceNow(question)
   const isOver = shows === (right === null ? 'votes' : 'answer')
   const send = (command: InstructorCommand) => (): void => void session.command(command)
@@ -35,7 +35,10 @@ export function VotePanel({ session, question, inRound }: VotePanelProps) {
       <MarkedOnServer session={session} question={question} />
       <div class="host-row ask-keys">
         {open && (
-          <Button kind={kind(advice?.next === 'explain')} onClick={send({ kind: 'close-question', shows: 'nothing' })}>
+          <Button
+            kind={kind(advice?.next === 'explain')}
+            onClick={send({ kind: 'close-question', disclosure: 'nothing' })}
+          >
             {texts.stop}
           </Button>
         )}
@@ -53,7 +56,7 @@ export function VotePanel({ session, question, inRound }: VotePanelProps) {
           <Button
             kind={kind(advice?.next === 'show')}
             refusal={right === null ? texts.unmarked : null}
-            onClick={send({ kind: 'close-question', shows: 'answer' })}
+            onClick={send({ kind: 'close-question', disclosure: 'answer' })}
           >
             {texts.debrief}
           </Button>
@@ -72,7 +75,7 @@ export function VotePanel({ session, question, inRound }: VotePanelProps) {
 }
 
 /** Edits the correct answer stored on the server, keeping a local draft while the explanation is typed. */
-function MarkedOnServer({ session, question: { options, right } }: Omit<VotePanelProps, 'inRound'>) {
+function MarkedOnServer({ session, question: { options, correctAnswer: right } }: Omit<VotePanelProps, 'inRound'>) {
   const saved: Marked = right ?? { option: null, why: '' }
   const [marked, setMarked] = useState(saved)
   useEffect(() => setMarked(before => ({ ...before, option: saved.option })), [saved.option])

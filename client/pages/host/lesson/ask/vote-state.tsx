@@ -1,5 +1,5 @@
-import { adviceOn } from '#shared/lesson/asking/advice.ts'
-import type { Advice } from '#shared/lesson/asking/advice.ts'
+import { adviseAfterVote } from '#shared/lesson/asking/advice.ts'
+import type { VoteAdvice } from '#shared/lesson/asking/advice.ts'
 import type { QuestionView } from '#shared/wire/question.ts'
 import { VoteResult } from '../../../../components/class/vote-result.tsx'
 import { texts as direct } from '../../../../texts/direct.ts'
@@ -7,11 +7,12 @@ import { texts } from '../../../../texts/vote.ts'
 import './ask.css'
 
 /** Advice waits until voting closes or more than half have answered. Before that it would change with every vote. */
-const isAdviceDue = ({ open, shows, answered, participantCount }: QuestionView): boolean =>
+const isAdviceDue = ({ open, disclosure: shows, answerCount: answered, participantCount }: QuestionView): boolean =>
   shows !== 'answer' && (!open || 2 * answered > participantCount)
 
 /** Returns the advice on the next step, or null if there is none yet. */
-export const adviceNow = (question: QuestionView): Advice | null => (isAdviceDue(question) ? adviceOn(question) : null)
+export const adviceNow = (question: QuestionView): VoteAdvice | null =>
+  isAdviceDue(question) ? adviseAfterVote(question) : null
 
 /** Shows the instructor the incoming votes, what the class can see of them, and advice on the next step. */
 export function VoteState({ question }: { question: QuestionView }) {
@@ -20,12 +21,12 @@ export function VoteState({ question }: { question: QuestionView }) {
     <>
       <VoteResult question={question} withConfidence withoutWhy />
       <p role="status">
-        <span>{direct.poll.answered(question.answered, question.participantCount)}</span>.{' '}
-        <span class="quiet">{texts.sees[question.shows]}</span>
+        <span>{direct.poll.answered(question.answerCount, question.participantCount)}</span>.{' '}
+        <span class="quiet">{texts.sees[question.disclosure]}</span>
         <b class="ask-advice">
           {advice !== null
-            ? texts.advice[advice.next](advice.rightPercent)
-            : isAdviceDue(question) && question.right === null && texts.advice.unmarked}
+            ? texts.advice[advice.next](advice.correctPercent)
+            : isAdviceDue(question) && question.correctAnswer === null && texts.advice.unmarked}
         </b>
       </p>
     </>

@@ -2,15 +2,15 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { TITLE_LENGTH_MAX } from '#shared/classroom/limits.ts'
 import { SESSION_FAULTS, STEPS_MAX } from '#shared/classroom/session/plan.ts'
 import type { SessionMission, SessionPlan } from '#shared/classroom/session/plan.ts'
-import { minutesOf } from '#shared/lesson/sessions/clock.ts'
-import { placesOf } from '#shared/lesson/sessions/cues.ts'
-import { encodeSession, readSession } from '#shared/lesson/sessions/read-plan.ts'
+import { plannedMinutes } from '#shared/lesson/sessions/clock.ts'
+import { cuePositionsOf } from '#shared/lesson/sessions/cues.ts'
+import { encodeSession, parseSession } from '#shared/lesson/sessions/read-plan.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import { Button, CopyLink, Notice } from '../../../../components/index.ts'
 import { ownAddress } from '../../../../link/api/origins.ts'
 import { saveFile } from '../../../../link/storage/save-file.ts'
 import { saveSessionPlan, sessionFragment } from '../../../../link/storage/session-plans.ts'
-import { stops } from '../../../../localized/course.ts'
+import { courseStops } from '../../../../localized/course.ts'
 import { fileName } from '../../../../model/faults/plan-script.ts'
 import { texts as common } from '../../../../texts/common.ts'
 import { texts } from '../../../../texts/session.ts'
@@ -45,7 +45,7 @@ export function PlanEditor({ first, onStart, onBack }: PlanEditorProps) {
   const feedbackRef = useRef<HTMLDivElement>(null)
   const { steps } = plan
   const step = steps[index]
-  const read = readSession(JSON.stringify(plan))
+  const read = parseSession(JSON.stringify(plan))
   const refusal = read.ok ? null : formatSessionError(read.error)
   useLayoutEffect(() => {
     if (feedback !== null) feedbackRef.current?.scrollIntoView({ block: 'nearest' })
@@ -54,7 +54,7 @@ export function PlanEditor({ first, onStart, onBack }: PlanEditorProps) {
     unfinished = { first: JSON.stringify(first), plan: { ...plan, ...part } }
     setPlan(unfinished.plan)
     setFeedback(null)
-    setRemovedFrom(placesOf(unfinished.plan).length < placesOf(plan).length ? { plan, index } : null)
+    setRemovedFrom(cuePositionsOf(unfinished.plan).length < cuePositionsOf(plan).length ? { plan, index } : null)
   }
   const reorder = (next: SessionPlan['steps'], at: number): void => {
     change({ steps: next })
@@ -88,7 +88,7 @@ export function PlanEditor({ first, onStart, onBack }: PlanEditorProps) {
           })
         }
       />
-      <div class="plan-steps" role="group" aria-label={t.total(minutesOf(plan))}>
+      <div class="plan-steps" role="group" aria-label={t.total(plannedMinutes(plan))}>
         {steps.map(({ minutes }, at) => (
           <Button key={at} pressed={at === index} onClick={() => setIndex(at)}>
             {texts.step(stepName(plan, at), minutes)}
@@ -106,7 +106,7 @@ export function PlanEditor({ first, onStart, onBack }: PlanEditorProps) {
       </div>
       <div class="plan-row">
         <h3>{t.step(index + 1)}</h3>
-        <span class="quiet">{t.total(minutesOf(plan))}</span>
+        <span class="quiet">{t.total(plannedMinutes(plan))}</span>
         {removedFrom !== null && (
           <Button icon="undo" onClick={() => reorder(removedFrom.plan.steps, removedFrom.index)}>
             {t.undo}
@@ -156,7 +156,7 @@ function MissionFields({ mission, onChange }: { mission: SessionMission; onChang
       <Pick
         label={t.mission}
         value={mission.scenario}
-        options={stops.map(({ id }) => id)}
+        options={courseStops.map(({ id }) => id)}
         nameOf={missionName}
         onChange={missionId => change({ scenario: missionId, faults: 'mission' })}
       />

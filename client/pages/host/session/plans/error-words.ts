@@ -1,10 +1,10 @@
 import { SESSION_BYTES_MAX, SESSION_FORMAT } from '#shared/classroom/session/plan.ts'
-import type { Expected, SessionError } from '#shared/lesson/sessions/read-plan.ts'
+import type { FieldConstraint, SessionError } from '#shared/lesson/sessions/read-plan.ts'
 import { texts } from '../../../../texts/session.ts'
 
 const t = texts.wrong
 
-function formatExpectation(expected: Expected): string {
+function formatExpectation(expected: FieldConstraint): string {
   switch (expected.is) {
     case 'type':
       return Object.entries(t.type).find(([type]) => type === expected.type)?.[1] ?? t.type.number
@@ -28,7 +28,7 @@ export function formatSessionError(error: SessionError): string {
     case 'too-large':
       return t['too-large'](SESSION_BYTES_MAX)
     case 'unknown':
-      return t.unknown(t.what[error.what], error.found, error.known.join(', '))
+      return t.unknown(t.what[error.what], error.unknownName, error.known.join(', '))
     case 'field': {
       const where = error.step === null ? t.inPlan : t.inStep(error.step)
       return `${where}${error.field === '' ? '' : `: "${error.field}"`} ${formatExpectation(error.expected)}.`

@@ -2,8 +2,8 @@ import { useEffect, useState } from 'preact/hooks'
 import type { SessionPlan } from '#shared/classroom/session/plan.ts'
 import type { Slide } from '#shared/classroom/session/shown.ts'
 import { CARD_IDS } from '#shared/lesson/cards/ids.ts'
-import type { ReadSession } from '#shared/lesson/sessions/read-plan.ts'
-import { coursePlans, readyPlans } from '#shared/lesson/sessions/ready.ts'
+import type { SessionParseResult } from '#shared/lesson/sessions/read-plan.ts'
+import { coursePlans, presetPlans } from '#shared/lesson/sessions/ready.ts'
 import { SHEET_IDS } from '#shared/lesson/sheets/ids.ts'
 import { Button, FilePick, Notice, Sheet } from '../../../../components/index.ts'
 import { dropPlan, loadSessionPlans, sessionInFile, sessionInFragment } from '../../../../link/storage/session-plans.ts'
@@ -35,7 +35,7 @@ export function PlansSheet({ session, lobby }: InRound) {
     close()
   }
   const start = (plan: SessionPlan | null): void => void command({ kind: 'session', plan })
-  const take = (read: ReadSession | null, source: string, unreadable: string): void => {
+  const take = (read: SessionParseResult | null, source: string, unreadable: string): void => {
     setBrought(read?.ok === true ? read.plan : null)
     setError(read?.ok === true ? null : `${source}: ${read === null ? unreadable : formatSessionError(read.error)}`)
   }
@@ -81,7 +81,7 @@ export function PlansSheet({ session, lobby }: InRound) {
               </Button>
             </div>
           )}
-          <ul>{Object.values(readyPlans).map(plan => row(plan))}</ul>
+          <ul>{Object.values(presetPlans).map(plan => row(plan))}</ul>
           {lobby.phase !== 'round' && <AnySlide onShow={slide => void command({ kind: 'show', slide })} />}
           <h3>{t.own}</h3>
           <ul>

@@ -6,7 +6,7 @@ import type { Geometry } from '../geometry.ts'
 import { horizonAt } from '../picture.ts'
 import type { Picture } from '../picture.ts'
 import { dots, hatch } from './textures.ts'
-import { clockText } from '#shared/i18n/format.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 
 const tickPxMin = 92
 /** A partition is drawn as a tear whose zigzag repeats every `TEAR_STEPS` steps, so whole periods can be skipped. */
@@ -41,7 +41,11 @@ export function paintTicks(
     context.lineTo(where, bottom)
     context.stroke()
     context.fillText(
-      chart.axis.kind === 'logical' ? String(at) : view.to - view.from < 6_000 ? clockText(at) : clockText(at, 'mm:ss'),
+      chart.axis.kind === 'logical'
+        ? String(at)
+        : view.to - view.from < 6_000
+          ? formatClock(at)
+          : formatClock(at, 'mm:ss'),
       Math.max(left + 14, Math.min(where, right - 16)),
       top - 8,
     )

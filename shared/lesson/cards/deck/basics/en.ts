@@ -7,8 +7,8 @@ export const english = {
     question: 'One program with two threads on one laptop. Is it distributed?',
     answer:
       'No. The threads share memory, and they die together. Two programs that only send messages, and can crash one by one, are a distributed system, even on one laptop.',
-    vote: { options: ['Yes: two things run at once', 'No', 'Only if the laptop has two cores'], right: 1 },
-    heard: [
+    vote: { options: ['Yes: two things run at once', 'No', 'Only if the laptop has two cores'], correctOption: 1 },
+    commonResponses: [
       {
         response: 'Many computers are one big computer.',
         reply: 'A big computer stops as a whole. Here one part stops, and the rest must go on.',
@@ -37,9 +37,9 @@ export const english = {
         'It can be late, old, or never come',
         'Nothing, if we use TCP',
       ],
-      right: 2,
+      correctOption: 2,
     },
-    heard: [
+    commonResponses: [
       { response: 'Our network is fast.', reply: 'Most of the time. A design must also survive the other times.' },
       {
         response: 'TCP repairs that.',

@@ -7,8 +7,11 @@ export const spanish: typeof english = {
     question: 'Un programa con dos hilos en un portátil. ¿Es distribuido?',
     answer:
       'No. Los hilos comparten memoria y mueren juntos. Dos programas que solo se envían mensajes, y pueden caer uno a uno, son un sistema distribuido, incluso en un portátil.',
-    vote: { options: ['Sí: dos cosas corren a la vez', 'No', 'Solo si el portátil tiene dos núcleos'], right: 1 },
-    heard: [
+    vote: {
+      options: ['Sí: dos cosas corren a la vez', 'No', 'Solo si el portátil tiene dos núcleos'],
+      correctOption: 1,
+    },
+    commonResponses: [
       {
         response: 'Muchos ordenadores son un ordenador grande.',
         reply: 'Un ordenador grande se para entero. Aquí se para una parte, y el resto debe seguir.',
@@ -37,9 +40,9 @@ export const spanish: typeof english = {
         'Puede llegar tarde, antiguo, o nunca',
         'Nada, si usamos TCP',
       ],
-      right: 2,
+      correctOption: 2,
     },
-    heard: [
+    commonResponses: [
       {
         response: 'Nuestra red es rápida.',
         reply: 'Casi siempre. Un diseño debe sobrevivir también a las otras veces.',

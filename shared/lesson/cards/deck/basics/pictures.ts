@@ -1,10 +1,10 @@
 import { box, labelled } from '../../../../missions/marks.ts'
 import type { Point } from '../../../../sim/model/shown/drawing.ts'
-import { arrow, between, fog, heading, label, LEFT, node, note, packet, RIGHT, slip } from '../../picture.ts'
-import type { Pictures } from '../../card.ts'
+import { arrow, midpoint, fog, heading, label, LEFT, node, note, packet, RIGHT, labelledPacket } from '../../picture.ts'
+import type { CardPictures } from '../../card.ts'
 import type { english } from './en.ts'
 
-export const pictures: Pictures<typeof english> = {
+export const pictures: CardPictures<typeof english> = {
   definition(labels) {
     const at = { A: [320, 170], B: [520, 72], C: [810, 78], D: [800, 262], E: [540, 246] } as const satisfies Record<
       string,
@@ -19,12 +19,12 @@ export const pictures: Pictures<typeof english> = {
         Object.values(at).map(([x, y]) => ({ at: [x, y + 6], radius: 66 })),
       ),
       note([114, 130], labels.customer),
-      slip([114, 170], 160, 'customer', labels.buy),
+      labelledPacket([114, 170], 160, 'customer', labels.buy),
       ...arrow([204, 170], [276, 170]),
       ...arrow(at.A, at.B, 44),
       ...arrow(at.D, at.B, 44),
-      packet(between(at.A, at.B), 'order', 'S'),
-      packet(between(at.D, at.B), 'beat', 'H', 34),
+      packet(midpoint(at.A, at.B), 'order', 'S'),
+      packet(midpoint(at.D, at.B), 'beat', 'H', 34),
       node(at.A, 'A', { radius }),
       node(at.B, 'B', { radius }),
       node([810, 66], 'C', { radius, state: 'crashed' }),

@@ -87,8 +87,8 @@ export const english = {
     question: 'Each message now takes a minute. Which of the five become unsafe?',
     answer:
       'None. They get slow, or stop: timeouts keep interrupting proposers and leaders, and a lease is over before it arrives.',
-    vote: { options: ['None', 'Election and lease', 'Paxos and the log', 'All five'], right: 0 },
-    heard: [
+    vote: { options: ['None', 'Election and lease', 'Paxos and the log', 'All five'], correctOption: 0 },
+    commonResponses: [
       {
         response: 'With good clocks a lease is enough.',
         reply:

@@ -93,8 +93,8 @@ export const spanish: typeof english = {
     question: 'Cada mensaje tarda ahora un minuto. ¿Cuáles dejan de ser seguros?',
     answer:
       'Ninguno. Van lentos o se paran: las esperas vencidas interrumpen a proponentes y líderes, y un permiso caduca antes de llegar.',
-    vote: { options: ['Ninguno', 'La elección y el permiso', 'Paxos y el registro', 'Los cinco'], right: 0 },
-    heard: [
+    vote: { options: ['Ninguno', 'La elección y el permiso', 'Paxos y el registro', 'Los cinco'], correctOption: 0 },
+    commonResponses: [
       {
         response: 'Con buenos relojes basta un permiso.',
         reply: 'El titular puede detenerse tras mirar el reloj. Solo el archivo frena esa escritura, por su número.',

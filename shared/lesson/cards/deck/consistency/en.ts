@@ -6,8 +6,8 @@ export const english = {
     speakerNotes: 'No cut, no choice. During a cut you choose again for each kind of request.',
     question: 'A cash machine is cut off from its bank. You want 20. What should it do?',
     answer: 'Each answer has a price. Many machines pay up to a limit, and the bank settles later.',
-    vote: { options: ['Pay', 'Refuse', 'Pay, up to a limit', 'Wait until the bank answers'], right: null },
-    heard: [
+    vote: { options: ['Pay', 'Refuse', 'Pay, up to a limit', 'Wait until the bank answers'], correctOption: null },
+    commonResponses: [
       { response: 'We choose two of three.', reply: 'Nobody can choose “no cuts”. Cuts happen.' },
       {
         response: 'Our database has all three.',
@@ -34,8 +34,8 @@ export const english = {
     speakerNotes: 'Decide this before the cut. During it nobody has time to ask the product owner.',
     question: 'The cut heals. Both sides changed one cart. Which cart is right?',
     answer: 'Neither alone. Merge them: keep what either side added, and ask the customer where the two disagree.',
-    vote: { options: ['The newer one', 'The one of the larger side', 'Neither alone'], right: 2 },
-    heard: [
+    vote: { options: ['The newer one', 'The one of the larger side', 'Neither alone'], correctOption: 2 },
+    commonResponses: [
       { response: 'The newest cart wins.', reply: 'By whose clock? And the other change is lost without a word.' },
       {
         response: 'Then stop everything in a cut.',

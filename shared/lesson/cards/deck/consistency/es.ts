@@ -6,8 +6,11 @@ export const spanish: typeof english = {
     speakerNotes: 'Sin corte no hay que elegir. Durante un corte eliges de nuevo para cada clase de petición.',
     question: 'Un cajero queda aislado de su banco. Quieres 20. ¿Qué debe hacer?',
     answer: 'Cada respuesta tiene un precio. Muchos cajeros pagan hasta un límite, y el banco ajusta cuentas después.',
-    vote: { options: ['Pagar', 'Negarse', 'Pagar, hasta un límite', 'Esperar a que el banco responda'], right: null },
-    heard: [
+    vote: {
+      options: ['Pagar', 'Negarse', 'Pagar, hasta un límite', 'Esperar a que el banco responda'],
+      correctOption: null,
+    },
+    commonResponses: [
       { response: 'Elegimos dos de tres.', reply: 'Nadie puede elegir «sin cortes». Los cortes ocurren.' },
       {
         response: 'Nuestra base de datos tiene las tres.',
@@ -35,8 +38,8 @@ export const spanish: typeof english = {
       'Decídelo antes del corte. Durante el corte nadie tiene tiempo de preguntar al responsable del producto.',
     question: 'Acaba el corte. Ambos lados cambiaron un carrito. ¿Cuál es el bueno?',
     answer: 'Ninguno por sí solo. Únelos: conserva lo que añadió cada lado, y pregunta al cliente donde no coincidan.',
-    vote: { options: ['El más nuevo', 'El del lado más grande', 'Ninguno por sí solo'], right: 2 },
-    heard: [
+    vote: { options: ['El más nuevo', 'El del lado más grande', 'Ninguno por sí solo'], correctOption: 2 },
+    commonResponses: [
       { response: 'Gana el carrito más nuevo.', reply: '¿Según qué reloj? Y el otro cambio se pierde sin avisar.' },
       {
         response: 'Pues que todo pare en un corte.',

@@ -1,29 +1,35 @@
 import { box } from '../../../../missions/marks.ts'
-import { heading, label, LEFT, node, rowName, slip, tear } from '../../picture.ts'
-import type { CardMark } from '../../picture.ts'
-import type { Pictures } from '../../card.ts'
+import { heading, label, LEFT, node, rowName, labelledPacket, partitionLine } from '../../picture.ts'
+import type { CardShape } from '../../picture.ts'
+import type { CardPictures } from '../../card.ts'
 import type { english } from './en.ts'
 
 /** Draws a node on one side of the partition, with a client's request and the node's reply. */
-function desk(nodeId: 'A' | 'B', y: number, request: string, answer: string, look: { hollow?: true } = {}): CardMark[] {
+function requestAndReply(
+  nodeId: 'A' | 'B',
+  y: number,
+  request: string,
+  answer: string,
+  style: { hollow?: true } = {},
+): CardShape[] {
   const side = nodeId === 'A' ? -1 : 1
   const x = 550 + side * 286
   return [
     node([550 + side * 130, y], nodeId, { radius: 38 }),
-    slip([x, y - 25], 176, 'customer', request),
-    slip([x, y + 25], 176, 'answer', answer, nodeId === 'A' ? { ...look, back: true } : look),
+    labelledPacket([x, y - 25], 176, 'customer', request),
+    labelledPacket([x, y + 25], 176, 'answer', answer, nodeId === 'A' ? { ...style, pointsLeft: true } : style),
   ]
 }
 
-export const pictures: Pictures<typeof english> = {
+export const pictures: CardPictures<typeof english> = {
   cap: labels => [
-    tear(550),
+    partitionLine(550),
     ...rowName(90, labels.bank, labels.holds),
-    ...desk('A', 90, labels.take, labels.ok),
-    ...desk('B', 90, labels.take, labels.notNow, { hollow: true }),
+    ...requestAndReply('A', 90, labels.take, labels.ok),
+    ...requestAndReply('B', 90, labels.take, labels.notNow, { hollow: true }),
     heading([LEFT, 244], labels.chat, { anchor: 'start' }),
-    ...desk('A', 244, labels.lunch, labels.sent),
-    ...desk('B', 244, labels.hungry, labels.sent),
+    ...requestAndReply('A', 244, labels.lunch, labels.sent),
+    ...requestAndReply('B', 244, labels.hungry, labels.sent),
   ],
 
   degrade(labels) {
@@ -33,14 +39,14 @@ export const pictures: Pictures<typeof english> = {
       [864, labels.repair],
     ] as const
     return [
-      tear(166),
+      partitionLine(166),
       node([72, 186], 'A', { radius: 38 }),
       node([260, 186], 'B', { radius: 38 }),
       ...columns.map(([x, name]) => label([x, 48], name)),
       ...[labels.price, labels.cart, labels.pay].flatMap((request, row) => {
         const y = 104 + row * 82
         return [
-          slip([450, y], 210, 'customer', request, { height: 48 }),
+          labelledPacket([450, y], 210, 'customer', request, { height: 48 }),
           ...columns.map(([x]) => box([x - 24, y - 24], 48, 48, 'empty')),
         ]
       }),

@@ -9,9 +9,9 @@ export const english = {
     answer: 'Job: lease, with fencing if two runs would do harm. Name: agree. Likes: merge.',
     vote: {
       options: ['Agree, lease, merge', 'Lease, merge, agree', 'Lease, agree, merge', 'Agree for all three'],
-      right: 2,
+      correctOption: 2,
     },
-    heard: [
+    commonResponses: [
       {
         response: 'Agree on everything, to be safe.',
         reply: 'Then each write waits for a majority, and a side without one stops.',
@@ -32,8 +32,8 @@ export const english = {
       'With N copies, a read asks R and a write waits for W. The groups always meet if R + W is more than N.',
     question: 'Five copies. A write waits for 4. How many must a read ask?',
     answer: '2. With R + W > N every read meets the last finished write, and 2 + 4 > 5.',
-    vote: { options: ['At least 1', 'At least 2', 'At least 3', 'At least 4'], right: 1 },
-    heard: [
+    vote: { options: ['At least 1', 'At least 2', 'At least 3', 'At least 4'], correctOption: 1 },
+    commonResponses: [
       { response: 'A quorum is a majority.', reply: 'Often, since 3 and 3 treat both alike. 2 and 4 meet as well.' },
       {
         response: 'Then each read is right.',
@@ -60,9 +60,9 @@ export const english = {
         'A little after the lease is over',
         'Only when the holder gives it back',
       ],
-      right: 2,
+      correctOption: 2,
     },
-    heard: [
+    commonResponses: [
       { response: 'Tell the holder to stop.', reply: 'It is cut off, and hears nothing.' },
       {
         response: 'The holder looks at its lease, then writes.',
@@ -80,8 +80,8 @@ export const english = {
     question: 'B has 34, but has not used it yet. Does the store take A’s write?',
     answer:
       'Yes, since it has not seen 34. That does no harm if B shows its 34 when it reads: B then sees A’s write, and from there on 33 is refused.',
-    vote: { options: ['Yes', 'No: 33 is lower than 34', 'No: the lease of A is over'], right: 0 },
-    heard: [
+    vote: { options: ['Yes', 'No: 33 is lower than 34', 'No: the lease of A is over'], correctOption: 0 },
+    commonResponses: [
       { response: 'The lock server can refuse A.', reply: 'A’s write does not go there, only to the store.' },
       { response: 'A can check its lease once more.', reply: 'And pause after that check.' },
     ],
@@ -95,8 +95,8 @@ export const english = {
     speakerNotes: 'No answer does not mean “not done”. So decide early which requests can be repeated.',
     question: '“Set the price to 20” or “add 20”: which can you send twice?',
     answer: '“Set”, if nobody else sets it in between. “Add” needs a key, and the bank books each key once.',
-    vote: { options: ['“Set the price to 20”', '“Add 20”', 'Both', 'Neither'], right: 0 },
-    heard: [
+    vote: { options: ['“Set the price to 20”', '“Add 20”', 'Both', 'Neither'], correctOption: 0 },
+    commonResponses: [
       { response: 'No answer, so it failed.', reply: 'The answer may be lost, and the money gone.' },
       {
         response: 'A new try gets a new key.',
@@ -114,8 +114,8 @@ export const english = {
     question: 'One request takes 3 s. Customers leave after 30 s. How long a line?',
     answer:
       'Ten at most, the one at the desk included: the eleventh would be done after 33 s. Fewer is better, since messages need time too.',
-    vote: { options: ['3 at most', '10 at most', '30 at most', 'As long as memory allows'], right: 1 },
-    heard: [
+    vote: { options: ['3 at most', '10 at most', '30 at most', 'As long as memory allows'], correctOption: 1 },
+    commonResponses: [
       {
         response: 'A longer line loses nobody.',
         reply: 'It loses people later, after work for others who had left already.',
@@ -135,7 +135,7 @@ export const english = {
     answer:
       'Something at once: an older value, the page without that part, or “not now”. Choose it before the failure.',
     vote: null,
-    heard: [
+    commonResponses: [
       { response: 'Open means that calls pass.', reply: 'As with electricity, an open circuit lets nothing pass.' },
       {
         response: 'Trying again is cheaper.',

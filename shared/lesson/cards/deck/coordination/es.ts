@@ -10,9 +10,9 @@ export const spanish: typeof english = {
       'La tarea: permiso, con número de barrera si dos ejecuciones harían daño. El nombre: acuerdo. Los «me gusta»: unir.',
     vote: {
       options: ['Acuerdo, permiso, unir', 'Permiso, unir, acuerdo', 'Permiso, acuerdo, unir', 'Acuerdo para los tres'],
-      right: 2,
+      correctOption: 2,
     },
-    heard: [
+    commonResponses: [
       {
         response: 'Acordemos todo, por si acaso.',
         reply: 'Entonces cada escritura espera a una mayoría, y el lado que no la tiene se para.',
@@ -33,8 +33,8 @@ export const spanish: typeof english = {
       'Con N copias, una lectura pregunta a R y una escritura espera a W. Los grupos siempre se tocan si R + W es mayor que N.',
     question: 'Cinco copias. Una escritura espera a 4. ¿Cuántas hay que leer?',
     answer: '2. Con R + W > N cada lectura toca la última escritura acabada, y 2 + 4 > 5.',
-    vote: { options: ['Al menos 1', 'Al menos 2', 'Al menos 3', 'Al menos 4'], right: 1 },
-    heard: [
+    vote: { options: ['Al menos 1', 'Al menos 2', 'Al menos 3', 'Al menos 4'], correctOption: 1 },
+    commonResponses: [
       {
         response: 'Un quórum es una mayoría.',
         reply: 'A menudo, porque 3 y 3 tratan igual a las dos. 2 y 4 también se tocan.',
@@ -64,9 +64,9 @@ export const spanish: typeof english = {
         'Un poco después de que acabe el permiso',
         'Solo cuando lo devuelva',
       ],
-      right: 2,
+      correctOption: 2,
     },
-    heard: [
+    commonResponses: [
       { response: 'Dile que pare.', reply: 'Está aislado y no oye nada.' },
       {
         response: 'Que mire su permiso y luego escriba.',
@@ -84,8 +84,8 @@ export const spanish: typeof english = {
     question: 'B tiene el 34, pero aún no lo ha usado. ¿Se acepta la escritura de A?',
     answer:
       'Sí, porque el almacén no ha visto el 34. No hace daño si B muestra su 34 al leer: B ve entonces la escritura de A, y desde ahí el 33 se rechaza.',
-    vote: { options: ['Sí', 'No: 33 es menor que 34', 'No: el permiso de A se acabó'], right: 0 },
-    heard: [
+    vote: { options: ['Sí', 'No: 33 es menor que 34', 'No: el permiso de A se acabó'], correctOption: 0 },
+    commonResponses: [
       {
         response: 'El servidor de cerrojos puede rechazar a A.',
         reply: 'La escritura de A no va allí, solo al almacén.',
@@ -109,8 +109,8 @@ export const spanish: typeof english = {
     question: '«Pon el precio a 20» o «suma 20»: ¿cuál puedes enviar dos veces?',
     answer:
       '«Pon», si nadie más lo cambia entre medias. «Suma» necesita una clave, y el banco anota cada clave una vez.',
-    vote: { options: ['«Pon el precio a 20»', '«Suma 20»', 'Los dos', 'Ninguno'], right: 0 },
-    heard: [
+    vote: { options: ['«Pon el precio a 20»', '«Suma 20»', 'Los dos', 'Ninguno'], correctOption: 0 },
+    commonResponses: [
       {
         response: 'No hay respuesta, así que falló.',
         reply: 'Puede que la respuesta se perdiera, y el dinero ya no esté.',
@@ -132,8 +132,11 @@ export const spanish: typeof english = {
     question: 'Una petición tarda 3 s. Los clientes se van a los 30 s. ¿Cuánta cola?',
     answer:
       'Diez como mucho, contando al que está siendo atendido: el undécimo acabaría a los 33 s. Mejor menos, porque los mensajes también tardan.',
-    vote: { options: ['3 como mucho', '10 como mucho', '30 como mucho', 'Tanta como quepa en memoria'], right: 1 },
-    heard: [
+    vote: {
+      options: ['3 como mucho', '10 como mucho', '30 como mucho', 'Tanta como quepa en memoria'],
+      correctOption: 1,
+    },
+    commonResponses: [
       {
         response: 'Con una cola más larga no se pierde a nadie.',
         reply: 'Se pierden más tarde, tras trabajar para otros que ya se habían ido.',
@@ -152,7 +155,7 @@ export const spanish: typeof english = {
     question: 'Has dejado de llamar. ¿Qué reciben ahora tus clientes?',
     answer: 'Algo al instante: un valor más antiguo, la página sin esa parte, o «ahora no». Elígelo antes del fallo.',
     vote: null,
-    heard: [
+    commonResponses: [
       {
         response: 'Abierto quiere decir que las llamadas pasan.',
         reply: 'Como en la electricidad, un circuito abierto no deja pasar nada.',

@@ -1,7 +1,7 @@
 import { box, labelled, line } from '../../../../missions/marks.ts'
 import {
   arrow,
-  between,
+  midpoint,
   bracket,
   event,
   hatch,
@@ -16,26 +16,26 @@ import {
   packet,
   RIGHT,
   rowName,
-  slip,
-  tearRing,
+  labelledPacket,
+  partitionRing,
   timeLine,
 } from '../../picture.ts'
-import type { CardMark, NodeLook } from '../../picture.ts'
-import type { Pictures } from '../../card.ts'
+import type { CardShape, NodeStyle } from '../../picture.ts'
+import type { CardPictures } from '../../card.ts'
 import type { english } from './en.ts'
 
-const five = (x: number, y: number, step: number, radius: number): CardMark[] =>
-  ['A', 'B', 'C', 'D', 'E'].map((nodeId, index) => node([x + index * step, y], nodeId, { radius }))
+const fiveNodes = (x: number, y: number, spacing: number, radius: number): CardShape[] =>
+  ['A', 'B', 'C', 'D', 'E'].map((nodeId, index) => node([x + index * spacing, y], nodeId, { radius }))
 
 /** Draws the caption below a step of the ladder: its name, and a bar for its waiting time. */
-const step = (x: number, top: number, name: string, wait: number): CardMark[] => [
+const ladderStep = (x: number, top: number, name: string, waitWidth: number): CardShape[] => [
   heading([x + 18, top + 28], name, { anchor: 'start', sizePx: 28 }),
   icon([x + 30, 310], 'clock'),
-  box([x + 52, 303], wait, 14, 'quiet'),
+  box([x + 52, 303], waitWidth, 14, 'quiet'),
 ]
 
 /** Draws a link from A to B with a circuit breaker. `calls` holds the x positions of the calls in flight. */
-const breaker = (y: number, isOpen: boolean, calls: readonly number[], callee: NodeLook): CardMark[] => [
+const breaker = (y: number, isOpen: boolean, calls: readonly number[], callee: NodeStyle): CardShape[] => [
   line([[352, y], [440, y], isOpen ? [512, y - 42] : [524, y]], { color: 'strong' }),
   ...(isOpen
     ? [
@@ -55,7 +55,7 @@ const breaker = (y: number, isOpen: boolean, calls: readonly number[], callee: N
   ...calls.map(x => packet([x, y], 'ask', 'Q', 34)),
 ]
 
-export const pictures: Pictures<typeof english> = {
+export const pictures: CardPictures<typeof english> = {
   ladder: labels => [
     line(
       [
@@ -76,18 +76,18 @@ export const pictures: Pictures<typeof english> = {
     ...arrow([242, 204], [122, 204]),
     packet([162, 168], 'beat', 'L', 28),
     packet([202, 204], 'beat', 'L', 28),
-    ...step(LEFT, 236, labels.merge, 20),
+    ...ladderStep(LEFT, 236, labels.merge, 20),
     node([475, 118], 'A', { radius: 36, ring: 0.7 }),
-    ...step(330, 180, labels.lease, 100),
-    ...five(653, 50, 60, 25),
+    ...ladderStep(330, 180, labels.lease, 100),
+    ...fiveNodes(653, 50, 60, 25),
     ...labelled([628, 84], 170, 28, 'told', labels.majority, { sizePx: 18 }),
-    ...step(620, 124, labels.agree, 236),
+    ...ladderStep(620, 124, labels.agree, 236),
   ],
 
   quorum: labels => [
     heading([330, 40], labels.copies),
     bracket(LEFT, 626, 66, 'below'),
-    ...five(LEFT + 46, 146, 125, 46),
+    ...fiveNodes(LEFT + 46, 146, 125, 46),
     ...labelled([LEFT, 220], 467, 60, 'told', labels.write, { sizePx: 28 }),
     line(
       [
@@ -111,15 +111,15 @@ export const pictures: Pictures<typeof english> = {
   ],
 
   lease: labels => [
-    tearRing([186, 168], 138),
-    node([186, 162], 'A', { radius: 42, leads: true, ring: 1 / 3 }),
+    partitionRing([186, 168], 138),
+    node([186, 162], 'A', { radius: 42, isLeader: true, ring: 1 / 3 }),
     note([186, 242], labels.left),
     node([500, 72], 'B', { radius: 34 }),
     node([414, 170], 'C', { radius: 34 }),
     node([500, 268], 'D', { radius: 34 }),
     node([586, 170], 'E', { radius: 34 }),
     ...arrow([668, 170], [628, 170]),
-    slip([801, 170], 250, 'customer', labels.who),
+    labelledPacket([801, 170], 250, 'customer', labels.who),
   ],
 
   fencing(labels) {
@@ -130,30 +130,30 @@ export const pictures: Pictures<typeof english> = {
       ...timeLine(store),
       icon([LEFT + 26, store], 'disk', 50),
       note([LEFT + 66, store + 22], labels.store, { anchor: 'start' }),
-      slip([196, a], 150, 'answer', labels.first),
+      labelledPacket([196, a], 150, 'answer', labels.first),
       hatch([296, a - 16], 320, 32),
       label([456, a - 36], labels.paused),
-      slip([490, b], 150, 'answer', labels.second),
+      labelledPacket([490, b], 150, 'answer', labels.second),
       event([650, a]),
       ...arrow([650, a], [850, store], 14),
-      slip([704, 120], 160, 'order', labels.write),
+      labelledPacket([704, 120], 160, 'order', labels.write),
       heading([850, store + 26], '?', { sizePx: 28 }),
     ]
   },
 
   idempotency(labels) {
     const [till, bank] = [56, 270]
-    const order = (x: number): CardMark[] => [
+    const order = (x: number): CardShape[] => [
       event([x, till]),
       ...arrow([x, till], [x + 110, bank], 12),
-      slip(between([x, till], [x + 110, bank]), 216, 'order', labels.order, { height: 44 }),
+      labelledPacket(midpoint([x, till], [x + 110, bank]), 216, 'order', labels.order, { height: 44 }),
     ]
     return [
       ...lane(till, 'A'),
       note([LEFT + 26, till + 44], labels.till),
       ...lane(bank, 'B'),
       note([LEFT + 26, bank + 44], labels.bank),
-      slip([176, till], 124, 'customer', labels.pay),
+      labelledPacket([176, till], 124, 'customer', labels.pay),
       ...order(270),
       event([380, bank]),
       event([450, bank]),
@@ -173,15 +173,15 @@ export const pictures: Pictures<typeof english> = {
 
   backpressure(labels) {
     const y = 262
-    const client = (x: number, secondsLeft: number): CardMark[] => [
+    const client = (x: number, secondsLeft: number): CardShape[] => [
       box([x - 16, y - 30 - secondsLeft * 7], 32, secondsLeft * 7, 'quiet'),
-      slip([x, y], 72, 'customer', `${secondsLeft} s`),
+      labelledPacket([x, y], 72, 'customer', `${secondsLeft} s`),
     ]
     return [
       heading([LEFT, 40], labels.left, { anchor: 'start' }),
       node([LEFT + 46, y - 6], 'A', { radius: 38 }),
       note([LEFT + 46, y + 50], labels.each),
-      ...[2, 5, 8, 12, 15, 19, 22, 26].flatMap((secondsLeft, place) => client(176 + place * 80, secondsLeft)),
+      ...[2, 5, 8, 12, 15, 19, 22, 26].flatMap((secondsLeft, index) => client(176 + index * 80, secondsLeft)),
       ...arrow([846, y], [782, y]),
       ...client(890, 30),
       note([890, y + 50], labels.arrives),

@@ -14,9 +14,9 @@ export const english = {
         'No answer has reached me so far',
         'My call did not arrive',
       ],
-      right: 2,
+      correctOption: 2,
     },
-    heard: [
+    commonResponses: [
       { response: 'Call again.', reply: 'Good, but more silence has the same three causes.' },
       {
         response: 'Ask somebody else to call.',
@@ -34,8 +34,8 @@ export const english = {
     question: 'Beats come every 6 s, one took 14 s. How long do you wait?',
     answer:
       'More than 14 s, for example 18 s. A false alarm that costs much asks for more; a dead node that costs much asks for less.',
-    vote: { options: ['7 s', '12 s', '18 s', '5 min'], right: 2 },
-    heard: [
+    vote: { options: ['7 s', '12 s', '18 s', '5 min'], correctOption: 2 },
+    commonResponses: [
       {
         response: 'Then find the right number.',
         reply: 'It changes with the network, so measure the gaps and follow them.',
@@ -53,8 +53,8 @@ export const english = {
       'The four names are crash, omission, timing and Byzantine failure. The name says nothing about the cause.',
     question: 'A node stands still for 45 s, then goes on. Which kind is it?',
     answer: 'Timing: its answers come, but too late. While the pause lasts, the others cannot tell it from a crash.',
-    vote: { options: ['Crash', 'Omission', 'Timing', 'Byzantine'], right: 2 },
-    heard: [
+    vote: { options: ['Crash', 'Omission', 'Timing', 'Byzantine'], correctOption: 2 },
+    commonResponses: [
       { response: 'Byzantine means an attack.', reply: 'A broken memory chip or a bug can do it too.' },
       {
         response: 'Our nodes never lie.',

@@ -14,9 +14,9 @@ export const spanish: typeof english = {
         'Aún no me ha llegado respuesta',
         'Mi llamada no llegó',
       ],
-      right: 2,
+      correctOption: 2,
     },
-    heard: [
+    commonResponses: [
       { response: 'Vuelve a llamar.', reply: 'Bien, pero más silencio tiene las mismas tres causas.' },
       {
         response: 'Pide a otro que llame.',
@@ -33,8 +33,8 @@ export const spanish: typeof english = {
     speakerNotes: 'Ninguna espera evita los dos errores. Elige el que te cueste menos.',
     question: 'Hay un latido cada 6 s, y uno tardó 14 s. ¿Cuánto esperas?',
     answer: 'Más de 14 s, por ejemplo 18 s. Una falsa alarma cara pide más; un nodo muerto que sale caro pide menos.',
-    vote: { options: ['7 s', '12 s', '18 s', '5 min'], right: 2 },
-    heard: [
+    vote: { options: ['7 s', '12 s', '18 s', '5 min'], correctOption: 2 },
+    commonResponses: [
       { response: 'Pues busca el número correcto.', reply: 'Cambia con la red, así que mide los huecos y síguelos.' },
       { response: 'Sospechoso quiere decir muerto.', reply: 'Es una creencia, así que tu nodo debe poder retirarla.' },
     ],
@@ -50,8 +50,8 @@ export const spanish: typeof english = {
     question: 'Un nodo se detiene 45 s y luego sigue. ¿Qué clase de fallo es?',
     answer:
       'De tiempo: sus respuestas llegan, pero tarde. Mientras dura la pausa, los demás no la distinguen de una caída.',
-    vote: { options: ['Caída', 'Omisión', 'Tiempo', 'Bizantino'], right: 2 },
-    heard: [
+    vote: { options: ['Caída', 'Omisión', 'Tiempo', 'Bizantino'], correctOption: 2 },
+    commonResponses: [
       {
         response: 'Bizantino quiere decir un ataque.',
         reply: 'También puede ser un chip de memoria roto o un error del programa.',

@@ -12,39 +12,39 @@ import {
   note,
   packet,
   RIGHT,
-  slip,
-  tear,
+  labelledPacket,
+  partitionLine,
   timeLine,
 } from '../../picture.ts'
-import type { CardMark, NodeLook } from '../../picture.ts'
-import type { Pictures } from '../../card.ts'
+import type { CardShape, NodeStyle } from '../../picture.ts'
+import type { CardPictures } from '../../card.ts'
 import type { english } from './en.ts'
 
 /** Draws A waiting for B, whose state is hidden by fog. */
-const silent = (y: number, look: NodeLook, cause: string): CardMark[] => [
+const silentPeerRow = (y: number, style: NodeStyle, cause: string): CardShape[] => [
   node([110, y], 'A', { radius: 30, ring: 0 }),
   fog([180, y - 36], 400, 72),
-  node([710, y], 'B', { radius: 32, ...look }),
+  node([710, y], 'B', { radius: 32, ...style }),
   heading([775, y], cause, { anchor: 'start', sizePx: 28 }),
 ]
 
-const sevens = (y: number, xs: readonly number[]): CardMark[] => xs.map(x => packet([x, y], 'answer', '7', 36))
+const sevens = (y: number, xs: readonly number[]): CardShape[] => xs.map(x => packet([x, y], 'answer', '7', 36))
 
-export const pictures: Pictures<typeof english> = {
+export const pictures: CardPictures<typeof english> = {
   silence: labels => [
     note([110, 22], labels.waits),
     note([678, 22], labels.behind, { anchor: 'start' }),
-    ...silent(88, { state: 'crashed' }, labels.dead),
-    ...silent(186, { state: 'paused' }, labels.slow),
-    ...silent(284, {}, labels.cut),
-    tear(630, 236, 328),
+    ...silentPeerRow(88, { state: 'crashed' }, labels.dead),
+    ...silentPeerRow(186, { state: 'paused' }, labels.slow),
+    ...silentPeerRow(284, {}, labels.cut),
+    partitionLine(630, 236, 328),
   ],
 
   'slow-or-dead'(labels) {
     const y = 180
     const xAt = (seconds: number): number => 140 + seconds * 15
-    const beats = [0, 6, 20, 26]
-    const timeout = (seconds: number, name: string): CardMark[] => [
+    const heartbeatTimes = [0, 6, 20, 26]
+    const timeout = (seconds: number, name: string): CardShape[] => [
       line(
         [
           [xAt(seconds), 76],
@@ -59,9 +59,9 @@ export const pictures: Pictures<typeof english> = {
       ...lane(y, 'A'),
       note([xAt(0) - 26, 128], labels.heard, { anchor: 'start' }),
       note([RIGHT, 286], labels.time, { anchor: 'end' }),
-      ...beats.map(seconds => packet([xAt(seconds), y], 'beat', 'H', 42)),
-      ...beats.slice(1).flatMap((seconds, index) => {
-        const before = beats[index] ?? 0
+      ...heartbeatTimes.map(seconds => packet([xAt(seconds), y], 'beat', 'H', 42)),
+      ...heartbeatTimes.slice(1).flatMap((seconds, index) => {
+        const before = heartbeatTimes[index] ?? 0
         return [
           bracket(xAt(before) + 4, xAt(seconds) - 4, 228, 'above'),
           heading([xAt((before + seconds) / 2), 254], `${seconds - before} s`),
@@ -101,8 +101,8 @@ export const pictures: Pictures<typeof english> = {
       lost([374, omission]),
       ...sevens(timing, [690, 750, 810, 870]),
       ...sevens(byzantine, [280, 376, 472]),
-      slip([584, byzantine - 19], 100, 'answer', labels.toB, { height: 32 }),
-      slip([584, byzantine + 19], 100, 'answer', labels.toC, { height: 32 }),
+      labelledPacket([584, byzantine - 19], 100, 'answer', labels.toB, { height: 32 }),
+      labelledPacket([584, byzantine + 19], 100, 'answer', labels.toC, { height: 32 }),
     ]
   },
 }

@@ -15,9 +15,9 @@ export const english = {
         'Only when it shows 8 ms after 12:00',
         'Never',
       ],
-      right: 1,
+      correctOption: 1,
     },
-    heard: [
+    commonResponses: [
       { response: 'Atomic clocks solve it.', reply: 'They make the doubt small. The waiting does the rest.' },
       {
         response: 'So Spanner beats CAP.',
@@ -43,8 +43,8 @@ export const english = {
     question: 'Only one list has milk. Was it removed here, or added there?',
     answer:
       'The two lists alone cannot tell. Each added item needs a name of its own, and each side must remember which names it has known.',
-    vote: { options: ['A added it', 'B removed it', 'The two lists cannot tell'], right: 2 },
-    heard: [
+    vote: { options: ['A added it', 'B removed it', 'The two lists cannot tell'], correctOption: 2 },
+    commonResponses: [
       { response: 'Figma works like that.', reply: 'It borrows ideas from CRDTs, but one server decides the order.' },
       {
         response: 'Then we never need a majority.',
@@ -62,8 +62,8 @@ export const english = {
     question: 'A Kafka program mails each buyer. Can a buyer get two mails?',
     answer:
       'Yes. Kafka makes the effect count once where input and output are both in Kafka, in one transaction. A mail is outside, and needs its own key.',
-    vote: { options: ['Yes', 'No: Kafka says exactly once', 'Only if Kafka has a bug'], right: 0 },
-    heard: [
+    vote: { options: ['Yes', 'No: Kafka says exactly once', 'Only if Kafka has a bug'], correctOption: 0 },
+    commonResponses: [
       {
         response: 'Exactly once is impossible.',
         reply:
@@ -87,7 +87,7 @@ export const english = {
     answer:
       'Two versions were merged, and the merge kept whatever was in either. Amazon accepted that, so that no added item is lost.',
     vote: null,
-    heard: [
+    commonResponses: [
       {
         response: 'R + W above N makes it exact.',
         reply: 'In Dynamo other nodes stand in for those that cannot be reached, so the groups may not meet.',

@@ -15,9 +15,9 @@ export const spanish: typeof english = {
         'Solo cuando marca 8 ms después',
         'Nunca',
       ],
-      right: 1,
+      correctOption: 1,
     },
-    heard: [
+    commonResponses: [
       { response: 'Los relojes atómicos lo resuelven.', reply: 'Hacen pequeña la duda. La espera hace el resto.' },
       {
         response: 'Entonces Spanner vence a CAP.',
@@ -43,8 +43,8 @@ export const spanish: typeof english = {
     question: 'Solo una lista tiene leche. ¿Se quitó aquí, o se añadió allí?',
     answer:
       'Las dos listas solas no lo dicen. Cada cosa añadida necesita un nombre propio, y cada lado debe recordar qué nombres ha conocido.',
-    vote: { options: ['A la añadió', 'B la quitó', 'Las dos listas no lo dicen'], right: 2 },
-    heard: [
+    vote: { options: ['A la añadió', 'B la quitó', 'Las dos listas no lo dicen'], correctOption: 2 },
+    commonResponses: [
       { response: 'Figma funciona así.', reply: 'Toma ideas de los CRDT, pero un servidor decide el orden.' },
       {
         response: 'Entonces nunca hace falta una mayoría.',
@@ -63,8 +63,8 @@ export const spanish: typeof english = {
     question: 'Un programa de Kafka manda un correo por compra. ¿Pueden llegar dos?',
     answer:
       'Sí. Kafka hace que el efecto cuente una vez cuando la entrada y la salida están en Kafka, en una transacción. Un correo queda fuera, y necesita su propia clave.',
-    vote: { options: ['Sí', 'No: Kafka dice exactamente una vez', 'Solo si Kafka tiene un error'], right: 0 },
-    heard: [
+    vote: { options: ['Sí', 'No: Kafka dice exactamente una vez', 'Solo si Kafka tiene un error'], correctOption: 0 },
+    commonResponses: [
       {
         response: 'Exactamente una vez es imposible.',
         reply:
@@ -89,7 +89,7 @@ export const spanish: typeof english = {
     answer:
       'Se unieron dos versiones, y la unión conservó lo que había en cualquiera de ellas. Amazon lo aceptó para no perder nada añadido.',
     vote: null,
-    heard: [
+    commonResponses: [
       {
         response: 'Con R + W mayor que N es exacto.',
         reply: 'En Dynamo otros nodos sustituyen a los que no se alcanzan, así que los grupos pueden no tocarse.',

@@ -1,24 +1,37 @@
 import { box, labelled, line } from '../../../../missions/marks.ts'
 import type { Point } from '../../../../sim/model/shown/drawing.ts'
-import { arrow, heading, label, LEFT, node, note, packet, rowName, slip, tear, timeLine } from '../../picture.ts'
-import type { CardMark } from '../../picture.ts'
-import type { Pictures } from '../../card.ts'
+import {
+  arrow,
+  heading,
+  label,
+  LEFT,
+  node,
+  note,
+  packet,
+  rowName,
+  labelledPacket,
+  partitionLine,
+  timeLine,
+} from '../../picture.ts'
+import type { CardShape } from '../../picture.ts'
+import type { CardPictures } from '../../card.ts'
 import type { english } from './en.ts'
 
 /** Draws an event whose time is known only as an interval. */
-const doubt = (at: Point, name: string): CardMark[] => labelled(at, 260, 36, 'told', name, { sizePx: 22 })
+const uncertaintyInterval = (at: Point, name: string): CardShape[] =>
+  labelled(at, 260, 36, 'told', name, { sizePx: 22 })
 
-const list = (x: number, title: string, items: readonly string[]): CardMark[] => [
+const list = (x: number, title: string, items: readonly string[]): CardShape[] => [
   box([x, 36], 250, 268, 'empty'),
   note([x + 125, 68], title),
   ...items.flatMap((item, row) => labelled([x + 24, 100 + row * 64], 202, 52, 'told', item, { sizePx: 28 })),
 ]
 
 /** Draws a node's reply: a cart and its version vector. */
-const version = (y: number, nodeId: string, cart: string, vector: readonly number[]): CardMark[] => [
-  slip([480, y], 250, 'answer', cart, { back: true, height: 56 }),
-  ...vector.flatMap((count, place) =>
-    labelled([626 + place * 62, y - 28], 56, 56, 'empty', String(count), { sizePx: 28 }),
+const version = (y: number, nodeId: string, cart: string, vector: readonly number[]): CardShape[] => [
+  labelledPacket([480, y], 250, 'answer', cart, { pointsLeft: true, height: 56 }),
+  ...vector.flatMap((count, index) =>
+    labelled([626 + index * 62, y - 28], 56, 56, 'empty', String(count), { sizePx: 28 }),
   ),
   line(
     [
@@ -30,7 +43,7 @@ const version = (y: number, nodeId: string, cart: string, vector: readonly numbe
   node([886, y], nodeId, { radius: 40 }),
 ]
 
-export const pictures: Pictures<typeof english> = {
+export const pictures: CardPictures<typeof english> = {
   truetime: labels => [
     ...rowName(104, labels.overlap, labels.doubt),
     ...timeLine(104, 240),
@@ -45,12 +58,12 @@ export const pictures: Pictures<typeof english> = {
         { dash: 'dashed' },
       ),
     ),
-    ...doubt([280, 62], 'x'),
-    ...doubt([440, 110], 'y'),
+    ...uncertaintyInterval([280, 62], 'x'),
+    ...uncertaintyInterval([440, 110], 'y'),
     ...rowName(256, labels.gap, labels.sure),
     ...timeLine(256, 240),
-    ...doubt([280, 214], 'x'),
-    ...doubt([620, 262], 'y'),
+    ...uncertaintyInterval([280, 214], 'x'),
+    ...uncertaintyInterval([620, 262], 'y'),
     ...[540, 620].map(x =>
       line(
         [
@@ -64,7 +77,7 @@ export const pictures: Pictures<typeof english> = {
   ],
 
   crdt: labels => [
-    tear(480),
+    partitionLine(480),
     ...list(LEFT, labels.list, [labels.milk, labels.eggs, labels.bread]),
     node([356, 170], 'A', { radius: 40 }),
     node([604, 170], 'B', { radius: 40 }),
@@ -98,14 +111,14 @@ export const pictures: Pictures<typeof english> = {
     heading([296, 170], '×2', { anchor: 'start', sizePx: 28 }),
     node([486, 170], 'B', { radius: 40 }),
     heading([554, 110], labels.log, { anchor: 'start' }),
-    ...[0, 1, 2, 3, 4].flatMap(place => {
-      const at = [554 + place * 76, 136] as const
-      return place < 3 ? labelled(at, 68, 68, 'told', String(place + 1), { sizePx: 28 }) : box(at, 68, 68, 'empty')
+    ...[0, 1, 2, 3, 4].flatMap(index => {
+      const at = [554 + index * 76, 136] as const
+      return index < 3 ? labelled(at, 68, 68, 'told', String(index + 1), { sizePx: 28 }) : box(at, 68, 68, 'empty')
     }),
   ],
 
   dynamo: labels => [
-    slip([LEFT + 95, 180], 190, 'customer', labels.cart, { height: 56 }),
+    labelledPacket([LEFT + 95, 180], 190, 'customer', labels.cart, { height: 56 }),
     ...arrow([344, 108], [236, 160]),
     ...arrow([344, 252], [236, 200]),
     note([685, 30], labels.vector),

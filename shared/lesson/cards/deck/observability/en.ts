@@ -7,8 +7,8 @@ export const english = {
     question: 'Each answer is slow once in 100 times. How many pages are slow?',
     answer:
       '63 in 100, if the slow ones do not come together: 0.99 to the power of 100 is 0.37, and only those pages are fast.',
-    vote: { options: ['1 in 100', 'About 10 in 100', 'About 63 in 100', 'All of them'], right: 2 },
-    heard: [
+    vote: { options: ['1 in 100', 'About 10 in 100', 'About 63 in 100', 'All of them'], correctOption: 2 },
+    commonResponses: [
       { response: 'One in 100 is rare.', reply: 'After 69 requests, half of your customers have met one.' },
       {
         response: 'Ask two nodes, take the first answer.',
@@ -33,9 +33,9 @@ export const english = {
         'The share of right answers in time',
         'The number of nodes that run',
       ],
-      right: 2,
+      correctOption: 2,
     },
-    heard: [
+    commonResponses: [
       {
         response: 'The load of the processors.',
         reply: 'Customers do not feel it, and idle nodes can still answer nobody.',
@@ -54,8 +54,8 @@ export const english = {
     question: 'In our election a leader crashes. Which of the four steps takes longest?',
     answer:
       'Mostly “detect”: nodes wait 18 to 40 s before they stand, and a vote needs about two messages. Check it in the replay.',
-    vote: { options: ['Detect', 'Decide', 'Converge', 'Recover'], right: 0 },
-    heard: [
+    vote: { options: ['Detect', 'Decide', 'Converge', 'Recover'], correctOption: 0 },
+    commonResponses: [
       {
         response: 'It is over when the network is back.',
         reply: 'In 2018 GitHub lost a link between two sites for 43 seconds, and the repair took more than 24 hours.',

@@ -6,8 +6,8 @@ export const spanish: typeof english = {
     speakerNotes: 'Mira el p99, el tiempo en que se responden 99 de 100 peticiones. Un promedio esconde las lentas.',
     question: 'Cada respuesta es lenta 1 vez de 100. ¿Cuántas páginas son lentas?',
     answer: '63 de 100, si las lentas no vienen juntas: 0,99 elevado a 100 es 0,37, y solo esas páginas son rápidas.',
-    vote: { options: ['1 de 100', 'Unas 10 de 100', 'Unas 63 de 100', 'Todas'], right: 2 },
-    heard: [
+    vote: { options: ['1 de 100', 'Unas 10 de 100', 'Unas 63 de 100', 'Todas'], correctOption: 2 },
+    commonResponses: [
       { response: 'Una de 100 es poco.', reply: 'Tras 69 peticiones, la mitad de tus clientes se ha topado con una.' },
       {
         response: 'Pregunta a dos nodos y toma la primera respuesta.',
@@ -32,9 +32,9 @@ export const spanish: typeof english = {
         'La parte de respuestas correctas y a tiempo',
         'El número de nodos que funcionan',
       ],
-      right: 2,
+      correctOption: 2,
     },
-    heard: [
+    commonResponses: [
       {
         response: 'La carga de los procesadores.',
         reply: 'Los clientes no la notan, y unos nodos ociosos pueden no responder a nadie.',
@@ -53,8 +53,8 @@ export const spanish: typeof english = {
     question: 'En nuestra elección cae un líder. ¿Cuál de los cuatro pasos dura más?',
     answer:
       'Casi siempre «detectar»: los nodos esperan de 18 a 40 s antes de presentarse, y un voto necesita unos dos mensajes. Compruébalo en la repetición.',
-    vote: { options: ['Detectar', 'Decidir', 'Converger', 'Recuperarse'], right: 0 },
-    heard: [
+    vote: { options: ['Detectar', 'Decidir', 'Converger', 'Recuperarse'], correctOption: 0 },
+    commonResponses: [
       {
         response: 'Se acaba cuando vuelve la red.',
         reply:

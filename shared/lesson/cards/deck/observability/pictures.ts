@@ -2,7 +2,7 @@ import { labelled, line } from '../../../../missions/marks.ts'
 import type { LineStyle, Point } from '../../../../sim/model/shown/drawing.ts'
 import {
   arrow,
-  between,
+  midpoint,
   bracket,
   fan,
   hatch,
@@ -14,17 +14,17 @@ import {
   note,
   packet,
   RIGHT,
-  slip,
+  labelledPacket,
   timeLine,
 } from '../../picture.ts'
-import type { CardMark } from '../../picture.ts'
-import type { Pictures } from '../../card.ts'
+import type { CardShape } from '../../picture.ts'
+import type { CardPictures } from '../../card.ts'
 import type { english } from './en.ts'
 
 const TEN = Array.from({ length: 10 }, (_, index) => index)
 
 /** Draws a noisy metric curve along `y` that is raised between `upX` and `downX`. */
-function curve(y: number, row: number, [upX, downX]: Point, style: LineStyle): CardMark {
+function curve(y: number, row: number, [upX, downX]: Point, style: LineStyle): CardShape {
   const ramp = (x: number): number => Math.max(0, Math.min(1, x / 48))
   const points = Array.from({ length: 70 }, (_, index): Point => {
     const x = 94 + index * 12
@@ -34,27 +34,31 @@ function curve(y: number, row: number, [upX, downX]: Point, style: LineStyle): C
   return line(points, style)
 }
 
-export const pictures: Pictures<typeof english> = {
+export const pictures: CardPictures<typeof english> = {
   tail(labels) {
-    const spot = (column: number, row: number): Point => [420 + column * 44, 26 + row * 32]
+    const gridPoint = (column: number, row: number): Point => [420 + column * 44, 26 + row * 32]
     return [
       fan(
         [214, 170],
-        TEN.flatMap(row => TEN.map(column => spot(column, row))),
+        TEN.flatMap(row => TEN.map(column => gridPoint(column, row))),
       ),
-      slip([LEFT + 90, 170], 180, 'customer', labels.page, { height: 52 }),
+      labelledPacket([LEFT + 90, 170], 180, 'customer', labels.page, { height: 52 }),
       ...TEN.flatMap(row =>
         TEN.map(column =>
-          node(spot(column, row), '', row === 6 && column === 9 ? { radius: 17, state: 'paused' } : { radius: 11 }),
+          node(
+            gridPoint(column, row),
+            '',
+            row === 6 && column === 9 ? { radius: 17, state: 'paused' } : { radius: 11 },
+          ),
         ),
       ),
-      heading([842, spot(9, 6)[1]], labels.slow, { anchor: 'start' }),
+      heading([842, gridPoint(9, 6)[1]], labels.slow, { anchor: 'start' }),
     ]
   },
 
   'measure-first'(labels) {
     const [beginX, endX, never] = [380, 700, [RIGHT, RIGHT]] as const
-    const risen: readonly Point[] = [[530, 740], never, [beginX, endX], [600, 800], never, [480, 720]]
+    const raisedRanges: readonly Point[] = [[530, 740], never, [beginX, endX], [600, 800], never, [480, 720]]
     return [
       ...[beginX, endX].map(x =>
         line(
@@ -65,7 +69,7 @@ export const pictures: Pictures<typeof english> = {
           { dash: 'dashed' },
         ),
       ),
-      ...risen.flatMap((upAndDown, row) => {
+      ...raisedRanges.flatMap((upAndDown, row) => {
         const y = 44 + row * 45
         return [
           ...labelled([LEFT, y - 28], 38, 36, 'empty', '?', { sizePx: 22 }),
@@ -82,9 +86,9 @@ export const pictures: Pictures<typeof english> = {
   loop(labels) {
     const [a, b, c] = [40, 130, 220]
     const edges = [200, 375, 550, 725, 900] as const
-    const message = (from: Point, to: Point, family: 'ask' | 'answer' | 'beat', glyph: string): CardMark[] => [
+    const message = (from: Point, to: Point, family: 'ask' | 'answer' | 'beat', glyph: string): CardShape[] => [
       ...arrow(from, to, 2),
-      packet(between(from, to), family, glyph, 27),
+      packet(midpoint(from, to), family, glyph, 27),
     ]
     return [
       ...lane(a, 'A'),

@@ -13,9 +13,9 @@ export const english = {
         '3 and 4, on both sides',
         'Left: all. Right: 3 and 4',
       ],
-      right: 1,
+      correctOption: 1,
     },
-    heard: [
+    commonResponses: [
       {
         response: 'Then copying is better.',
         reply: 'Look at the empty places. Where would key 7 go on the left, if every node is full?',
@@ -34,8 +34,8 @@ export const english = {
     question: 'A shop has 10 GB, many readers, few writers. Copy or split?',
     answer:
       'Copy. The data fits on one machine, and the copies share the reads. Split when the data or the writes are too much for one machine.',
-    vote: { options: ['Copy', 'Split', 'Both'], right: 0 },
-    heard: [
+    vote: { options: ['Copy', 'Split', 'Both'], correctOption: 0 },
+    commonResponses: [
       { response: 'More copies make writes faster.', reply: 'No, every copy must do every write.' },
       {
         response: 'Each copy shows the newest value.',

@@ -13,9 +13,9 @@ export const spanish: typeof english = {
         '3 y 4, en los dos lados',
         'Izquierda: todas. Derecha: 3 y 4',
       ],
-      right: 1,
+      correctOption: 1,
     },
-    heard: [
+    commonResponses: [
       {
         response: 'Entonces copiar es mejor.',
         reply: 'Mira los huecos. ¿Dónde iría la clave 7 a la izquierda, si todos los nodos están llenos?',
@@ -37,8 +37,8 @@ export const spanish: typeof english = {
     question: 'Una tienda: 10 GB, muchos leen, pocos escriben. ¿Copiar o partir?',
     answer:
       'Copiar. Los datos caben en una máquina, y las copias se reparten las lecturas. Parte cuando los datos o las escrituras sean demasiado para una máquina.',
-    vote: { options: ['Copiar', 'Partir', 'Las dos cosas'], right: 0 },
-    heard: [
+    vote: { options: ['Copiar', 'Partir', 'Las dos cosas'], correctOption: 0 },
+    commonResponses: [
       { response: 'Con más copias se escribe más rápido.', reply: 'No, cada copia debe hacer cada escritura.' },
       {
         response: 'Cada copia muestra el valor más nuevo.',

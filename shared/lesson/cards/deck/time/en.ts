@@ -13,9 +13,9 @@ export const english = {
         'Blue, and that is right',
         'Blue, and that is wrong',
       ],
-      right: 1,
+      correctOption: 1,
     },
-    heard: [
+    commonResponses: [
       {
         response: 'Set the clocks by the network.',
         reply: 'That makes the difference small, not zero, and a machine can write many times in a millisecond.',
@@ -42,8 +42,8 @@ export const english = {
     question: 'One event has 3, another has 5. Did the first cause the second?',
     answer:
       'The numbers alone do not tell. The boxes are A 3, B 3 and 4, C 1 and 5: B’s 3 led to the 5, A’s 3 did not. Sure is only that the event with 5 caused neither.',
-    vote: { options: ['Yes', 'No', 'The numbers alone do not tell'], right: 2 },
-    heard: [
+    vote: { options: ['Yes', 'No', 'The numbers alone do not tell'], correctOption: 2 },
+    commonResponses: [
       {
         response: 'Lower means earlier.',
         reply: 'Two nodes that never talk both count from 1. The numbers say nothing about their hours.',
@@ -71,9 +71,9 @@ export const english = {
         'Neither knew of the other',
         'The numbers do not tell',
       ],
-      right: 2,
+      correctOption: 2,
     },
-    heard: [
+    commonResponses: [
       {
         response: 'So use vectors everywhere.',
         reply:

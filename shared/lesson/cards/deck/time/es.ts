@@ -6,8 +6,11 @@ export const spanish: typeof english = {
     speakerNotes: 'Un reloj sirve para las personas y para las esperas. Para el orden, usa un contador.',
     question: 'El almacén guarda la hora más tardía. ¿Qué color queda? ¿Está bien?',
     answer: 'Queda el rojo. Está mal: B sabía del rojo cuando escribió azul.',
-    vote: { options: ['Rojo, y está bien', 'Rojo, y está mal', 'Azul, y está bien', 'Azul, y está mal'], right: 1 },
-    heard: [
+    vote: {
+      options: ['Rojo, y está bien', 'Rojo, y está mal', 'Azul, y está bien', 'Azul, y está mal'],
+      correctOption: 1,
+    },
+    commonResponses: [
       {
         response: 'Ajusta los relojes por la red.',
         reply: 'Eso hace la diferencia pequeña, no cero, y una máquina puede escribir muchas veces en un milisegundo.',
@@ -34,8 +37,8 @@ export const spanish: typeof english = {
     question: 'Un suceso tiene el 3 y otro el 5. ¿Causó el primero al segundo?',
     answer:
       'Los números solos no lo dicen. Las casillas son A 3, B 3 y 4, C 1 y 5: el 3 de B llevó al 5; el de A, no. Solo es seguro que el suceso con el 5 no causó ninguno de los dos.',
-    vote: { options: ['Sí', 'No', 'Los números solos no lo dicen'], right: 2 },
-    heard: [
+    vote: { options: ['Sí', 'No', 'Los números solos no lo dicen'], correctOption: 2 },
+    commonResponses: [
       {
         response: 'Menor quiere decir antes.',
         reply: 'Dos nodos que nunca hablan cuentan los dos desde 1. Los números no dicen nada de sus horas.',
@@ -64,9 +67,9 @@ export const spanish: typeof english = {
         'Ninguno sabía del otro',
         'Los números no lo dicen',
       ],
-      right: 2,
+      correctOption: 2,
     },
-    heard: [
+    commonResponses: [
       {
         response: 'Pues usemos vectores en todo.',
         reply:

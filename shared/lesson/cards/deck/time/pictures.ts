@@ -1,42 +1,42 @@
 import { labelled } from '../../../../missions/marks.ts'
 import type { Point } from '../../../../sim/model/shown/drawing.ts'
-import { arrow, event, heading, icon, lane, LEFT, node, note, slip } from '../../picture.ts'
-import type { CardMark } from '../../picture.ts'
-import type { Pictures } from '../../card.ts'
+import { arrow, event, heading, icon, lane, LEFT, node, note, labelledPacket } from '../../picture.ts'
+import type { CardShape } from '../../picture.ts'
+import type { CardPictures } from '../../card.ts'
 import type { english } from './en.ts'
 
 /** Draws a clock's reading and whose clock it is. */
-const reading = ([x, y]: Point, time: string, whose: string): CardMark[] => [
+const clockReading = ([x, y]: Point, time: string, owner: string): CardShape[] => [
   icon([x - 50, y], 'clock', 30),
   heading([x - 28, y], time, { anchor: 'start', sizePx: 28 }),
-  note([x + 60, y + 2], whose, { anchor: 'start' }),
+  note([x + 60, y + 2], owner, { anchor: 'start' }),
 ]
 
 /** Draws a square centred on a point, either empty or with a counter value. */
-const count = ([x, y]: Point, size: number, shown = ''): CardMark[] =>
-  labelled([x - size / 2, y - size / 2], size, size, 'empty', shown, { sizePx: size > 60 ? 40 : 28 })
+const counterBox = ([x, y]: Point, size: number, value = ''): CardShape[] =>
+  labelled([x - size / 2, y - size / 2], size, size, 'empty', value, { sizePx: size > 60 ? 40 : 28 })
 
 const COLUMNS = [510, 650, 790] as const
 
-const stamp = (y: number, nodeId: string, where: string, counts: readonly number[]): CardMark[] => [
+const vectorTimestamp = (y: number, nodeId: string, caption: string, counts: readonly number[]): CardShape[] => [
   node([LEFT + 38, y], nodeId, { radius: 38 }),
-  heading([130, y], where, { anchor: 'start' }),
-  slip([650, y], 480, 'order', '', { height: 100 }),
-  ...COLUMNS.flatMap((x, place) => count([x, y], 76, String(counts[place]))),
+  heading([130, y], caption, { anchor: 'start' }),
+  labelledPacket([650, y], 480, 'order', '', { height: 100 }),
+  ...COLUMNS.flatMap((x, index) => counterBox([x, y], 76, String(counts[index]))),
 ]
 
-export const pictures: Pictures<typeof english> = {
+export const pictures: CardPictures<typeof english> = {
   clocks: labels => [
     ...lane(96, 'A'),
     ...lane(244, 'B'),
-    slip([220, 96], 180, 'customer', labels.red, { height: 46 }),
-    ...reading([182, 42], '12:05', labels.byA),
+    labelledPacket([220, 96], 180, 'customer', labels.red, { height: 46 }),
+    ...clockReading([182, 42], '12:05', labels.byA),
     event([360, 96]),
     ...arrow([360, 96], [490, 244], 11),
     event([490, 244]),
     note([442, 162], labels.tells, { anchor: 'start' }),
-    slip([650, 244], 180, 'customer', labels.blue, { height: 46 }),
-    ...reading([612, 298], '12:03', labels.byB),
+    labelledPacket([650, 244], 180, 'customer', labels.blue, { height: 46 }),
+    ...clockReading([612, 298], '12:03', labels.byB),
   ],
 
   lamport() {
@@ -47,8 +47,8 @@ export const pictures: Pictures<typeof english> = {
       ...lane(c, 'C'),
       ...arrow([320, a], [470, b], 38),
       ...arrow([630, b], [780, c], 38),
-      ...count([180, a], 54, '1'),
-      ...count([320, a], 54, '2'),
+      ...counterBox([180, a], 54, '1'),
+      ...counterBox([320, a], 54, '2'),
       ...(
         [
           [560, a],
@@ -57,7 +57,7 @@ export const pictures: Pictures<typeof english> = {
           [250, c],
           [780, c],
         ] as const
-      ).flatMap(at => count(at, 54)),
+      ).flatMap(at => counterBox(at, 54)),
     ]
   },
 
@@ -65,7 +65,7 @@ export const pictures: Pictures<typeof english> = {
     note([COLUMNS[0], 26], labels.ofA),
     note([COLUMNS[1], 26], labels.ofB),
     note([COLUMNS[2], 26], labels.ofC),
-    ...stamp(110, 'A', labels.atA, [2, 1, 0]),
-    ...stamp(252, 'C', labels.atC, [1, 1, 3]),
+    ...vectorTimestamp(110, 'A', labels.atA, [2, 1, 0]),
+    ...vectorTimestamp(252, 'C', labels.atC, [1, 1, 3]),
   ],
 }

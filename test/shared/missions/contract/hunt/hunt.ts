@@ -144,7 +144,7 @@ export function hunt(mission: Mission, seed: Seed): FactOf<'breached'>[] {
     sim.runUntil(atMs)
     if (coup === null) {
       if (atMs < nextMs) continue
-      const leader = leaders.now()[0] ?? sim.ids[0] ?? ''
+      const leader = leaders.current()[0] ?? sim.ids[0] ?? ''
       if (seed % 2 === 1) {
         strikeWith([anyBlow(leader, sim.ids, chance)])
         nextMs = atMs + chance(500, 12_000)

@@ -4,11 +4,11 @@ import { playSeeds } from '#server/cli/swarm/play-seeds.ts'
 import { table } from '#server/cli/print.ts'
 import type { Totals } from '#server/cli/swarm/tally.ts'
 import type { Failure } from '#shared/shrink/failure.ts'
-import { whereItShows } from '#shared/recording/play-headless.ts'
-import type { RoundPlan } from '#shared/recording/play-headless.ts'
+import { withStartPosition } from '#shared/recording/play-headless.ts'
+import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
 import { SHRINK_RUNS_MAX } from '#shared/shrink/shrink.ts'
-import type { Shrunk } from '#shared/shrink/shrink.ts'
+import type { ShrinkResult } from '#shared/shrink/shrink.ts'
 import { failuresOf } from '../../../shrink/failing.ts'
 import { inWords, repeat, missionOf } from '../rounds.ts'
 
@@ -20,8 +20,8 @@ const DURATION_MS = 300_000
 /** Seeds within which a monkey must find a misconception. */
 const SEEDS_MAX = 1_000
 
-const planOf = (id: string, rules: string): RoundPlan =>
-  whereItShows(missionOf(id), {
+const planOf = (id: string, rules: string): HeadlessOptions =>
+  withStartPosition(missionOf(id), {
     seed: 1,
     rules,
     nodes: missionOf(id).nodes.defaultCount,
@@ -58,7 +58,7 @@ export interface Hunted {
   rules: string
   failure: Failure
   seed: Seed
-  shrunk: Shrunk
+  shrunk: ShrinkResult
 }
 
 const firstSeed = (totals: Totals, { kind, id }: Failure): Seed | null =>
