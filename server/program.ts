@@ -3,31 +3,31 @@
 
 import { reachableAddresses } from './infra/reachable-hosts.ts'
 import { logger } from './infra/journal.ts'
-import { trustIn } from './infra/proxies.ts'
+import { parseTrustedProxies } from './infra/proxies.ts'
 import { RETENTION_DAYS_MAX, DEFAULT_RETENTION_DAYS } from './ownership/retention.ts'
 import { startServer } from './start.ts'
-import type { Running } from './start.ts'
+import type { RunningServer } from './start.ts'
 import { StoreError } from './store/types.ts'
-import { isTaken } from './http/site/pages.ts'
+import { isReservedPath } from './http/site/pages.ts'
 
 const EXIT_SETTINGS = 2
 const PORT_MAX = 65_535
 /** Time limit for a graceful shutdown. */
-const STOP_MS_MAX = 10_000
+const SHUTDOWN_TIMEOUT_MS = 10_000
 
 function fail(sentence: string): never {
   process.stderr.write(`${sentence}\n`)
   process.exit(EXIT_SETTINGS)
 }
 
-function portOf(text: string): number {
+function parsePort(text: string): number {
   const port = /^\d{1,5}$/.test(text) ? Number(text) : NaN
   if (!(port <= PORT_MAX)) fail(`PORT must be a whole number from 0 to ${PORT_MAX}, not "${text.slice(0, 40)}".`)
   return port
 }
 
 /** Parses PEER_ADDRESS, the URL at which other servers on the same database reach this one. */
-function addressOf(text = ''): string | undefined {
+function parsePeerAddress(text = ''): string | undefined {
   if (text === '') return undefined
   const url = URL.parse(text)
   if (url === null || !/^https?:$/.test(url.protocol) || url.origin !== text.replace(/\/$/, ''))
@@ -35,10 +35,10 @@ function addressOf(text = ''): string | undefined {
   return url.origin
 }
 
-function proxiesOf(text = ''): string | undefined {
+function parseProxies(text = ''): string | undefined {
   if (text === '') return undefined
   try {
-    trustIn(text)
+    parseTrustedProxies(text)
   } catch {
     fail(
       `TRUSTED_PROXIES must be addresses, networks such as 10.0.0.0/8, or the words loopback, linklocal and uniquelocal, with commas between them, not "${text.slice(0, 80)}".`,
@@ -48,12 +48,12 @@ function proxiesOf(text = ''): string | undefined {
 }
 
 /** Parses BASE_PATH. `netsplit`, `/netsplit` and `/netsplit/` are equivalent. */
-function basePathOf(text = ''): string | undefined {
+function parseBasePath(text = ''): string | undefined {
   const path = `/${text.replace(/^\/|\/$/g, '')}`
   if (path === '/') return undefined
   if (!/^(?:\/[\w~][\w~.-]*)+$/.test(path))
     fail(`BASE_PATH must be a path of letters and figures, such as /netsplit, not "${text.slice(0, 80)}".`)
-  if (isTaken(path))
+  if (isReservedPath(path))
     fail(`BASE_PATH cannot be ${path}: Netsplit has that path itself. Take another, such as /netsplit.`)
   return path
 }
@@ -65,7 +65,7 @@ function parseRetentionDays(text: string): number {
   return days
 }
 
-function sentenceOf(error: unknown, port: number, host: string): string | null {
+function describeStartError(error: unknown, port: number, host: string): string | null {
   if (error instanceof StoreError) return error.message
   const code = error instanceof Error && 'code' in error ? error.code : null
   switch (code) {
@@ -81,7 +81,7 @@ function sentenceOf(error: unknown, port: number, host: string): string | null {
   }
 }
 
-function printStartupMessage(running: Running, addresses: readonly string[], path = ''): void {
+function printStartupMessage(running: RunningServer, addresses: readonly string[], path = ''): void {
   const lines = [`Netsplit is ready on this machine:   http://localhost:${running.port}${path}/`]
   for (const reachable of addresses)
     lines.push(`Students on the same network open:   http://${reachable}:${running.port}${path}/`)
@@ -89,17 +89,17 @@ function printStartupMessage(running: Running, addresses: readonly string[], pat
     lines.push(
       running.restored === 1 ? 'One class was brought back.' : `${running.restored} classes were brought back.`,
     )
-  if (running.doubt !== null) lines.push(running.doubt)
+  if (running.clockWarning !== null) lines.push(running.clockWarning)
   process.stdout.write(`${lines.join('\n')}\n`)
 }
 
-const port = portOf(process.env['PORT'] ?? '2567')
+const port = parsePort(process.env['PORT'] ?? '2567')
 const host = process.env['HOST'] ?? '0.0.0.0'
 // An empty value means unset, because Compose files cannot omit a variable conditionally.
-const trustedProxies = proxiesOf(process.env['TRUSTED_PROXIES'])
-const address = addressOf(process.env['PEER_ADDRESS'])
+const trustedProxies = parseProxies(process.env['TRUSTED_PROXIES'])
+const address = parsePeerAddress(process.env['PEER_ADDRESS'])
 const retentionDays = parseRetentionDays(process.env['KEEP_DAYS'] || String(DEFAULT_RETENTION_DAYS))
-const basePath = basePathOf(process.env['BASE_PATH'])
+const basePath = parseBasePath(process.env['BASE_PATH'])
 const databaseUrl = process.env['DATABASE_URL'] === '' ? undefined : process.env['DATABASE_URL']
 
 try {
@@ -119,7 +119,7 @@ try {
     // A second signal exits immediately.
     if (stopping) process.exit(1)
     stopping = true
-    setTimeout(() => process.exit(1), STOP_MS_MAX).unref()
+    setTimeout(() => process.exit(1), SHUTDOWN_TIMEOUT_MS).unref()
     running.close().then(
       () => process.exit(0),
       (error: unknown) => {
@@ -131,7 +131,7 @@ try {
   process.on('SIGINT', stop)
   process.on('SIGTERM', stop)
 } catch (error) {
-  const sentence = sentenceOf(error, port, host)
+  const sentence = describeStartError(error, port, host)
   if (sentence === null) throw error
   fail(sentence)
 }

@@ -6,30 +6,30 @@ import { defineRoom, defineServer, matchMaker } from '@colyseus/core'
 import type { Seed } from '#shared/sim/model/types.ts'
 import { MESSAGE_BYTES_MAX } from '#shared/wire/messages.ts'
 import { reachableAddresses } from './infra/reachable-hosts.ts'
-import { app } from './http/app.ts'
+import { createApp } from './http/app.ts'
 import { ClassRoom } from './socket/class-room.ts'
-import { Classes, ROOM } from './ownership/classes.ts'
+import { ClassRegistry, ROOM } from './ownership/classes.ts'
 import { logger } from './infra/journal.ts'
 import { guardUpgrades } from './socket/upgrade-guard.ts'
-import { forwarder } from './http/forward-to-owner.ts'
+import { createForwarder } from './http/forward-to-owner.ts'
 import { Lease } from './ownership/lease.ts'
-import { stripBasePath, trustIn } from './infra/proxies.ts'
+import { stripBasePath, parseTrustedProxies } from './infra/proxies.ts'
 import { quietLogger } from './socket/library-log.ts'
 import { openPostgresStore } from './store/postgres.ts'
 import { openSqliteStore } from './store/sqlite.ts'
 import type { Store } from './store/types.ts'
-import { shareClasses } from './ownership/failover.ts'
-import { sentenceOf, WallClock } from './ownership/wall-clock.ts'
-import { PulsedTransport } from './socket/transport.ts'
+import { startFailover } from './ownership/failover.ts'
+import { formatClockWarning, WallClock } from './ownership/wall-clock.ts'
+import { HeartbeatTransport } from './socket/transport.ts'
 
 /** How long a student may be disconnected before a bot takes over the seat. */
-const DROP_MS = 10_000
+const GRACE_PERIOD_MS = 10_000
 const REQUEST_TIMEOUT_MS = 20_000
 /**
  * How often Node checks for timed-out requests. With the default of 30 s, an attacker could hold thousands of
  * unfinished requests open for that much longer.
  */
-const REQUESTS_LOOKED_AT_EVERY_MS = 5_000
+const TIMEOUT_CHECK_INTERVAL_MS = 5_000
 const DIST = fileURLToPath(new URL('../dist', import.meta.url))
 
 export interface StartOptions {
@@ -49,7 +49,7 @@ export interface StartOptions {
   store?: Store
   /** Whole days after which an unused class is deleted. Default: 30. */
   retentionDays?: number
-  dropMs?: number
+  gracePeriodMs?: number
   /** Supplies the seeds of new rounds, to make them reproducible. Default: random seeds. */
   newSeed?: () => Seed
   /** The wall clock for the retention of classes and share links, in Unix ms. Default: the system clock. */
@@ -58,12 +58,12 @@ export interface StartOptions {
   dist?: string
 }
 
-export interface Running {
+export interface RunningServer {
   port: number
   /** The number of classes restored at startup. */
   restored: number
   /** A warning that the system date is implausible and deletion by date is suspended, or null if it is trusted. */
-  doubt: string | null
+  clockWarning: string | null
   /** Closes all connections, flushes pending writes and closes the store. */
   close(): Promise<void>
 }
@@ -76,27 +76,27 @@ export interface Running {
  * Rejects with the system's error if it cannot listen, or with a `StoreError` if the storage is unusable. Only one
  * server can run in a process at a time.
  */
-export async function startServer(options: StartOptions): Promise<Running> {
+export async function startServer(options: StartOptions): Promise<RunningServer> {
   const store = options.store ?? (await openStore(options))
   const http = createServer({
     requestTimeout: REQUEST_TIMEOUT_MS,
-    connectionsCheckingInterval: REQUESTS_LOOKED_AT_EVERY_MS,
+    connectionsCheckingInterval: TIMEOUT_CHECK_INTERVAL_MS,
   })
-  const trust = trustIn(options.trustedProxies)
+  const trust = parseTrustedProxies(options.trustedProxies)
   const lease = options.databaseUrl === undefined ? null : new Lease(store, randomUUID())
   const clock = new WallClock(store, options.wallMs)
-  const classes = new Classes(
+  const classes = new ClassRegistry(
     store,
     {
       now: () => performance.now(),
-      dropMs: options.dropMs ?? DROP_MS,
+      gracePeriodMs: options.gracePeriodMs ?? GRACE_PERIOD_MS,
       ...(options.newSeed === undefined ? {} : { newSeed: options.newSeed }),
     },
     lease,
     options.retentionDays,
     clock,
   )
-  const others = lease === null ? null : forwarder(classes, store, trust)
+  const peerForwarder = lease === null ? null : createForwarder(classes, store, trust)
   const server = defineServer({
     rooms: { [ROOM]: defineRoom(ClassRoom) },
     greet: false,
@@ -105,9 +105,9 @@ export async function startServer(options: StartOptions): Promise<Running> {
       sentence => logger.warn({}, sentence),
       () => performance.now(),
     ),
-    transport: new PulsedTransport({ server: http, maxPayload: MESSAGE_BYTES_MAX }, trust),
+    transport: new HeartbeatTransport({ server: http, maxPayload: MESSAGE_BYTES_MAX }, trust),
   })
-  const endPreflight = guardUpgrades(http, others?.line ?? null, trust)
+  const endPreflight = guardUpgrades(http, peerForwarder?.forwardUpgrade ?? null, trust)
   const { basePath } = options
   if (basePath !== undefined)
     for (const event of ['request', 'upgrade'])
@@ -119,19 +119,19 @@ export async function startServer(options: StartOptions): Promise<Running> {
     await server.gracefullyShutdown(false)
     http.closeAllConnections()
     // All writes are flushed, so other servers need not wait for the lease to expire.
-    await lease?.giveUp().catch(() => {})
+    await lease?.release().catch(() => {})
     await store.close()
   }
   try {
     await matchMaker.onReady
-    await clock.look()
-    if (lease === null) await classes.bringBack((await store.openClasses()).map(({ classId }) => classId))
+    await clock.check()
+    if (lease === null) await classes.restoreAll((await store.openClasses()).map(({ classId }) => classId))
     await matchMaker.accept()
     // Colyseus's HTTP routes are not mounted: they allow every origin, and its matchmaking would bypass our access
     // control.
     http.on(
       'request',
-      app({
+      createApp({
         classes,
         store,
         dist: options.dist ?? DIST,
@@ -139,21 +139,21 @@ export async function startServer(options: StartOptions): Promise<Running> {
         host: options.host,
         wallMs: () => clock.nowMs(),
         trust,
-        forwarder: others,
+        forwarder: peerForwarder,
       }),
     )
     const port = await listen(http, options.port, options.host)
     // The lease publishes this server's address, so the server must already be listening.
     if (lease !== null)
-      await shareClasses(
+      await startFailover(
         classes,
         store,
         lease,
         options.address ?? `http://${(await reachableAddresses(options.host))[0] ?? '127.0.0.1'}:${port}`,
       )
     const restored = classes.size
-    classes.sweepOn()
-    return { port, restored, doubt: clock.doubt === null ? null : sentenceOf(clock.doubt), close }
+    classes.startSweeping()
+    return { port, restored, clockWarning: clock.doubt === null ? null : formatClockWarning(clock.doubt), close }
   } catch (error) {
     await close()
     throw error

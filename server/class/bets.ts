@@ -3,10 +3,10 @@ import { seatOf } from '#shared/classroom/seats.ts'
 import type { ClassContext } from './context.ts'
 import type { PlacedBet } from '#shared/sim/model/inputs.ts'
 import { findBet, QUIET_MS } from '#shared/seat/bet.ts'
-import { authorOf } from './reply.ts'
+import { studentAuthor } from './reply.ts'
 
 /** Number of bets that each seat has placed since this server loaded the cluster. */
-const placedAt = new WeakMap<Cluster, number[]>()
+const betCounts = new WeakMap<Cluster, number[]>()
 
 /**
  * Appends a student's bet to the recording. Resolves to null once persisted, or to the reason for refusal. A seat is
@@ -16,19 +16,19 @@ export async function placeBet(
   { log, record, round }: Pick<ClassContext, 'log' | 'record' | 'round'>,
   id: string,
   seq: number,
-  placed: PlacedBet,
+  bet: PlacedBet,
 ): Promise<string | null> {
-  const author = authorOf(id)
-  const before = log.sent(author, seq)
-  if (before !== undefined) return before.then(() => null)
-  const at = seatOf(record, id)
-  const cluster = round?.clusters[at?.cluster ?? -1]
-  if (at === null || round === null || cluster === undefined || cluster.ended) return 'No round is being played.'
-  const counts = placedAt.get(cluster) ?? []
-  const count = counts[at.seat] ?? 0
-  if (findBet(cluster.mission, placed) === null || count * QUIET_MS > cluster.nowMs) return 'This question is closed.'
-  counts[at.seat] = count + 1
-  placedAt.set(cluster, counts)
-  await round.enter([cluster], atMs => ({ kind: 'bet', atMs, seat: at.seat, ...placed }), { author, seq })
+  const author = studentAuthor(id)
+  const original = log.priorAppend(author, seq)
+  if (original !== undefined) return original.then(() => null)
+  const place = seatOf(record, id)
+  const cluster = round?.clusters[place?.cluster ?? -1]
+  if (place === null || round === null || cluster === undefined || cluster.ended) return 'No round is being played.'
+  const counts = betCounts.get(cluster) ?? []
+  const count = counts[place.seat] ?? 0
+  if (findBet(cluster.mission, bet) === null || count * QUIET_MS > cluster.nowMs) return 'This question is closed.'
+  counts[place.seat] = count + 1
+  betCounts.set(cluster, counts)
+  await round.submit([cluster], atMs => ({ kind: 'bet', atMs, seat: place.seat, ...bet }), { author, seq })
   return null
 }

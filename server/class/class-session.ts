@@ -1,4 +1,4 @@
-import { setTimeout as rest } from 'node:timers/promises'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { seatOf, takeSeat } from '#shared/classroom/seats.ts'
 import { acceptChange } from '#shared/classroom/class-record.ts'
 import type { ClassRecord, RoundRecord } from '#shared/classroom/class-record.ts'
@@ -7,42 +7,42 @@ import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import type { JoinOptions } from '#shared/wire/messages.ts'
 import type { BrowserMessage } from '#shared/wire/parse.ts'
 import { logger } from '../infra/journal.ts'
-import { hashOf, keysOf, newSeed } from '../infra/secrets.ts'
+import { hashSecret, deriveKeys, newSeed } from '../infra/secrets.ts'
 import { ClassLog } from '../round/class-log.ts'
 import type { Page } from '../round/page.ts'
 import type { Round } from '../round/round.ts'
 import { headersOf } from '../round/recordings.ts'
-import { readInParts } from '../store/read-in-parts.ts'
+import { readInBatches } from '../store/read-in-parts.ts'
 import { StoreError } from '../store/types.ts'
 import type { Store } from '../store/types.ts'
-import { admits, JoinRefused } from './attendance/admission.ts'
-import type { Admission, Who } from './attendance/admission.ts'
-import { Allowances } from './attendance/allowances.ts'
-import { CommandNumbers } from './commands/command-numbers.ts'
-import type { Commandable } from './commands/run-command.ts'
-import { SessionTeller } from './commands/session-teller.ts'
+import { checkAdmission, JoinRefused } from './attendance/admission.ts'
+import type { Admission, Identity } from './attendance/admission.ts'
+import { UserRateLimits } from './attendance/allowances.ts'
+import { CommandDeduplicator } from './commands/command-numbers.ts'
+import type { CommandContext } from './commands/run-command.ts'
+import { SessionNotifier } from './commands/session-teller.ts'
 import { Connections } from './attendance/connections.ts'
-import type { DISMISSED } from './attendance/connections.ts'
-import { Failures } from './failures.ts'
+import type { REMOVAL_REASONS } from './attendance/connections.ts'
+import { FailureHandler } from './failures.ts'
 import { IdleStudents } from './attendance/idle-students.ts'
 import { Newcomers } from './attendance/newcomers.ts'
 import { Questions } from './questions.ts'
 import { RecordStore } from './record-store.ts'
-import { receive } from './receive.ts'
-import { authorOf, instructorAuthor } from './reply.ts'
+import { handleMessage } from './receive.ts'
+import { studentAuthor, instructorAuthor } from './reply.ts'
 import { DiskQuota } from './resources/disk-quota.ts'
 import type { DiskLimits } from './resources/disk-quota.ts'
 import type { MemoryBudget } from './resources/memory-budget.ts'
-import { Residency } from './resources/residency.ts'
+import { RoundLoader } from './resources/residency.ts'
 import { RoundLifecycle } from './round-lifecycle.ts'
 import { Scores } from './scores.ts'
 import { Survey } from './survey.ts'
 import { Seats } from './attendance/seats.ts'
 
 /** Longest time a join waits for its round to load, in ms. After that the page joins and sees that it is loading. */
-const DOOR_MS_MAX = 1_000
+const JOIN_WAIT_MS_MAX = 1_000
 
-export interface ClassParts {
+export interface ClassSessionOptions {
   store: Store
   classId: string
   ownerEpoch: number
@@ -53,7 +53,7 @@ export interface ClassParts {
   disk: DiskLimits
   now(): number
   /** Time after which a bot replaces a disconnected student, in wall-clock ms. */
-  dropMs: number
+  gracePeriodMs: number
   /** Source of seeds for new rounds. Defaults to random seeds. */
   newSeed?: () => Seed
   /** The clock used for retention, in ms since 1970. Defaults to `Date.now`. */
@@ -72,7 +72,7 @@ export interface ClassEvents {
  * The live state of one class: its connected users, the instructor's commands and the current round. It communicates
  * through `Page` objects and does not depend on the socket layer.
  */
-export class ClassSession implements Commandable {
+export class ClassSession implements CommandContext {
   readonly id: string
   readonly recordStore: RecordStore
   readonly log: ClassLog
@@ -80,19 +80,19 @@ export class ClassSession implements Commandable {
   readonly ownerEpoch: number
   events: ClassEvents = { changed() {}, gone() {} }
   readonly connections = new Connections()
-  readonly allowances = new Allowances()
+  readonly rateLimits = new UserRateLimits()
   readonly questions = new Questions(this)
   readonly survey = new Survey(this)
   readonly scores = new Scores(this)
-  readonly failures = new Failures(this)
+  readonly failures = new FailureHandler(this)
   readonly newcomers: Newcomers
   readonly seats: Seats
   readonly idle: IdleStudents
-  readonly #parts: ClassParts
-  readonly #sessionTeller = new SessionTeller(this)
-  readonly commandNumbers: CommandNumbers
+  readonly #config: ClassSessionOptions
+  readonly #sessionNotifier = new SessionNotifier(this)
+  readonly commandDeduplicator: CommandDeduplicator
   readonly #rounds: RoundLifecycle
-  readonly residency: Residency
+  readonly roundLoader: RoundLoader
   readonly quota: DiskQuota
   /**
    * The network whose share of server resources the class uses: that of its creator or, after a restart, of the first
@@ -101,39 +101,39 @@ export class ClassSession implements Commandable {
   network = ''
   /** Whether the store has log records of this class that `log` has not yet read. */
   #isLogUnread: boolean
-  #recalling: Promise<void> | null = null
+  #logLoading: Promise<void> | null = null
   #hasEnded = false
 
-  constructor(parts: ClassParts) {
-    this.#parts = parts
-    this.id = parts.classId
-    this.store = parts.store
-    this.ownerEpoch = parts.ownerEpoch
+  constructor(config: ClassSessionOptions) {
+    this.#config = config
+    this.id = config.classId
+    this.store = config.store
+    this.ownerEpoch = config.ownerEpoch
     this.recordStore = new RecordStore(
-      parts.store,
-      parts.classId,
-      parts.ownerEpoch,
-      parts.record,
-      why => this.lose(why),
-      parts.wallMs,
+      config.store,
+      config.classId,
+      config.ownerEpoch,
+      config.record,
+      why => this.stopServing(why),
+      config.wallMs,
     )
-    this.quota = new DiskQuota(parts.disk, {
+    this.quota = new DiskQuota(config.disk, {
       low: text => this.connections.notifyInstructors({ text, kind: 'warning' }),
-      exceeded: text => this.#rounds.cutShort(text),
+      exceeded: text => this.#rounds.endEarly(text),
     })
-    this.#isLogUnread = parts.record.round > 0
-    this.log = new ClassLog(parts.store, parts.classId, parts.ownerEpoch, {
-      admit: records => this.quota.admit(records, this.network, parts.now()),
+    this.#isLogUnread = config.record.round > 0
+    this.log = new ClassLog(config.store, config.classId, config.ownerEpoch, {
+      admit: records => this.quota.admit(records, this.network, config.now()),
       failed: why => this.failures.diskFailed(why),
       recovered: wasFull => this.failures.diskRecovered(wasFull),
-      lost: why => this.lose(why),
+      lost: why => this.stopServing(why),
     })
-    this.newcomers = new Newcomers(this, parts.now)
-    this.seats = new Seats(this, parts.dropMs, error => this.failures.mistake('A seat', error))
+    this.newcomers = new Newcomers(this, config.now)
+    this.seats = new Seats(this, config.gracePeriodMs, error => this.failures.reportBug('A seat', error))
     this.idle = new IdleStudents(this)
-    this.commandNumbers = new CommandNumbers(this)
-    this.#rounds = new RoundLifecycle(this, () => parts.now())
-    this.residency = new Residency(this, this.#rounds, parts.memory, () => parts.now())
+    this.commandDeduplicator = new CommandDeduplicator(this)
+    this.#rounds = new RoundLifecycle(this, () => config.now())
+    this.roundLoader = new RoundLoader(this, this.#rounds, config.memory, () => config.now())
   }
 
   get record(): ClassRecord {
@@ -142,14 +142,14 @@ export class ClassSession implements Commandable {
   get round(): Round | null {
     return this.#rounds.current
   }
-  get here(): ReadonlySet<string> {
+  get connectedIds(): ReadonlySet<string> {
     return new Set(this.connections.students.keys())
   }
   get absent(): ReadonlySet<string> {
     return this.seats.absent
   }
   get instructorSecretHash(): string {
-    return this.#parts.instructorSecretHash
+    return this.#config.instructorSecretHash
   }
   get isServed(): boolean {
     return !this.#hasEnded
@@ -158,22 +158,22 @@ export class ClassSession implements Commandable {
     return this.connections.isEmpty
   }
   changed(): void {
-    this.#sessionTeller.sendIfChanged()
+    this.#sessionNotifier.sendIfChanged()
     this.events.changed()
   }
   newSeed(): Seed {
-    return (this.#parts.newSeed ?? newSeed)()
+    return (this.#config.newSeed ?? newSeed)()
   }
 
   // Joining and leaving.
 
   /** Checks whether a join would be admitted. Has no side effects. */
-  admits(options: JoinOptions): Admission {
-    return admits(this.record, this.#parts.instructorSecretHash, options, {
+  checkAdmission(options: JoinOptions): Admission {
+    return checkAdmission(this.record, this.#config.instructorSecretHash, options, {
       absent: this.absent,
       devices: [...this.connections.instructors.keys()],
-      makesRoom: () => this.newcomers.givesWay(this.record) !== null,
-      isElsewhere: (student, load) => this.connections.isElsewhere(student, load),
+      canEvict: () => this.newcomers.findEvictable(this.record) !== null,
+      isConnectedElsewhere: (student, load) => this.connections.isConnectedElsewhere(student, load),
     })
   }
 
@@ -181,78 +181,81 @@ export class ClassSession implements Commandable {
    * Returns the identity under which a join is admitted, or throws `JoinRefused`. Call it again after every `await`,
    * because the student may have been removed in the meantime.
    */
-  #admitted(options: JoinOptions): Extract<Admission, { ok: true }>['who'] {
-    const admission = this.admits(options)
+  #requireAdmission(options: JoinOptions): Extract<Admission, { ok: true }>['who'] {
+    const admission = this.checkAdmission(options)
     if (!admission.ok) throw new JoinRefused(admission.code, admission.reason)
     return admission.who
   }
 
   /** Admits a page and sends it the current state. Throws `JoinRefused`. */
-  async join(options: JoinOptions, page: Page): Promise<Who> {
-    if (this.record.round > 0 && this.admits(options).ok) await this.#prepareFor(options.role)
-    const who = this.#admitted(options)
+  async join(options: JoinOptions, page: Page): Promise<Identity> {
+    if (this.record.round > 0 && this.checkAdmission(options).ok) await this.#prepareFor(options.role)
+    const who = this.#requireAdmission(options)
     this.network ||= page.network ?? ''
     if (who.role === 'host') await this.#admitInstructor(who, page, options)
-    else if (who.role === 'student') await this.#seatStudent(who.id, page, options)
-    else return this.#seatNewcomer(who.name, page)
+    else if (who.role === 'student') await this.#admitStudent(who.id, page, options)
+    else return this.#admitNewcomer(who.name, page)
     return who
   }
 
   /** Loads the log and, if needed, the round for a joining page. Throws `JoinRefused` if the store fails. */
   async #prepareFor(role: JoinOptions['role']): Promise<void> {
     try {
-      await this.recallLog()
+      await this.loadLog()
     } catch (error) {
       if (!(error instanceof StoreError)) throw error
       throw new JoinRefused(JOIN_ERROR_CODES.unavailable, 'The server cannot do this at the moment. Try again.')
     }
-    this.residency.want(role)
-    const { reading } = this.residency
-    if (reading !== null) await Promise.race([reading, rest(DOOR_MS_MAX, null, { ref: false })])
+    this.roundLoader.request(role)
+    const { loading } = this.roundLoader
+    if (loading !== null) await Promise.race([loading, sleep(JOIN_WAIT_MS_MAX, null, { ref: false })])
   }
 
   /**
    * Reads the log that a previous owner wrote, once. Rejects with `StoreError`; the next call resumes where this one
    * failed.
    */
-  async recallLog(): Promise<void> {
+  async loadLog(): Promise<void> {
     if (!this.#isLogUnread) return
-    await (this.#recalling ??= this.#readLog().finally(() => {
-      this.#recalling = null
+    await (this.#logLoading ??= this.#readLog().finally(() => {
+      this.#logLoading = null
     }))
   }
 
   async #readLog(): Promise<void> {
-    for await (const records of readInParts(part => this.store.read(this.id, part), this.log.lastSeq + 1)) {
-      this.log.recall(records)
+    for await (const records of readInBatches(range => this.store.read(this.id, range), this.log.lastSeq + 1)) {
+      this.log.load(records)
       this.quota.count(records)
     }
     this.#isLogUnread = false
   }
 
-  async #admitInstructor(who: Extract<Who, { role: 'host' }>, page: Page, options: JoinOptions): Promise<void> {
-    const links = who.rank === 'host' && options.role === 'host' ? keysOf(options.secret) : null
+  async #admitInstructor(who: Extract<Identity, { role: 'host' }>, page: Page, options: JoinOptions): Promise<void> {
+    const links = who.rank === 'host' && options.role === 'host' ? deriveKeys(options.secret) : null
     if (links !== null && this.record.keys === undefined)
       await this.recordStore.change(record =>
-        acceptChange({ ...record, keys: { coHash: hashOf(links.coInstructor), wallHash: hashOf(links.projector) } }),
+        acceptChange({
+          ...record,
+          keys: { coHash: hashSecret(links.coInstructor), wallHash: hashSecret(links.projector) },
+        }),
       )
-    this.#admitted(options)
-    if (!this.allowances.takeOpening(who.rank, performance.now()))
+    this.#requireAdmission(options)
+    if (!this.rateLimits.takeOpening(who.rank, performance.now()))
       throw new JoinRefused(
         JOIN_ERROR_CODES.full,
         'This class was opened too often. Wait a few seconds, then try again.',
       )
     const before = this.connections.instructors.get(who.device)
     if (before !== undefined) this.round?.unsubscribeInstructor(before)
-    this.connections.enter(who, page)
+    this.connections.register(who, page)
     page.send('hostWelcome', {
-      nextSeq: this.commandNumbers.next(instructorAuthor(who.device)),
+      nextSeq: this.commandDeduplicator.nextSeq(instructorAuthor(who.device)),
       title: this.record.title,
       links,
     })
     this.#sendInstructorCount()
     page.send('plan', { plan: this.record.plan ?? null })
-    this.#sessionTeller.sendTo(page)
+    this.#sessionNotifier.sendTo(page)
     this.connections.flushNotices()
     this.round?.subscribeInstructor(page)
     this.questions.sendToInstructor(page)
@@ -265,98 +268,98 @@ export class ClassSession implements Commandable {
     this.connections.sendToInstructors('hosts', { pages: this.connections.instructors.size })
   }
 
-  async #seatNewcomer(name: string, page: Page): Promise<Who> {
-    const listed = await this.newcomers.join(name, page.network ?? '')
-    if (!listed.ok) {
+  async #admitNewcomer(name: string, page: Page): Promise<Identity> {
+    const result = await this.newcomers.join(name, page.network ?? '')
+    if (!result.ok) {
       // Another student may have taken the last seat in the meantime. Otherwise the write failed.
-      const now = this.admits({ role: 'student', name })
-      throw new JoinRefused(now.ok ? JOIN_ERROR_CODES.unavailable : now.code, listed.reason)
+      const now = this.checkAdmission({ role: 'student', name })
+      throw new JoinRefused(now.ok ? JOIN_ERROR_CODES.unavailable : now.code, result.reason)
     }
-    const { id, token, gaveWay } = listed
-    if (gaveWay !== null) this.dismiss(gaveWay, 'gaveWay')
-    await this.#seatStudent(id, page, { role: 'student', name, token }, true)
+    const { id, token, evictedId } = result
+    if (evictedId !== null) this.disconnectStudent(evictedId, 'gaveWay')
+    await this.#admitStudent(id, page, { role: 'student', name, token }, true)
     return { role: 'student', id }
   }
 
-  async #seatStudent(id: string, page: Page, options: JoinOptions, isNewcomer = false): Promise<void> {
+  async #admitStudent(id: string, page: Page, options: JoinOptions, isNewcomer = false): Promise<void> {
     const token = options.role === 'student' ? (options.token ?? '') : ''
     const hadSeat = seatOf(this.record, id) !== null
     // This fails if every seat is taken. The student then has no seat in this round, and the page receives none.
     if (!hadSeat && this.record.clusters.length > 0)
       await this.recordStore.change(record => takeSeat(record, id, this.absent))
-    this.#admitted(options)
-    this.connections.enter({ role: 'student', id }, page)
-    this.newcomers.enter(id)
-    page.send('welcome', { token, student: id, nextSeq: this.log.nextSeq(authorOf(id)) })
-    this.seats.show(id)
+    this.#requireAdmission(options)
+    this.connections.register({ role: 'student', id }, page)
+    this.newcomers.recordConnect(id)
+    page.send('welcome', { token, student: id, nextSeq: this.log.nextSeq(studentAuthor(id)) })
+    this.seats.sendSnapshot(id)
     if (this.record.question !== undefined) this.questions.enter(id)
     this.survey.enter(page, token)
     this.scores.resendTo(id)
     this.#rounds.sendRecordings()
     this.changed()
-    this.seats.enter(id, isNewcomer || !hadSeat)
+    this.seats.handleConnect(id, isNewcomer || !hadSeat)
   }
 
   /** Handles a disconnect. Does nothing if a newer page has replaced this one. */
-  leave(who: Who, page: Page): void {
-    if (!this.connections.leave(who, page)) return
+  leave(who: Identity, page: Page): void {
+    if (!this.connections.unregister(who, page)) return
     if (who.role === 'host') {
       this.round?.unsubscribeInstructor(page)
       return this.#sendInstructorCount()
     }
-    this.newcomers.leave(who.id)
-    this.seats.leave(who.id)
+    this.newcomers.recordDisconnect(who.id)
+    this.seats.handleDisconnect(who.id)
     this.changed()
   }
 
   /** Disconnects a student who has been removed from the roster. */
-  dismiss(id: string, why: keyof typeof DISMISSED = 'removed'): void {
+  disconnectStudent(id: string, why: keyof typeof REMOVAL_REASONS = 'removed'): void {
     this.newcomers.forget(id)
-    this.allowances.forget(id)
-    this.connections.dismiss(id, why)
+    this.rateLimits.forget(id)
+    this.connections.disconnectStudent(id, why)
     this.changed()
   }
 
   /** Handles a message from a page and replies to it. */
-  receive(who: Who, page: Page, message: BrowserMessage): Promise<void> {
-    return receive(this, who, page, message)
+  receive(who: Identity, page: Page, message: BrowserMessage): Promise<void> {
+    return handleMessage(this, who, page, message)
   }
 
   /** Creates a new round, paused, and makes it the current one. */
-  begin(playing: RoundRecord): Round {
-    const round = this.#rounds.make(
+  createRound(playing: RoundRecord): Round {
+    const round = this.#rounds.create(
       playing,
       headersOf(playing).map(header => ({ header, entries: [] })),
     )
-    this.#rounds.takeUp(round)
-    this.residency.hold()
+    this.#rounds.activate(round)
+    this.roundLoader.markLoaded()
     return round
   }
 
   // Shutdown.
 
   /** Stops serving a class that was deleted or now belongs to another server. Its pages have to reconnect. */
-  lose(why: string): void {
+  stopServing(why: string): void {
     if (this.#hasEnded) return
     logger.warn({ class: this.id }, `The class is not served here any more: ${why}`)
-    this.residency.dispose()
+    this.roundLoader.dispose()
     this.round?.dispose()
     this.events.gone()
   }
 
   /** Disconnects all pages because the class has been closed permanently. */
-  sendHome(): void {
-    this.connections.sendHome()
+  disconnectAll(): void {
+    this.connections.closeAll()
     this.events.gone()
   }
 
   /** Cancels all timers and waits for pending writes. */
   async dispose(): Promise<void> {
     this.#hasEnded = true
-    this.residency.dispose()
+    this.roundLoader.dispose()
     this.questions.dispose()
     this.round?.dispose()
-    this.connections.expectNobody()
+    this.connections.cancelGracePeriods()
     await this.recordStore.settled()
     await this.log.close()
   }

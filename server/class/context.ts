@@ -21,7 +21,7 @@ export interface ClassContext {
   readonly round: Round | null
   readonly connections: Connections
   /** Ids of the connected students. */
-  readonly here: ReadonlySet<string>
+  readonly connectedIds: ReadonlySet<string>
   /** Ids of disconnected students whose node a bot plays. A latecomer may take their seats. */
   readonly absent: ReadonlySet<string>
   /** False once the session has been disposed. No reconnect timers are started after that. */

@@ -1,13 +1,13 @@
 import { logger } from '../infra/journal.ts'
 import type { ClassContext } from './context.ts'
 
-type Needs = Pick<ClassContext, 'id' | 'round' | 'connections' | 'changed'>
+type Dependencies = Pick<ClassContext, 'id' | 'round' | 'connections' | 'changed'>
 
 /** Handles failures in a class by pausing the round and notifying the users. */
-export class Failures {
-  readonly #context: Needs
+export class FailureHandler {
+  readonly #context: Dependencies
 
-  constructor(context: Needs) {
+  constructor(context: Dependencies) {
     this.#context = context
   }
 
@@ -15,7 +15,7 @@ export class Failures {
    * Reports a bug and pauses the round. Other classes are unaffected. `what` names the part that failed and starts the
    * sentence, such as "The round".
    */
-  mistake(what: string, error: unknown): void {
+  reportBug(what: string, error: unknown): void {
     logger.error({ class: this.#context.id, err: error }, `${what} failed because of a mistake in Netsplit.`)
     this.#freeze(`${what} failed because of a mistake in Netsplit. The round stands still; end it to go on.`)
   }
@@ -32,7 +32,7 @@ export class Failures {
    * so if `wasFull` is set, the notice asks for free space instead of announcing a recovery.
    */
   diskRecovered(wasFull: boolean): void {
-    this.explain(
+    this.explainPause(
       wasFull
         ? 'The disk of the server is full. Make room there, then press Go on.'
         : 'The disk works again. Press Go on when you are ready.',
@@ -40,7 +40,7 @@ export class Failures {
   }
 
   /** Sets the displayed reason for a pause that the instructor did not request, and sends it to them as a notice. */
-  explain(text: string): void {
+  explainPause(text: string): void {
     this.#context.round?.explain(text)
     this.#context.connections.notifyInstructors({ text, kind: 'info' })
     this.#context.changed()

@@ -15,7 +15,7 @@ const UPDATE_INTERVAL_MS = 400
 export class ClusterMetrics {
   readonly #cluster: Cluster
   readonly #watch: MetricsWatcher
-  #next = 0
+  #nextFact = 0
 
   constructor(cluster: Cluster) {
     this.#cluster = cluster
@@ -25,25 +25,25 @@ export class ClusterMetrics {
   /**
    * Whether every node is at help level L3. Only then may students see live metrics, which reveal other nodes' state.
    */
-  get areOpen(): boolean {
+  get areVisibleLive(): boolean {
     return this.#cluster.sim.world.nodes.every(({ level }) => level === 'L3')
   }
 
   /** Folds the facts up to index `end`, exclusive. */
   foldTo(end = Infinity): void {
     const { facts } = this.#cluster
-    for (let fact = facts[this.#next]; fact !== undefined && this.#next < end; fact = facts[++this.#next])
+    for (let fact = facts[this.#nextFact]; fact !== undefined && this.#nextFact < end; fact = facts[++this.#nextFact])
       this.#watch.onFact(fact)
   }
 
-  now(): MetricsUpdate {
+  current(): MetricsUpdate {
     this.foldTo()
     return this.#watch.valuesAt(this.#cluster.nowMs)
   }
 }
 
-type MetricsSource = Pick<ClusterMetrics, 'areOpen' | 'now'>
-type Needs = Pick<ClassContext, 'record' | 'round' | 'connections'>
+type MetricsSource = Pick<ClusterMetrics, 'areVisibleLive' | 'current'>
+type Dependencies = Pick<ClassContext, 'record' | 'round' | 'connections'>
 
 /**
  * Sends students the mission's metrics for their own cluster. At help level L3 they see them live while tuning
@@ -51,21 +51,21 @@ type Needs = Pick<ClassContext, 'record' | 'round' | 'connections'>
  * could not have.
  */
 export class LiveMetrics {
-  readonly #context: Needs
+  readonly #context: Dependencies
   #clusters: readonly MetricsSource[] = []
   #lastSentMs = -Infinity
   /** The last update sent to each student, as JSON. */
   readonly #lastSent = new Map<string, string>()
 
-  constructor(context: Needs) {
+  constructor(context: Dependencies) {
     this.#context = context
   }
 
   /** Retains the final metrics and releases the references to the clusters. */
   retainResults(): void {
     this.#clusters = this.#clusters.map(cluster => {
-      const last = cluster.now()
-      return { areOpen: cluster.areOpen, now: () => last }
+      const last = cluster.current()
+      return { areVisibleLive: cluster.areVisibleLive, current: () => last }
     })
   }
 
@@ -87,13 +87,13 @@ export class LiveMetrics {
   /** Sends each student the metrics of their own cluster, if these are visible to them and have changed. */
   sendToAll(): void {
     if (!this.#clusters.some(cluster => this.#isVisible(cluster))) return
-    const known = new Map<number, MetricsUpdate>()
-    for (const id of this.#context.connections.students.keys()) this.#sendTo(id, known)
+    const cache = new Map<number, MetricsUpdate>()
+    for (const id of this.#context.connections.students.keys()) this.#sendTo(id, cache)
   }
 
   /** Returns the current metrics of a cluster, or null if it has none. */
-  of(cluster: number): MetricsUpdate['values'] | null {
-    return this.#clusters[cluster]?.now().values ?? null
+  valuesOf(cluster: number): MetricsUpdate['values'] | null {
+    return this.#clusters[cluster]?.current().values ?? null
   }
 
   /** Resends the visible metrics to a student who has connected from a new page. */
@@ -103,20 +103,20 @@ export class LiveMetrics {
   }
 
   /** Returns whether a cluster's students may see its metrics now. */
-  #isVisible({ areOpen }: MetricsSource): boolean {
+  #isVisible({ areVisibleLive }: MetricsSource): boolean {
     const { phase } = this.#context.record
-    return phase === 'debrief' || (phase === 'round' && areOpen)
+    return phase === 'debrief' || (phase === 'round' && areVisibleLive)
   }
 
   /** Sends one student their metrics. `cache` holds the computed metrics by cluster. */
-  #sendTo(id: string, known: Map<number, MetricsUpdate>): void {
+  #sendTo(id: string, cache: Map<number, MetricsUpdate>): void {
     const { record, connections } = this.#context
-    const at = seatOf(record, id)
-    const cluster = at === null ? undefined : this.#clusters[at.cluster]
-    if (at === null || cluster === undefined || !this.#isVisible(cluster)) return
-    const metrics = known.get(at.cluster) ?? cluster.now()
+    const place = seatOf(record, id)
+    const cluster = place === null ? undefined : this.#clusters[place.cluster]
+    if (place === null || cluster === undefined || !this.#isVisible(cluster)) return
+    const metrics = cache.get(place.cluster) ?? cluster.current()
     const text = JSON.stringify(metrics)
-    known.set(at.cluster, metrics)
+    cache.set(place.cluster, metrics)
     if (this.#lastSent.get(id) === text) return
     this.#lastSent.set(id, text)
     connections.students.get(id)?.send('figures', metrics)

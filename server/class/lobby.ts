@@ -10,14 +10,14 @@ import { nextSoloRoleSeat } from '#shared/classroom/seatings.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { ClassContext } from './context.ts'
-import type { Residency } from './resources/residency.ts'
+import type { RoundLoader } from './resources/residency.ts'
 
-type Needs = Pick<ClassContext, 'id' | 'record' | 'round' | 'here'> & {
-  readonly residency: Pick<Residency, 'readback'>
+type Dependencies = Pick<ClassContext, 'id' | 'record' | 'round' | 'connectedIds'> & {
+  readonly roundLoader: Pick<RoundLoader, 'readback'>
 }
 
 /** Returns the public state of a class, except for the seating. */
-export function lobbyFields({ id, record, round, here, residency: { readback } }: Needs) {
+export function lobbyFields({ id, record, round, connectedIds, roundLoader: { readback } }: Dependencies) {
   const paused = record.phase === 'round' && (round === null ? readback !== '' : !round.running)
   return {
     title: record.title,
@@ -32,13 +32,13 @@ export function lobbyFields({ id, record, round, here, residency: { readback } }
     chosen: JSON.stringify(record.setUp.chosen ?? {}),
     position: record.setUp.position ?? '',
     paused,
-    whyPaused: paused ? (round?.why ?? '') : '',
+    whyPaused: paused ? (round?.pauseReason ?? '') : '',
     readback,
     speed: round?.speed ?? 1,
     // Whole seconds are enough, because pages advance the time locally.
     elapsedMs: round === null ? 0 : Math.floor(round.elapsedMs / 1_000) * 1_000,
     durationMs: round?.durationMs ?? record.playing?.durationMs ?? 0,
-    here: here.size,
+    here: connectedIds.size,
     shown: record.shown === undefined ? '' : JSON.stringify(record.shown),
     sharedLaptops: record.sharedLaptops === true,
     scoresLive: record.scoresLive === true,
@@ -56,16 +56,16 @@ const TIME_SYNC_INTERVAL_MS = 10_000
  * Writes the public state of a class into the room's Colyseus schema. Only changed fields are assigned, so only those
  * are sent. `forceTime` updates the elapsed time regardless, for a page that has just joined.
  */
-export function writeLobby(lobby: Lobby, context: Needs, isRead = false): void {
-  const { record, round, here } = context
+export function writeLobby(lobby: Lobby, context: Dependencies, forceTime = false): void {
+  const { record, round, connectedIds } = context
   const { elapsedMs, ...others } = lobbyFields(context)
-  const passedMs = elapsedMs - lobby.elapsedMs
-  const isTimeAlone =
+  const advancedMs = elapsedMs - lobby.elapsedMs
+  const isOnlyTimeChanged =
     !others.paused &&
-    passedMs >= 0 &&
-    passedMs < TIME_SYNC_INTERVAL_MS * others.speed &&
+    advancedMs >= 0 &&
+    advancedMs < TIME_SYNC_INTERVAL_MS * others.speed &&
     Object.entries(others).every(([name, value]) => lobby[name as keyof typeof others] === value)
-  assign(lobby, isTimeAlone && !isRead ? others : { ...others, elapsedMs })
+  assign(lobby, isOnlyTimeChanged && !forceTime ? others : { ...others, elapsedMs })
   const clusters = lobbyClusters(context)
   const names = new Map(record.students.map(({ id, name }) => [id, name]))
   while (lobby.clusters.length > clusters.length) lobby.clusters.pop()
@@ -76,38 +76,42 @@ export function writeLobby(lobby: Lobby, context: Needs, isRead = false): void {
       lobby.clusters.push(cluster)
     }
     assign(cluster, { name })
-    const roles = rolesToCome(record, seats)
+    const roles = upcomingRoles(record, seats)
     while (cluster.seats.length > seats.length) cluster.seats.pop()
-    for (const [at, student] of seats.entries()) {
-      let seat = cluster.seats[at]
+    for (const [seatIndex, student] of seats.entries()) {
+      let seat = cluster.seats[seatIndex]
       if (seat === undefined) {
         seat = new LobbySeat()
         cluster.seats.push(seat)
       }
-      const isHere = student !== null && here.has(student)
+      const isHere = student !== null && connectedIds.has(student)
       assign(seat, {
-        node: NODE_IDS[at] ?? '',
+        node: NODE_IDS[seatIndex] ?? '',
         student: student ?? '',
         name: names.get(student ?? '') ?? '',
         here: isHere,
-        role: roles[NODE_IDS[at] ?? ''] ?? '',
-        playedBy: record.phase === 'round' && round !== null ? round.playedBy(index, at) : isHere ? 'student' : 'bot',
+        role: roles[NODE_IDS[seatIndex] ?? ''] ?? '',
+        playedBy:
+          record.phase === 'round' && round !== null ? round.playedBy(index, seatIndex) : isHere ? 'student' : 'bot',
       })
     }
   }
 }
 
 /** Returns the roles of a cluster's nodes in the upcoming round. Empty outside the briefing. */
-function rolesToCome(record: ClassRecord, seats: SeatedCluster['seats']): Roles {
+function upcomingRoles(record: ClassRecord, seats: SeatedCluster['seats']): Roles {
   const { scenario: mission } = record.setUp
   if (record.phase !== 'briefing') return {}
   return scenarios[mission]?.cast?.(nodeIds(seats.length), nextSoloRoleSeat(record, mission, seats)) ?? {}
 }
 
 /** Returns the clusters or, before the first briefing, a preview of how the connected students would be seated. */
-export function lobbyClusters({ record, here }: Pick<Needs, 'record' | 'here'>): readonly SeatedCluster[] {
+export function lobbyClusters({
+  record,
+  connectedIds,
+}: Pick<Dependencies, 'record' | 'connectedIds'>): readonly SeatedCluster[] {
   if (record.clusters.length > 0) return record.clusters
-  const waiting = record.students.map(({ id }) => id).filter(id => here.has(id))
+  const waiting = record.students.map(({ id }) => id).filter(id => connectedIds.has(id))
   // Use the largest cluster size if the students do not fit: the instructor can only remove students who are shown.
   return formClusters(waiting, record.setUp.clusterSize, []) ?? formClusters(waiting, CLUSTER_SIZE_MAX, []) ?? []
 }

@@ -12,18 +12,18 @@ import type { CommandOrigin } from '#shared/classroom/class-record.ts'
 import { disclosureOf } from '#shared/classroom/asking/question.ts'
 import type { Answer, Answers, Disclosure, Question, CorrectAnswer } from '#shared/classroom/asking/question.ts'
 import type { QuestionView, Votes } from '#shared/wire/question.ts'
-import { change, changeUnseen } from './commands/apply-change.ts'
+import { applyChange, applyChangeSilently } from './commands/apply-change.ts'
 import type { ClassContext } from './context.ts'
 import type { ChangeResult } from './record-store.ts'
 import type { Page } from '../round/page.ts'
-import type { IdempotencyKey, Logged } from '../round/round-log.ts'
+import type { IdempotencyKey, ClusterLog } from '../round/round-log.ts'
 
 /** Minimum interval between tally updates to instructors, in wall-clock ms. */
 const TALLY_WALL_MS = 500
 
 /** An answer given outside a round, queued for writing to the class record. */
-interface Waiting {
-  given: { question: number } & Answer
+interface QueuedAnswer {
+  response: { question: number } & Answer
   readonly result: Promise<ChangeResult>
 }
 type Viewer = { role: 'host' } | { role: 'wall' } | { role: 'student'; id: string }
@@ -43,7 +43,7 @@ export class Questions {
    * Queued answers by student id. A later answer replaces the queued one, so that one student cannot flood the write
    * queue.
    */
-  readonly #waiting = new Map<string, Waiting>()
+  readonly #queuedAnswers = new Map<string, QueuedAnswer>()
 
   constructor(context: ClassContext) {
     this.#context = context
@@ -51,21 +51,21 @@ export class Questions {
 
   /** Pauses the round, if it is running, and opens a question. */
   async ask(
-    by: CommandOrigin,
+    commandId: CommandOrigin,
     { text, options, right }: Pick<Question, 'text' | 'options' | 'right'>,
   ): Promise<string | null> {
     const context = this.#context
     const { round, record } = context
-    const wanted = { text, options, ...(right === undefined ? {} : { right }) }
-    const wrong = openQuestion(record, { n: (record.questions ?? 0) + 1, ...wanted })
-    if (!wrong.ok) return wrong.reason
+    const fields = { text, options, ...(right === undefined ? {} : { right }) }
+    const validation = openQuestion(record, { n: (record.questions ?? 0) + 1, ...fields })
+    if (!validation.ok) return validation.reason
     // The pause must not carry the command's sequence number. Otherwise a crash before the question is persisted would
     // leave the command recorded as done and lose the question.
     if (round !== null && round.running) await round.pause(null)
-    const refusal = await change(
+    const refusal = await applyChange(
       context,
-      by,
-      before => openQuestion(before, { n: (before.questions ?? 0) + 1, ...wanted }),
+      commandId,
+      before => openQuestion(before, { n: (before.questions ?? 0) + 1, ...fields }),
       () => {
         this.#answers.clear()
       },
@@ -75,34 +75,36 @@ export class Questions {
   }
 
   /** Closes the vote. `shows` sets how much of the result the class sees. */
-  async close(by: CommandOrigin, shows?: Disclosure): Promise<string | null> {
-    return this.#changed(await changeUnseen(this.#context, by, record => closeQuestion(record, shows)))
+  async close(commandId: CommandOrigin, nextDisclosure?: Disclosure): Promise<string | null> {
+    return this.#broadcastUnlessRefused(
+      await applyChangeSilently(this.#context, commandId, record => closeQuestion(record, nextDisclosure)),
+    )
   }
 
   /** Reopens the question for a second vote. */
-  async voteAgain(by: CommandOrigin): Promise<string | null> {
-    const refusal = await changeUnseen(
+  async voteAgain(commandId: CommandOrigin): Promise<string | null> {
+    const refusal = await applyChangeSilently(
       this.#context,
-      by,
+      commandId,
       record => voteAgain(record, Object.fromEntries(this.#answers)),
       () => {
         this.#answers.clear()
       },
     )
-    return this.#changed(refusal)
+    return this.#broadcastUnlessRefused(refusal)
   }
 
   /** Sets the right answer. Students receive an update only if the answer is already disclosed to them. */
-  async mark(by: CommandOrigin, right: CorrectAnswer | null): Promise<string | null> {
-    const wasShown = this.#context.record.question?.shows === 'answer'
-    const refusal = await changeUnseen(this.#context, by, record => setCorrectAnswer(record, right))
-    if (wasShown) return this.#changed(refusal)
+  async setRightAnswer(commandId: CommandOrigin, right: CorrectAnswer | null): Promise<string | null> {
+    const wasDisclosed = this.#context.record.question?.shows === 'answer'
+    const refusal = await applyChangeSilently(this.#context, commandId, record => setCorrectAnswer(record, right))
+    if (wasDisclosed) return this.#broadcastUnlessRefused(refusal)
     this.#sendToInstructors()
     return refusal
   }
 
-  async dismiss(by: CommandOrigin): Promise<string | null> {
-    return this.#changed(await changeUnseen(this.#context, by, dismissQuestion))
+  async dismiss(commandId: CommandOrigin): Promise<string | null> {
+    return this.#broadcastUnlessRefused(await applyChangeSilently(this.#context, commandId, dismissQuestion))
   }
 
   /** Dismisses the current question, if any. Called before the round resumes. */
@@ -112,7 +114,7 @@ export class Questions {
     if (result.ok) this.sendToAll()
   }
 
-  #changed(refusal: string | null): string | null {
+  #broadcastUnlessRefused(refusal: string | null): string | null {
     if (refusal === null) this.sendToAll()
     return refusal
   }
@@ -124,89 +126,89 @@ export class Questions {
   async answer(
     id: string,
     requestId: NonNullable<IdempotencyKey>,
-    given: { question: number | null; option: number; confidence: number },
+    response: { question: number | null; option: number; confidence: number },
   ): Promise<string | null> {
     const context = this.#context
-    const before = context.log.sent(requestId.author, requestId.seq)
+    const before = context.log.priorAppend(requestId.author, requestId.seq)
     if (before !== undefined) return before.then(() => null)
-    if (given.question === null) return this.#foresee(id, requestId, given)
+    if (response.question === null) return this.#recordCrashPrediction(id, requestId, response)
     if (context.record.question?.answers !== undefined)
-      return this.#answerAfter(id, { ...given, question: given.question })
+      return this.#answerOutsideRound(id, { ...response, question: response.question })
     const { question } = context.record
-    const at = seatOf(context.record, id)
-    const cluster = context.round?.clusters[at?.cluster ?? -1]
-    if (question === undefined || question.n !== given.question || !question.open) return 'This question is closed.'
-    const answer = question.options[given.option]
-    if (at === null || context.round === null || cluster === undefined || cluster.ended)
+    const place = seatOf(context.record, id)
+    const cluster = context.round?.clusters[place?.cluster ?? -1]
+    if (question === undefined || question.n !== response.question || !question.open) return 'This question is closed.'
+    const answer = question.options[response.option]
+    if (place === null || context.round === null || cluster === undefined || cluster.ended)
       return 'You have no seat in this round.'
     if (answer === undefined) return 'There is no such answer.'
-    await context.round.enter(
+    await context.round.submit(
       [cluster],
       atMs => ({
         kind: 'prediction',
         atMs,
-        seat: at.seat,
+        seat: place.seat,
         n: question.n,
         question: question.text,
         answer,
-        confidence: given.confidence,
+        confidence: response.confidence,
       }),
       requestId,
     )
     if (context.record.question?.n !== question.n) return null
-    this.#answers.set(`${at.cluster}.${at.seat}`, { option: given.option, confidence: given.confidence })
+    this.#answers.set(`${place.cluster}.${place.seat}`, { option: response.option, confidence: response.confidence })
     this.sendToStudent(id)
     this.#scheduleTallyUpdate()
     return null
   }
 
   /** Records an answer outside a round, where a student needs no seat to answer. */
-  async #answerAfter(id: string, given: { question: number } & Answer): Promise<string | null> {
-    const waiting = this.#waiting.get(id)
-    const turn = waiting ?? this.#enqueueAnswer(id, given)
-    turn.given = given
-    const result = await turn.result
+  async #answerOutsideRound(id: string, response: { question: number } & Answer): Promise<string | null> {
+    const queuedAnswers = this.#queuedAnswers.get(id)
+    const queued = queuedAnswers ?? this.#enqueueAnswer(id, response)
+    queued.response = response
+    const result = await queued.result
     if (!result.ok) return result.reason
     this.sendToStudent(id)
     this.#scheduleTallyUpdate()
     return null
   }
 
-  #enqueueAnswer(id: string, given: Waiting['given']): Waiting {
-    const turn: Waiting = {
-      given,
+  #enqueueAnswer(id: string, response: QueuedAnswer['response']): QueuedAnswer {
+    const queued: QueuedAnswer = {
+      response,
       result: this.#context.recordStore.change(record => {
-        this.#waiting.delete(id)
-        const { question, option, confidence } = turn.given
+        this.#queuedAnswers.delete(id)
+        const { question, option, confidence } = queued.response
         return answerOutsideRound(record, id, question, { option, confidence })
       }),
     }
-    this.#waiting.set(id, turn)
-    return turn
+    this.#queuedAnswers.set(id, queued)
+    return queued
   }
 
   /**
    * Records a student's prediction about their own node's crash. It appears only in the replay; no page is notified.
    */
-  async #foresee(
+  async #recordCrashPrediction(
     id: string,
     requestId: NonNullable<IdempotencyKey>,
-    given: { option: number; confidence: number },
+    response: { option: number; confidence: number },
   ): Promise<string | null> {
     const { round, record } = this.#context
-    const at = seatOf(record, id)
-    const cluster = round?.clusters[at?.cluster ?? -1]
-    if (at === null || round === null || cluster === undefined || cluster.ended)
+    const place = seatOf(record, id)
+    const cluster = round?.clusters[place?.cluster ?? -1]
+    if (place === null || round === null || cluster === undefined || cluster.ended)
       return 'You have no seat in this round.'
-    const nodeState = round.seatPages.lastSentState(at.cluster, at.seat)
-    const input = nodeState === null ? null : toCrashPredictionInput(cluster, at.seat, nodeState, given)
+    const nodeState = round.seatPages.lastSentState(place.cluster, place.seat)
+    const input = nodeState === null ? null : toCrashPredictionInput(cluster, place.seat, nodeState, response)
     if (input === null) return 'This question is closed.'
-    await round.enter([cluster], atMs => ({ ...input, atMs }), requestId)
+    await round.submit([cluster], atMs => ({ ...input, atMs }), requestId)
     return null
   }
 
   /** Restores the answers to the current question from the log when a round is reloaded. */
-  recall(logged: readonly Logged[]): void {
+  restoreAnswers(logged: readonly ClusterLog[]): void {
     this.#answers.clear()
     const { question } = this.#context.record
     if (question === undefined) return
@@ -223,41 +225,41 @@ export class Questions {
    * Returns the current question as `viewer` may see it, or null if there is none. Only instructors see the tally and
    * the right answer before they are disclosed.
    */
-  seenBy(viewer: Viewer): QuestionView | null {
-    const { record, here } = this.#context
+  viewFor(viewer: Viewer): QuestionView | null {
+    const { record, connectedIds } = this.#context
     const { question } = record
     if (question === undefined) return null
     const { n, text, options, open, first, right = null } = question
-    const shows = disclosureOf(question)
-    const sees = viewer.role === 'host' ? 'answer' : shows
-    const at = viewer.role === 'student' ? seatOf(record, viewer.id) : null
+    const nextDisclosure = disclosureOf(question)
+    const disclosure = viewer.role === 'host' ? 'answer' : nextDisclosure
+    const place = viewer.role === 'student' ? seatOf(record, viewer.id) : null
     const vote = (answers: Answers): Pick<QuestionView, 'tally' | 'ownAnswer'> => ({
-      tally: sees === 'nothing' ? null : votesOf(answers, options),
+      tally: disclosure === 'nothing' ? null : votesOf(answers, options),
       ownAnswer:
         (viewer.role === 'student' ? answers[viewer.id] : undefined) ??
-        (at === null ? undefined : answers[`${at.cluster}.${at.seat}`]) ??
+        (place === null ? undefined : answers[`${place.cluster}.${place.seat}`]) ??
         null,
     })
-    const given = question.answers ?? Object.fromEntries(this.#answers)
-    const answered = Object.keys(given).length
-    const { tally, ownAnswer: own } = vote(given)
+    const response = question.answers ?? Object.fromEntries(this.#answers)
+    const answered = Object.keys(response).length
+    const { tally, ownAnswer } = vote(response)
     const present =
       question.answers !== undefined
-        ? here.size
-        : record.clusters.flatMap(({ seats }) => seats).filter(who => who !== null && here.has(who)).length
+        ? connectedIds.size
+        : record.clusters.flatMap(({ seats }) => seats).filter(who => who !== null && connectedIds.has(who)).length
     return {
       n,
       text,
       options,
       open,
-      disclosure: shows,
+      disclosure: nextDisclosure,
       tally,
-      ownAnswer: own,
+      ownAnswer,
       firstVote: first === undefined ? null : vote(first),
-      correctAnswer: sees === 'answer' ? right : null,
+      correctAnswer: disclosure === 'answer' ? right : null,
       // Includes students who answered and then disconnected.
       participantCount: Math.max(present, answered),
-      answerCount: viewer.role === 'student' && open ? (own === null ? 0 : 1) : answered,
+      answerCount: viewer.role === 'student' && open ? (ownAnswer === null ? 0 : 1) : answered,
     }
   }
 
@@ -267,7 +269,7 @@ export class Questions {
   }
 
   sendToInstructor(page: Page): void {
-    page.send('question', { question: this.seenBy({ role: 'host' }) })
+    page.send('question', { question: this.viewFor({ role: 'host' }) })
   }
 
   /** Sends the question to a student who has joined, and updates the instructors' counts. */
@@ -277,11 +279,11 @@ export class Questions {
   }
 
   sendToStudent(id: string): void {
-    this.#context.connections.students.get(id)?.send('question', { question: this.seenBy({ role: 'student', id }) })
+    this.#context.connections.students.get(id)?.send('question', { question: this.viewFor({ role: 'student', id }) })
   }
 
   #sendToInstructors(): void {
-    this.#context.connections.sendToInstructors('question', { question: this.seenBy({ role: 'host' }) })
+    this.#context.connections.sendToInstructors('question', { question: this.viewFor({ role: 'host' }) })
   }
 
   #scheduleTallyUpdate(): void {
@@ -299,12 +301,15 @@ export class Questions {
 }
 
 function votesOf(answers: Answers, options: readonly string[]): Votes {
-  const given = Object.values(answers)
+  const responses = Object.values(answers)
   return options.map((_, option) => {
-    const sure = given.filter(one => one.option === option).map(one => one.confidence)
+    const confidences = responses.filter(item => item.option === option).map(item => item.confidence)
     return {
-      count: sure.length,
-      confidence: sure.length === 0 ? null : Math.round(sure.reduce((sum, one) => sum + one, 0) / sure.length),
+      count: confidences.length,
+      confidence:
+        confidences.length === 0
+          ? null
+          : Math.round(confidences.reduce((sum, item) => sum + item, 0) / confidences.length),
     }
   })
 }

@@ -7,7 +7,7 @@ import type { ClassRow, Store } from '../store/types.ts'
 export type ChangeResult = { ok: true; record: ClassRecord } | { ok: false; reason: string }
 
 /** The refusal for a failed write. The change can be retried. */
-export const NOT_WRITTEN = 'The server could not write this down, so it was not done. Try again.'
+export const WRITE_FAILED = 'The server could not write this down, so it was not done. Try again.'
 
 /** Returns the class record in a stored row, or null if the class's personal data has been erased. */
 export function recordOf({ body }: ClassRow): ClassRecord | null {
@@ -23,7 +23,7 @@ export class RecordStore {
   readonly #store: Store
   readonly #classId: string
   readonly #ownerEpoch: number
-  readonly #lost: (why: string) => void
+  readonly #onOwnershipLost: (why: string) => void
   readonly wallMs: () => number
   #record: ClassRecord
   readonly #changes = new SerialQueue()
@@ -33,14 +33,14 @@ export class RecordStore {
     classId: string,
     ownerEpoch: number,
     record: ClassRecord,
-    lost: (why: string) => void,
+    onOwnershipLost: (why: string) => void,
     wallMs: () => number = Date.now,
   ) {
     this.#store = store
     this.#classId = classId
     this.#ownerEpoch = ownerEpoch
     this.#record = record
-    this.#lost = lost
+    this.#onOwnershipLost = onOwnershipLost
     this.wallMs = wallMs
   }
 
@@ -53,24 +53,24 @@ export class RecordStore {
    * rejects the returned promise.
    */
   change(
-    reckon: (record: ClassRecord) => ClassChange,
-    also: (record: ClassRecord) => Promise<void> | void = () => {},
+    update: (record: ClassRecord) => ClassChange,
+    afterPersist: (record: ClassRecord) => Promise<void> | void = () => {},
   ): Promise<ChangeResult> {
-    return this.#changes.run(() => this.#one(reckon, also))
+    return this.#changes.run(() => this.#applyOne(update, afterPersist))
   }
 
   /** Rewrites the unchanged record to update the class's last-used time. */
-  async noteUse(): Promise<void> {
+  async touch(): Promise<void> {
     await this.change(record => ({ ok: true, record: { ...record } }))
   }
 
   /** Deletes the work of all students who are no longer on the roster, including any that a failed call left behind. */
-  dropStrayWork(): Promise<void> {
+  deleteOrphanedWork(): Promise<void> {
     // Queued with the changes, so that no student can join and save work between reading the roster and deleting.
     return this.#changes.run(async () => {
-      const listed = this.#record.students.map(({ id }) => id)
+      const rosterIds = this.#record.students.map(({ id }) => id)
       let hasMore = true
-      while (hasMore) hasMore = await this.#store.trimWork(this.#classId, this.#ownerEpoch, listed)
+      while (hasMore) hasMore = await this.#store.trimWork(this.#classId, this.#ownerEpoch, rosterIds)
     })
   }
 
@@ -79,11 +79,11 @@ export class RecordStore {
     return this.#changes.idle()
   }
 
-  async #one(
-    reckon: (record: ClassRecord) => ClassChange,
-    also: (record: ClassRecord) => Promise<void> | void,
+  async #applyOne(
+    update: (record: ClassRecord) => ClassChange,
+    afterPersist: (record: ClassRecord) => Promise<void> | void,
   ): Promise<ChangeResult> {
-    const change = reckon(this.#record)
+    const change = update(this.#record)
     if (!change.ok || change.record === this.#record) return change
     // A change that starts or ends a round advances the session plan in the same write.
     const nowMs = this.wallMs()
@@ -92,13 +92,13 @@ export class RecordStore {
       await this.#store.updateBody(this.#classId, this.#ownerEpoch, record, nowMs)
     } catch (error) {
       if (!(error instanceof StoreError)) throw error
-      if (!error.isPassing) this.#lost(error.message)
+      if (!error.isTransient) this.#onOwnershipLost(error.message)
       // A failed write may have reached the disk anyway. The next successful write overwrites it, which makes the
       // stored record consistent with this refusal.
-      return { ok: false, reason: NOT_WRITTEN }
+      return { ok: false, reason: WRITE_FAILED }
     }
     this.#record = record
-    await also(record)
+    await afterPersist(record)
     return { ok: true, record }
   }
 }

@@ -1,11 +1,11 @@
 import { DEFAULT_AUTHOR } from '#shared/classroom/class-record.ts'
 import type { Rejection } from '#shared/wire/refused.ts'
 import { NotStored } from '../round/class-log.ts'
-import { inputs } from '../infra/metrics.ts'
+import { inputsCounter } from '../infra/metrics.ts'
 import type { Page } from '../round/page.ts'
 
 /** Returns the author of a student's inputs in the log. It does not depend on the seat. */
-export function authorOf(student: string): string {
+export function studentAuthor(student: string): string {
   return `student:${student}`
 }
 
@@ -18,13 +18,17 @@ export function instructorAuthor(device: string): string {
  * Runs `work` and replies with `ack` if it resolves to null, or with `nack` if it resolves to a reason or throws.
  * Rethrows every error except `NotStored`.
  */
-export async function answer(page: Page, seq: number, work: () => Promise<string | Rejection | null>): Promise<void> {
+export async function replyWith(
+  page: Page,
+  seq: number,
+  work: () => Promise<string | Rejection | null>,
+): Promise<void> {
   let reason: string | Rejection | null
   try {
     reason = await work()
   } catch (error) {
     if (!(error instanceof NotStored)) {
-      inputs.inc({ outcome: 'failed' })
+      inputsCounter.inc({ outcome: 'failed' })
       page.send('nack', {
         seq,
         reason: 'Netsplit made a mistake, and cannot say whether this was done. Look before you try again.',
@@ -33,7 +37,7 @@ export async function answer(page: Page, seq: number, work: () => Promise<string
     }
     reason = error.message
   }
-  inputs.inc({ outcome: reason === null ? 'acknowledged' : 'refused' })
+  inputsCounter.inc({ outcome: reason === null ? 'acknowledged' : 'refused' })
   if (reason === null) page.send('ack', { seq })
   else page.send('nack', { seq, reason })
 }

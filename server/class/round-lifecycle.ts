@@ -10,17 +10,17 @@ import type { OwnedClass } from '../round/recordings.ts'
 import { Round } from '../round/round.ts'
 import type { RoundPorts } from '../round/round.ts'
 import { ignoreNotStored } from '../round/round-log.ts'
-import type { Logged } from '../round/round-log.ts'
-import { ownPlanOf } from './commands/plan-commands.ts'
+import type { ClusterLog } from '../round/round-log.ts'
+import { initialPlanOf } from './commands/plan-commands.ts'
 import type { ClassContext } from './context.ts'
-import type { Failures } from './failures.ts'
+import type { FailureHandler } from './failures.ts'
 import type { IdleStudents } from './attendance/idle-students.ts'
 import type { Questions } from './questions.ts'
 import type { Scores } from './scores.ts'
 import type { Seats } from './attendance/seats.ts'
 
-interface Needs extends Omit<ClassContext, 'round'>, OwnedClass {
-  readonly failures: Failures
+interface Dependencies extends Omit<ClassContext, 'round'>, OwnedClass {
+  readonly failures: FailureHandler
   readonly questions: Questions
   readonly scores: Scores
   readonly idle: IdleStudents
@@ -31,13 +31,13 @@ interface Needs extends Omit<ClassContext, 'round'>, OwnedClass {
 export class RoundLifecycle {
   /** The current or most recent round, or null if it is not in memory. */
   current: Round | null = null
-  readonly #class: Needs
+  readonly #class: Dependencies
   readonly #now: () => number
   /** Number of finished rounds whose results are still being stored. */
   #closing = 0
-  readonly #cutShort = new WeakSet<Round>()
+  readonly #endEarly = new WeakSet<Round>()
 
-  constructor(context: Needs, now: () => number) {
+  constructor(context: Dependencies, now: () => number) {
     this.#class = context
     this.#now = now
   }
@@ -47,7 +47,7 @@ export class RoundLifecycle {
   }
 
   /** Creates a round, either new or replayed from `logged`. It is paused and not yet visible to any page. */
-  make(playing: RoundRecord, logged: readonly Logged[], replayer?: Replayer): Round {
+  create(playing: RoundRecord, logged: readonly ClusterLog[], replayer?: Replayer): Round {
     const ports: RoundPorts = {
       log: this.#class.log,
       now: () => this.#now(),
@@ -57,13 +57,13 @@ export class RoundLifecycle {
       },
       changed: () => {
         this.#class.changed()
-        ports.passed()
+        ports.timeAdvanced()
       },
-      passed: () => {
+      timeAdvanced: () => {
         this.#class.scores.sendLive(this.#now())
-        this.#class.idle.look(this.#now())
+        this.#class.idle.check(this.#now())
       },
-      handed: (cluster, seat, to) =>
+      playerChanged: (cluster, seat, to) =>
         logger.info(
           { class: this.#class.id, cluster, seat },
           to === 'bot' ? 'A bot plays this seat now.' : 'This seat has its student again.',
@@ -74,17 +74,17 @@ export class RoundLifecycle {
         this.#closing++
         this.#over()
           .finally(() => this.#closing--)
-          .catch((error: unknown) => this.#class.failures.mistake('The round', error))
+          .catch((error: unknown) => this.#class.failures.reportBug('The round', error))
       },
-      broke: (cluster, error) => this.#class.failures.mistake(`Cluster ${cluster}`, error),
+      failed: (cluster, error) => this.#class.failures.reportBug(`Cluster ${cluster}`, error),
     }
     const { scenario: mission, level } = playing.setUp
-    const round = new Round(logged, scenarios[mission]?.speed(level) ?? 1, ownPlanOf(playing), ports, replayer)
+    const round = new Round(logged, scenarios[mission]?.speed(level) ?? 1, initialPlanOf(playing), ports, replayer)
     return round
   }
 
   /** Makes `round` the current round and sends it to all connected pages. */
-  takeUp(round: Round): void {
+  activate(round: Round): void {
     this.current?.dispose()
     // Students who were replaced by a bot in the previous round play their own nodes again.
     this.#class.seats.standIns.clear()
@@ -92,34 +92,34 @@ export class RoundLifecycle {
     this.current = round
     this.#class.scores.follow(round)
     for (const page of this.#class.connections.instructors.values()) round.subscribeInstructor(page)
-    for (const id of this.#class.connections.students.keys()) this.#class.seats.show(id)
+    for (const id of this.#class.connections.students.keys()) this.#class.seats.sendSnapshot(id)
   }
 
   /**
    * Activates a round that was reloaded from the log, and reassigns its seats: students may have joined, left or been
    * removed in the meantime.
    */
-  takeBack(round: Round, logged: readonly Logged[]): void {
+  reactivate(round: Round, logged: readonly ClusterLog[]): void {
     const { record, connections, questions, scores, seats } = this.#class
-    this.takeUp(round)
-    questions.recall(logged)
+    this.activate(round)
+    questions.restoreAnswers(logged)
     if (record.question !== undefined) questions.sendToAll()
     scores.sendToAll()
     if (record.phase !== 'round') return
     round.closeEnded()
     for (const [cluster, seated] of record.clusters.entries()) {
       for (const [seat, student] of seated.seats.entries()) {
-        if (student !== null && !connections.students.has(student)) seats.expect(student)
-        else this.#unawaited(seats.handOver({ cluster, seat }))
+        if (student !== null && !connections.students.has(student)) seats.startGracePeriod(student)
+        else this.#inBackground(seats.syncPlayer({ cluster, seat }))
       }
     }
   }
 
   /** Pauses the round and unloads it. The scores of a finished round are retained. */
-  drop(): void {
+  unload(): void {
     const round = this.current
     if (round === null) return
-    if (round.running) this.#unawaited(round.pause(null))
+    if (round.running) this.#inBackground(round.pause(null))
     if (this.#class.record.phase === 'debrief') this.#class.scores.retainResults()
     else this.#class.scores.follow(null)
     round.dispose()
@@ -127,21 +127,21 @@ export class RoundLifecycle {
   }
 
   /** Ends the round on the server's initiative and sends `text`, the reason, to all pages. */
-  cutShort(text: string): void {
+  endEarly(text: string): void {
     const round = this.current
     const { connections } = this.#class
-    if (round === null || round.over || this.#cutShort.has(round)) return
-    this.#cutShort.add(round)
+    if (round === null || round.over || this.#endEarly.has(round)) return
+    this.#endEarly.add(round)
     // Deferred, so that the write that exceeded the quota keeps its position in the log.
     const ended = Promise.resolve().then(() => round.end(null))
-    this.#unawaited(
+    this.#inBackground(
       ended.then(
         () => {
           connections.notifyInstructors({ text, kind: 'warning' })
           connections.notifyStudents({ text, kind: 'warning' })
         },
         (error: unknown) => {
-          this.#cutShort.delete(round)
+          this.#endEarly.delete(round)
           throw error
         },
       ),
@@ -149,12 +149,12 @@ export class RoundLifecycle {
   }
 
   /** Handles the errors of a write that is not awaited: ignores `NotStored` and reports all others. */
-  #unawaited(write: Promise<void>): void {
-    write.catch(ignoreNotStored).catch((error: unknown) => this.#class.failures.mistake('The round', error))
+  #inBackground(write: Promise<void>): void {
+    write.catch(ignoreNotStored).catch((error: unknown) => this.#class.failures.reportBug('The round', error))
   }
 
   async #over(): Promise<void> {
-    this.#class.connections.expectNobody()
+    this.#class.connections.cancelGracePeriods()
     logger.info({ class: this.#class.id, round: this.current?.number ?? 0 }, 'A round is over.')
     const hadQuestion = this.#class.record.question !== undefined
     await createRecordings(this.#class, this.#class.record.playing)
@@ -182,11 +182,14 @@ export class RoundLifecycle {
     if (phase !== 'debrief' || playing === null) return
     const all = playing.clusters.map(({ name, recordingId }, cluster) => ({ cluster, name, id: recordingId }))
     const { scenario: mission, position } = playing.setUp
-    const played = { round: playing.round, mission, ...(position === undefined ? {} : { position }) }
-    this.#class.connections.sendToInstructors('recordings', { ...played, recordings: all })
+    const roundInfo = { round: playing.round, mission, ...(position === undefined ? {} : { position }) }
+    this.#class.connections.sendToInstructors('recordings', { ...roundInfo, recordings: all })
     for (const [id, page] of this.#class.connections.students) {
-      const at = seatOf(this.#class.record, id)
-      page.send('recordings', { ...played, recordings: all.filter(one => one.cluster === at?.cluster) })
+      const place = seatOf(this.#class.record, id)
+      page.send('recordings', {
+        ...roundInfo,
+        recordings: all.filter(recording => recording.cluster === place?.cluster),
+      })
     }
   }
 }

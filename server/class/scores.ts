@@ -14,7 +14,7 @@ import type { Fact, Severity } from '#shared/sim/model/facts.ts'
 import type { RequestId } from '#shared/sim/model/types.ts'
 import type { QualitySummary, Score } from '#shared/analysis/public-figures.ts'
 import type { ProjectorCluster } from '#shared/wire/messages.ts'
-import { change } from './commands/apply-change.ts'
+import { applyChange } from './commands/apply-change.ts'
 import type { ClassContext } from './context.ts'
 import type { Cluster } from '../round/cluster/cluster.ts'
 import { ClusterMetrics, LiveMetrics } from './live-figures.ts'
@@ -23,11 +23,11 @@ import type { Round } from '../round/round.ts'
 /** Minimum interval between live score updates to students, in wall-clock ms. */
 const UPDATE_INTERVAL_MS = 1_000
 /** Number of recent client requests that the projector view shows. */
-const LAST_MAX = 10
+const RECENT_REQUESTS_MAX = 10
 /** Number of facts folded per step of `foldAhead`. */
 const FACTS_PER_STEP = 200
 
-type Shown = Pick<ProjectorCluster, 'play' | 'score' | 'metrics' | 'violations'>
+type ProjectorResults = Pick<ProjectorCluster, 'play' | 'score' | 'metrics' | 'violations'>
 type Outcome = NonNullable<ProjectorCluster['play']>['recentOutcomes'][number]
 type RecentRequest = { request: RequestId; replied: number | null; outcome: Outcome }
 
@@ -35,58 +35,58 @@ type RecentRequest = { request: RequestId; replied: number | null; outcome: Outc
  * The public results of one cluster: its score, its recent client requests and its violations. They are computed
  * incrementally, by folding new facts on each read.
  */
-class Tally {
+class ClusterResults {
   readonly #cluster: Cluster
   readonly #score: ScoreState
   readonly #earned: EarnedWatch
-  readonly #trials: CoverageWatcher
+  readonly #coverage: CoverageWatcher
   readonly #recentRequests: RecentRequest[] = []
   readonly #broken: (ProjectorCluster['violations'][number] & { severity: Severity })[] = []
-  #next = 0
+  #nextFact = 0
 
   constructor(cluster: Cluster) {
     this.#cluster = cluster
     this.#score = newScore(cluster.header.nodes)
     this.#earned = watchEarned(cluster.mission, cluster.header)
-    this.#trials = watchCoverage(cluster.mission, cluster.header)
+    this.#coverage = watchCoverage(cluster.mission, cluster.header)
   }
 
   /** Folds the facts up to index `end`, exclusive. */
   foldTo(end = Infinity): void {
     const { facts } = this.#cluster
-    for (let fact = facts[this.#next]; fact !== undefined && this.#next < end; fact = facts[++this.#next])
+    for (let fact = facts[this.#nextFact]; fact !== undefined && this.#nextFact < end; fact = facts[++this.#nextFact])
       this.#fold(fact)
   }
 
   #fold(fact: Fact): void {
     foldScore(this.#score, fact, this.#cluster.mission)
     this.#earned.onFact(fact)
-    this.#trials.onFact(fact)
+    this.#coverage.onFact(fact)
     if (fact.kind === 'replied')
-      this.#note({
+      this.#addRequest({
         request: fact.request,
         replied: fact.n,
         outcome: isServed(this.#cluster.mission, fact) ? 'answered' : 'ran-out',
       })
     if (fact.kind === 'expired' || fact.kind === 'unreached')
-      this.#note({ request: fact.request, replied: null, outcome: 'ran-out' })
+      this.#addRequest({ request: fact.request, replied: null, outcome: 'ran-out' })
     if (fact.kind !== 'breached') return
     // Of the replies that the violation cites, the latest one caused it.
-    const wrong = this.#recentRequests.findLast(
+    const wrongReply = this.#recentRequests.findLast(
       ({ replied }) => replied !== null && (fact.before.includes(replied) || fact.because.includes(replied)),
     )
-    if (wrong !== undefined) wrong.outcome = 'wrong'
+    if (wrongReply !== undefined) wrongReply.outcome = 'wrong'
     this.#broken.push({ claim: fact.claim, severity: fact.severity, atMs: fact.atMs, values: fact.values })
   }
 
-  #note(recentRequest: RecentRequest): void {
+  #addRequest(recentRequest: RecentRequest): void {
     this.#recentRequests.push(recentRequest)
-    if (this.#recentRequests.length > LAST_MAX) this.#recentRequests.shift()
+    if (this.#recentRequests.length > RECENT_REQUESTS_MAX) this.#recentRequests.shift()
   }
 
   score(): Score {
     this.foldTo()
-    return publicScoreOf(this.#score, this.#earned.result(this.#cluster.nowMs), this.#trials.isSafetyExercised())
+    return publicScoreOf(this.#score, this.#earned.result(this.#cluster.nowMs), this.#coverage.isSafetyExercised())
   }
 
   /** Returns the decision quality of a seat, or null if no student ever played it. */
@@ -98,7 +98,7 @@ class Tally {
    * Returns the results for the projector view. Unless `open` is set, it hides the score and the violations, and
    * reports wrong replies as answered, because they would reveal a safety violation.
    */
-  projectorView(open: boolean): Omit<Shown, 'metrics'> {
+  projectorView(open: boolean): Omit<ProjectorResults, 'metrics'> {
     const score = this.score()
     return {
       play: {
@@ -111,10 +111,10 @@ class Tally {
   }
 }
 
-type Results = Pick<Tally, 'score' | 'quality' | 'projectorView'>
+type Results = Pick<ClusterResults, 'score' | 'quality' | 'projectorView'>
 
 /** Returns a snapshot of a tally's final results that holds no reference to the cluster. */
-function finalOf(tally: Results): Results {
+function snapshotResults(tally: Results): Results {
   const score = tally.score()
   const open = tally.projectorView(true)
   const closed = tally.projectorView(false)
@@ -128,30 +128,33 @@ function finalOf(tally: Results): Results {
   }
 }
 
-type Needs = Pick<ClassContext, 'record' | 'recordStore' | 'round' | 'connections' | 'changed'>
+type Dependencies = Pick<ClassContext, 'record' | 'recordStore' | 'round' | 'connections' | 'changed'>
 
 /** Provides the scores of the current or most recent round to the projector view and, when permitted, to students. */
 export class Scores {
-  readonly #context: Needs
+  readonly #context: Dependencies
   #tallies: readonly Results[] = []
-  readonly #folds = new WeakMap<Cluster, { tally: Tally; metrics: ClusterMetrics }>()
+  readonly #folds = new WeakMap<Cluster, { tally: ClusterResults; metrics: ClusterMetrics }>()
   readonly #metrics: LiveMetrics
   #lastSentMs = -Infinity
   /** The last update sent to each student, as JSON. */
   readonly #lastSent = new Map<string, string>()
 
-  constructor(context: Needs) {
+  constructor(context: Dependencies) {
     this.#context = context
     this.#metrics = new LiveMetrics(context)
   }
 
   /** Whether scores are available, either from a round in memory or retained from an unloaded one. */
-  get areKnown(): boolean {
+  get areAvailable(): boolean {
     return this.#tallies.length > 0
   }
 
   #foldsOf(cluster: Cluster) {
-    const folds = this.#folds.get(cluster) ?? { tally: new Tally(cluster), metrics: new ClusterMetrics(cluster) }
+    const folds = this.#folds.get(cluster) ?? {
+      tally: new ClusterResults(cluster),
+      metrics: new ClusterMetrics(cluster),
+    }
     this.#folds.set(cluster, folds)
     return folds
   }
@@ -178,12 +181,12 @@ export class Scores {
 
   /** Retains the results of a finished round and releases the references to its clusters. */
   retainResults(): void {
-    this.#tallies = this.#tallies.map(finalOf)
+    this.#tallies = this.#tallies.map(snapshotResults)
     this.#metrics.retainResults()
   }
 
-  async setLive(by: CommandOrigin, live: boolean): Promise<string | null> {
-    const refusal = await change(this.#context, by, record => setScoresLive(record, live))
+  async setLive(commandId: CommandOrigin, live: boolean): Promise<string | null> {
+    const refusal = await applyChange(this.#context, commandId, record => setScoresLive(record, live))
     if (refusal === null && live) this.sendToAll()
     return refusal
   }
@@ -211,10 +214,10 @@ export class Scores {
 
   sendTo(id: string): void {
     const { record, connections } = this.#context
-    const at = seatOf(record, id)
-    const tally = this.#tallies[at?.cluster ?? -1]
-    if (tally === undefined || !this.areOpen) return
-    const quality = record.phase === 'debrief' && at !== null ? tally.quality(at.seat) : null
+    const place = seatOf(record, id)
+    const tally = this.#tallies[place?.cluster ?? -1]
+    if (tally === undefined || !this.arePublic) return
+    const quality = record.phase === 'debrief' && place !== null ? tally.quality(place.seat) : null
     const score = tally.score()
     const text = JSON.stringify([score, quality])
     if (this.#lastSent.get(id) === text) return
@@ -231,17 +234,17 @@ export class Scores {
   }
 
   /** Whether safety and p99 latency are public: in the debrief, or during a round if live scores are enabled. */
-  get areOpen(): boolean {
+  get arePublic(): boolean {
     const { record } = this.#context
     return record.phase === 'debrief' || (record.phase === 'round' && record.scoresLive === true)
   }
 
   /** Returns a cluster's results for the projector view. They are empty outside a round or debrief. */
-  projectorView(cluster: number): Shown {
+  projectorView(cluster: number): ProjectorResults {
     const { phase } = this.#context.record
     const tally = phase === 'round' || phase === 'debrief' ? this.#tallies[cluster] : undefined
     return tally === undefined
       ? { play: null, score: null, metrics: null, violations: [] }
-      : { ...tally.projectorView(this.areOpen), metrics: this.areOpen ? this.#metrics.of(cluster) : null }
+      : { ...tally.projectorView(this.arePublic), metrics: this.arePublic ? this.#metrics.valuesOf(cluster) : null }
   }
 }

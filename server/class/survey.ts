@@ -8,32 +8,34 @@ import {
   studentSurveyView,
 } from '#shared/lesson/survey/sittings.ts'
 import { assert } from '#shared/sim/model/assert.ts'
-import { hashOf } from '../infra/secrets.ts'
+import { hashSecret } from '../infra/secrets.ts'
 import type { Page } from '../round/page.ts'
-import { changeUnseen } from './commands/apply-change.ts'
+import { applyChangeSilently } from './commands/apply-change.ts'
 import type { ClassContext } from './context.ts'
 
 /** Length of a receipt in characters. 96 bits of a hash make a collision within a class negligible. */
 const RECEIPT_LENGTH = 16
 
-type Surveyed = Pick<ClassContext, 'record' | 'recordStore' | 'connections'>
+type Dependencies = Pick<ClassContext, 'record' | 'recordStore' | 'connections'>
 
 /**
  * The anonymous survey before and after a course. Answers are added to totals and are neither stored individually nor
  * logged. A receipt records that a student has answered; computing it requires the student's token.
  */
 export class Survey {
-  readonly #context: Surveyed
+  readonly #context: Dependencies
   /** The token with which each student's page joined. It is never persisted and is dropped with the page. */
   readonly #tokens = new WeakMap<Page, string>()
 
-  constructor(context: Surveyed) {
+  constructor(context: Dependencies) {
     this.#context = context
   }
 
   /** Opens or closes one of the two surveys. Resolves to null once persisted, or to the reason for refusal. */
-  async setOpen(by: CommandOrigin, time: SurveyTime, open: boolean): Promise<string | null> {
-    const refusal = await changeUnseen(this.#context, by, record => (open ? openSurvey : closeSurvey)(record, time))
+  async setOpen(commandId: CommandOrigin, time: SurveyTime, open: boolean): Promise<string | null> {
+    const refusal = await applyChangeSilently(this.#context, commandId, record =>
+      (open ? openSurvey : closeSurvey)(record, time),
+    )
     if (refusal !== null) return refusal
     for (const page of this.#context.connections.students.values()) this.#sendToStudent(page)
     this.#sendToInstructors()
@@ -78,6 +80,6 @@ export class Survey {
   #receiptOf(page: Page, time: SurveyTime): string {
     const token = this.#tokens.get(page)
     assert(token !== undefined, 'a page of a student has entered')
-    return hashOf(`survey ${time} ${token}`).slice(0, RECEIPT_LENGTH)
+    return hashSecret(`survey ${time} ${token}`).slice(0, RECEIPT_LENGTH)
   }
 }

@@ -1,6 +1,6 @@
 import { describeStep, SELECTOR_LABELS } from '#shared/describe/plans.ts'
 import type { Fault, FaultField, FaultRegistry } from '#shared/sim/model/fault.ts'
-import { indented, table } from './print.ts'
+import { indented, formatTable } from './print.ts'
 import { formatSeconds } from '#shared/i18n/format.ts'
 
 /** Describes the values that a fault parameter accepts. */
@@ -25,12 +25,12 @@ function exampleOf(type: string, fault: Fault): string {
 }
 
 /** Returns the output of `plan --faults`: every fault type with its effect, parameters and limits. */
-export function catalogueLines(faults: FaultRegistry): string[] {
+export function formatFaultCatalogue(faults: FaultRegistry): string[] {
   const entries = Object.entries(faults).flatMap(([type, fault]) => [
     '',
     `${type}: ${fault.title}. ${exampleOf(type, fault)}`,
     ...indented(
-      table([
+      formatTable([
         ...Object.entries(fault.fields).map(([name, field]) => [name, `${field.label}: ${describeField(field)}`]),
         [
           'durationMs',
@@ -41,7 +41,7 @@ export function catalogueLines(faults: FaultRegistry): string[] {
   ])
   return [
     'A step of a plan names its fault in type, has these parameters in params, and lasts durationMs. Nodes are named A, B, C and so on, or by words:',
-    ...indented(table(Object.entries(SELECTOR_LABELS))),
+    ...indented(formatTable(Object.entries(SELECTOR_LABELS))),
     ...entries,
   ]
 }

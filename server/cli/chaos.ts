@@ -7,28 +7,28 @@ import { readText } from './files.ts'
 import { UsageError } from './usage.ts'
 
 /** The names of the built-in fault plans. */
-const CHAOS = ['default', 'none', 'monkey'] as const
+const BUILT_IN_PLANS = ['default', 'none', 'monkey'] as const
 
 /**
  * Reads a fault plan from a file. Throws `UsageError`, with the path of the offending field, if the plan is invalid or
  * does not fit `use`.
  */
-export function planOf(file: string, use: PlanTarget = {}): FaultPlan {
-  const read = parsePlan(readText(file), use)
-  if (!read.ok) throw new UsageError(`${file}: ${formatPlanError(read.error)}`)
-  return read.plan
+export function readPlanFile(file: string, use: PlanTarget = {}): FaultPlan {
+  const result = parsePlan(readText(file), use)
+  if (!result.ok) throw new UsageError(`${file}: ${formatPlanError(result.error)}`)
+  return result.plan
 }
 
 /**
  * Parses `--chaos`: the name of a built-in fault plan, or a file that ends in `.json`. Throws `UsageError` for anything
  * else.
  */
-export function chaosOf(text: string, use: PlanTarget): HeadlessOptions['chaos'] {
-  if (/\.json$/i.test(text)) return planOf(text, use)
-  const named = CHAOS.find(name => name === text)
+export function parseChaosOption(text: string, use: PlanTarget): HeadlessOptions['chaos'] {
+  if (/\.json$/i.test(text)) return readPlanFile(text, use)
+  const named = BUILT_IN_PLANS.find(name => name === text)
   if (named === undefined)
     throw new UsageError(
-      `--chaos must be one of ${CHAOS.join(', ')}, or a file that ends in .json; not ${JSON.stringify(text)}.`,
+      `--chaos must be one of ${BUILT_IN_PLANS.join(', ')}, or a file that ends in .json; not ${JSON.stringify(text)}.`,
     )
   return named
 }

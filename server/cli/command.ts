@@ -59,19 +59,23 @@ async function run(args: readonly string[]): Promise<CommandResult | null> {
 /**
  * Replaces control and bidirectional characters, so that text from an untrusted file cannot manipulate the terminal.
  */
-const plain = (text: string): string =>
+const sanitize = (text: string): string =>
   text.replace(/[^\P{Cc}\n]|[\u200e\u200f\u061c\u202a-\u202e\u2066-\u2069]/gu, '?')
 
 /**
  * Runs a command line. A `UsageError` becomes exit status 2. Returns null if the command keeps running, as `serve`
  * does.
  */
-export async function outcomeOf(args: readonly string[]): Promise<Outcome | null> {
+export async function runCommandLine(args: readonly string[]): Promise<Outcome | null> {
   try {
-    const ran = await run(args)
-    if (ran === null) return null
-    const err = (ran.notes ?? []).map(note => `netsplit: ${plain(note)}\n`).join('')
-    return { out: 'parts' in ran ? ran.parts : ran.lines.map(line => `${plain(line)}\n`), err, status: ran.status }
+    const result = await run(args)
+    if (result === null) return null
+    const err = (result.notes ?? []).map(note => `netsplit: ${sanitize(note)}\n`).join('')
+    return {
+      out: 'parts' in result ? result.parts : result.lines.map(line => `${sanitize(line)}\n`),
+      err,
+      status: result.status,
+    }
   } catch (error) {
     if (!(error instanceof UsageError)) throw error
     return { out: [], err: `netsplit: ${error.message}\n`, status: 2 }

@@ -4,33 +4,33 @@ import type { ReplayResult, Versions } from '#shared/recording/replay.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Metric } from '#shared/sim/model/figure.ts'
-import { formatMetric, indented, table } from './print.ts'
+import { formatMetric, indented, formatTable } from './print.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 
 /**
  * Returns a note if another version made the recording, otherwise no lines. The note warns of divergence unless the
  * digests prove that the replay is exact.
  */
-export function versionLines(done: ReplayResult): string[] {
-  if (done.version === 'same') return []
-  const { header } = done.recording
-  const { recorded, current: here } = versionsOf(header)
+export function versionLines(replayed: ReplayResult): string[] {
+  if (replayed.version === 'same') return []
+  const { header } = replayed.recording
+  const { recorded, current } = versionsOf(header)
   const formatVersions = ({ simulation, mission }: Versions['current']): string =>
     `simulation ${simulation} and ${header.scenario} ${mission}`
   return [
-    `Recorded with ${formatVersions(recorded)}; this program has ${formatVersions(here)}.${isVerified(done) ? '' : ' It need not replay to the same facts.'}`,
+    `Recorded with ${formatVersions(recorded)}; this program has ${formatVersions(current)}.${isVerified(replayed) ? '' : ' It need not replay to the same facts.'}`,
   ]
 }
 
 /** Returns warnings for output derived from a replay: damage, a version mismatch and divergence. */
-export function notesOf(done: ReplayResult): string[] {
+export function replayWarnings(replayed: ReplayResult): string[] {
   return [
-    ...(done.damage === null ? [] : [`Damaged: ${done.damage}`]),
-    ...(isVerified(done) ? [] : versionLines(done)),
-    ...(done.divergedAtFact === null
+    ...(replayed.damage === null ? [] : [`Damaged: ${replayed.damage}`]),
+    ...(isVerified(replayed) ? [] : versionLines(replayed)),
+    ...(replayed.divergedAtFact === null
       ? []
       : [
-          `This replay differs from the recording at fact ${done.divergedAtFact} or soon after. Do not trust what follows.`,
+          `This replay differs from the recording at fact ${replayed.divergedAtFact} or soon after. Do not trust what follows.`,
         ]),
   ]
 }
@@ -69,23 +69,23 @@ export function describeReportedViolation(
 
 /** Formats violations as text, each with its witness. */
 export function formatViolations(violations: readonly ViolationReport[]): string[] {
-  return violations.flatMap((violation, at) => [
-    ...(at === 0 ? [] : ['']),
+  return violations.flatMap((violation, index) => [
+    ...(index === 0 ? [] : ['']),
     `${formatClock(violation.atMs)}  ${violation.invariant} (${violation.severity})`,
     ...indented([
       violation.sentence,
-      ...table(violation.witness.map(one => [formatClock(one.atMs), `fact ${one.fact}`, one.description])),
+      ...formatTable(violation.witness.map(item => [formatClock(item.atMs), `fact ${item.fact}`, item.description])),
       `Prevented by: ${violation.prevention}`,
     ]),
   ])
 }
 
 /** Describes the objective that a misconception misses when it violates no invariant. */
-export const missedText = (metric: Metric): string =>
-  `${metric.title}: good rules keep it ${objectiveText(metric)} at this seed, these do not.`
+export const describeMissedObjective = (metric: Metric): string =>
+  `${metric.title}: good rules keep it ${formatObjective(metric)} at this seed, these do not.`
 
 /** Formats an objective, e.g. `at most 180.0 s`. */
-export function objectiveText(metric: Pick<Metric, 'objective' | 'unit'>): string {
+export function formatObjective(metric: Pick<Metric, 'objective' | 'unit'>): string {
   const { objective, unit } = metric
   if (objective === null) return ''
   return [

@@ -3,17 +3,17 @@ import { formatPercent, formatSecondsWithUnit } from '#shared/i18n/format.ts'
 /** Formatting for terminal output. It uses no colour, so piped output is identical. */
 
 /** Formats rows as aligned columns, without trailing spaces. `right` lists the indices of right-aligned columns. */
-export function table(rows: readonly (readonly string[])[], right: readonly number[] = []): string[] {
+export function formatTable(rows: readonly (readonly string[])[], right: readonly number[] = []): string[] {
   const widths: number[] = []
   for (const row of rows)
-    row.forEach((cell, at) => {
-      widths[at] = Math.max(widths[at] ?? 0, cell.length)
+    row.forEach((cell, column) => {
+      widths[column] = Math.max(widths[column] ?? 0, cell.length)
     })
   return rows.map(row =>
     row
-      .map((cell, at) => {
-        const width = widths[at] ?? 0
-        return right.includes(at) ? cell.padStart(width) : cell.padEnd(width)
+      .map((cell, column) => {
+        const width = widths[column] ?? 0
+        return right.includes(column) ? cell.padStart(width) : cell.padEnd(width)
       })
       .join('  ')
       .trimEnd(),
@@ -21,24 +21,28 @@ export function table(rows: readonly (readonly string[])[], right: readonly numb
 }
 
 /** Formats a count with its noun, e.g. `1 seed` or `1,299 facts`. */
-export function count(value: number, one: string, many = `${one}s`): string {
-  return `${grouped(value)} ${value === 1 ? one : many}`
+export function formatCount(value: number, singular: string, plural = `${singular}s`): string {
+  return `${formatInteger(value)} ${value === 1 ? singular : plural}`
 }
 
 /** Formats 1299 as `1,299`, regardless of the locale. */
-export function grouped(value: number): string {
+export function formatInteger(value: number): string {
   return String(value).replace(/\B(?=(\d{3})+(?!\d))/g, ',')
 }
 
 /** Formats a fraction as a percentage with one decimal. Rounds down, so that 100% always means all. */
-export function percent(part: number, of: number): string {
-  return of === 0 ? '-' : `${formatPercent(part / of, 1, 'down')}%`
+export function percent(part: number, total: number): string {
+  return total === 0 ? '-' : `${formatPercent(part / total, 1, 'down')}%`
 }
 
 /** Formats a metric's value with its unit. */
 export function formatMetric(value: number | null, unit: 'ms' | 'count' | 'percent'): string {
   if (value === null) return '-'
-  return unit === 'ms' ? formatSecondsWithUnit(value, 'tenths') : unit === 'percent' ? `${value}%` : grouped(value)
+  return unit === 'ms'
+    ? formatSecondsWithUnit(value, 'tenths')
+    : unit === 'percent'
+      ? `${value}%`
+      : formatInteger(value)
 }
 
 /** Indents lines by two spaces. */

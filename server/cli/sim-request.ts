@@ -7,10 +7,10 @@ import type { Mission } from '#shared/sim/model/scenario.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import type { Level } from '#shared/sim/model/types.ts'
-import { chaosOf } from './chaos.ts'
-import { count, grouped } from './print.ts'
-import { shellWord } from './shell.ts'
-import { oneOf, parse, UsageError, whole } from './usage.ts'
+import { parseChaosOption } from './chaos.ts'
+import { formatCount, formatInteger } from './print.ts'
+import { quoteForShell } from './shell.ts'
+import { parseChoice, parseOptions, UsageError, parseInteger } from './usage.ts'
 import { findPosition, validatePosition } from '#shared/sim/model/shown/position.ts'
 
 /** Maximum length of a round, in simulated minutes. */
@@ -67,7 +67,7 @@ export interface SimRequest {
   /** The value of `--chaos`, as typed. */
   chaos: string
   jobs: number
-  shrinks: boolean
+  shouldShrink: boolean
   quiet: boolean
   /** The interval between progress lines if stderr is not a terminal. */
   progressMs: number
@@ -79,15 +79,15 @@ export interface SimRequest {
 }
 
 /** Returns the mission with this id. Throws `UsageError` if there is none. */
-export function missionNamed(id = 'election'): Mission {
-  const mission = scenarios[oneOf('scenario', id, Object.keys(scenarios))]
+export function findMission(id = 'election'): Mission {
+  const mission = scenarios[parseChoice('scenario', id, Object.keys(scenarios))]
   assert(mission !== undefined, `mission ${id} is registered`)
   return mission
 }
 
 /** Parses the arguments of `sim`. Returns null for `--help`. Throws `UsageError`. */
-export function requestOf(args: readonly string[]): SimRequest | null {
-  const { values } = parse(
+export function parseSimRequest(args: readonly string[]): SimRequest | null {
+  const { values } = parseOptions(
     args,
     {
       scenario: { type: 'string' },
@@ -111,19 +111,19 @@ export function requestOf(args: readonly string[]): SimRequest | null {
     0,
   )
   if (values.help) return null
-  const mission = missionNamed(values.scenario)
-  const minutes = whole('minutes', values.minutes, 1, MINUTES_MAX)
-  const { seed, seeds } = seedsOf(values.seeds, values.seed)
-  const level = oneOf('level', values.level, LEVELS)
+  const mission = findMission(values.scenario)
+  const minutes = parseInteger('minutes', values.minutes, 1, MINUTES_MAX)
+  const { seed, seeds } = parseSeeds(values.seeds, values.seed)
+  const level = parseChoice('level', values.level, LEVELS)
   const { position } = values
   const nodes =
     values.nodes === undefined
       ? (findPosition(mission, position)?.nodes ?? mission.nodes.defaultCount)
-      : whole('nodes', values.nodes, mission.nodes.min, mission.nodes.max)
-  const wrong = validatePosition(mission, position, nodes)
-  if (wrong !== null) throw new UsageError(wrong)
+      : parseInteger('nodes', values.nodes, mission.nodes.min, mission.nodes.max)
+  const positionError = validatePosition(mission, position, nodes)
+  if (positionError !== null) throw new UsageError(positionError)
   const known = ['good', ...Object.keys(mission.misconceptions)]
-  const named = oneOf('rules', values.rules, [...known, 'all'])
+  const named = parseChoice('rules', values.rules, [...known, 'all'])
   const rules = named === 'all' ? known : [named]
   if (values.out === '') throw new UsageError('--out must name a file, or be - for none.')
   if (values['no-out'] && values.out !== undefined && values.out !== '-')
@@ -139,10 +139,10 @@ export function requestOf(args: readonly string[]): SimRequest | null {
     seeds,
     minutes,
     chaos: values.chaos,
-    jobs: whole('jobs', values.jobs, 1, JOBS_MAX),
-    shrinks: !values['no-shrink'],
+    jobs: parseInteger('jobs', values.jobs, 1, JOBS_MAX),
+    shouldShrink: !values['no-shrink'],
     quiet: values.quiet,
-    progressMs: whole('progress', values.progress, 1, PROGRESS_SECONDS_MAX) * 1_000,
+    progressMs: parseInteger('progress', values.progress, 1, PROGRESS_SECONDS_MAX) * 1_000,
     json: values.json,
     out: values['no-out'] || values.out === '-' ? 'nowhere' : { file: values.out ?? null },
     plan: {
@@ -152,27 +152,29 @@ export function requestOf(args: readonly string[]): SimRequest | null {
       nodes,
       ...(position === undefined ? {} : { position }),
       rules: rules[0] ?? 'good',
-      chaos: chaosOf(values.chaos, { mission: mission, nodes, position: values.position ?? null }),
+      chaos: parseChaosOption(values.chaos, { mission: mission, nodes, position: values.position ?? null }),
     },
   }
 }
 
 /** Parses `--seeds`, which is a count starting at `--seed` or an inclusive range `A..B`. */
-function seedsOf(text: string, seedText: string | undefined): { seed: number; seeds: number } {
+function parseSeeds(text: string, seedText: string | undefined): { seed: number; seeds: number } {
   const range = /^([0-9]+)\.\.([0-9]+)$/.exec(text)
   if (range === null) {
     if (text.includes('.'))
       throw new UsageError(
         `--seeds must be a number of seeds or a range such as 1..10000, not ${JSON.stringify(text)}.`,
       )
-    const seeds = whole('seeds', text, 1, SEEDS_MAX)
-    return { seeds, seed: whole('seed', seedText ?? '1', 0, Number.MAX_SAFE_INTEGER - seeds) }
+    const seeds = parseInteger('seeds', text, 1, SEEDS_MAX)
+    return { seeds, seed: parseInteger('seed', seedText ?? '1', 0, Number.MAX_SAFE_INTEGER - seeds) }
   }
   if (seedText !== undefined) throw new UsageError(`--seeds ${text} names its first seed: leave --seed out.`)
-  const [seed, last] = [range[1] ?? '', range[2] ?? ''].map(one => whole('seeds', one, 0, Number.MAX_SAFE_INTEGER - 1))
+  const [seed, last] = [range[1] ?? '', range[2] ?? ''].map(bound =>
+    parseInteger('seeds', bound, 0, Number.MAX_SAFE_INTEGER - 1),
+  )
   if (seed === undefined || last === undefined || last < seed)
     throw new UsageError(`--seeds ${text} is empty: the first seed comes first.`)
-  if (last - seed >= SEEDS_MAX) throw new UsageError(`--seeds ${text} has more than ${grouped(SEEDS_MAX)} seeds.`)
+  if (last - seed >= SEEDS_MAX) throw new UsageError(`--seeds ${text} has more than ${formatInteger(SEEDS_MAX)} seeds.`)
   return { seed, seeds: last - seed + 1 }
 }
 
@@ -180,20 +182,20 @@ function seedsOf(text: string, seedText: string | undefined): { seed: number; se
  * Returns the plan for the first seed of a rule set. With `--rules all`, a misconception gets the start position that
  * it needs.
  */
-export function planOf({ mission, plan, rules: all }: SimRequest, rules: string): HeadlessOptions {
+export function planForRules({ mission, plan, rules: all }: SimRequest, rules: string): HeadlessOptions {
   return all.length > 1 ? withStartPosition(mission, { ...plan, rules }) : { ...plan, rules }
 }
 
 /** Returns the shell command that reproduces one round. */
 export function commandFor(request: SimRequest, seed: number, rules = request.plan.rules): string {
   const { mission, minutes, chaos } = request
-  const plan = planOf(request, rules)
-  return `npm run -s netsplit -- sim --scenario ${mission.id} --seed ${seed} --rules ${rules} --chaos ${shellWord(chaos)} --minutes ${minutes} --nodes ${plan.nodes} --level ${plan.level}${plan.position === undefined ? '' : ` --position ${plan.position}`}`
+  const plan = planForRules(request, rules)
+  return `npm run -s netsplit -- sim --scenario ${mission.id} --seed ${seed} --rules ${rules} --chaos ${quoteForShell(chaos)} --minutes ${minutes} --nodes ${plan.nodes} --level ${plan.level}${plan.position === undefined ? '' : ` --position ${plan.position}`}`
 }
 
 /** Summarises the options in one line. */
 export function titleOf({ mission, plan, rules, minutes, level, seeds, chaos }: SimRequest): string {
-  return `${mission.title} (${mission.id})${plan.position === undefined ? '' : ` from ${plan.position}`}, ${seeds === 1 ? `seed ${plan.seed}` : `seeds ${plan.seed} to ${plan.seed + seeds - 1}`}, ${plan.nodes} nodes, ${count(minutes, 'minute')}, rules ${rules.length > 1 ? 'all' : plan.rules}, chaos ${chaos}, level ${level}`
+  return `${mission.title} (${mission.id})${plan.position === undefined ? '' : ` from ${plan.position}`}, ${seeds === 1 ? `seed ${plan.seed}` : `seeds ${plan.seed} to ${plan.seed + seeds - 1}`}, ${plan.nodes} nodes, ${formatCount(minutes, 'minute')}, rules ${rules.length > 1 ? 'all' : plan.rules}, chaos ${chaos}, level ${level}`
 }
 
 /** Runs one round and returns its encoded recording. */

@@ -17,7 +17,7 @@ type Options = NonNullable<ParseArgsConfig['options']>
  * Calls `parseArgs` in strict mode, allowing at most `positionals` positional arguments. Throws a one-line
  * `UsageError`.
  */
-export function parse<const O extends Options>(
+export function parseOptions<const O extends Options>(
   args: readonly string[],
   options: O,
   positionals: number,
@@ -26,7 +26,7 @@ export function parse<const O extends Options>(
   try {
     parsed = parseArgs({ args: [...args], options, allowPositionals: true, strict: true })
   } catch (error) {
-    throw new UsageError(complaint(error instanceof Error ? error.message : 'These arguments cannot be read'))
+    throw new UsageError(formatParseError(error instanceof Error ? error.message : 'These arguments cannot be read'))
   }
   if (parsed.positionals.length > positionals)
     throw new UsageError(
@@ -39,7 +39,7 @@ export function parse<const O extends Options>(
  * Shortens an error from `parseArgs` to its first sentence. If an option's value is missing or looks like an option,
  * explains how to write it instead.
  */
-function complaint(message: string): string {
+function formatParseError(message: string): string {
   const [, option] = /^Option '(?:-\w, )?--([\w-]+).*argument (?:missing|is ambiguous)/.exec(message) ?? []
   return option === undefined
     ? (message.split(/\.\s/)[0] ?? message).replace(/\.?$/, '.')
@@ -47,22 +47,22 @@ function complaint(message: string): string {
 }
 
 /** Parses an option's value as an integer from `min` to `max`, inclusive. Throws `UsageError` otherwise. */
-export function whole(option: string, text: string, min: number, max: number): number {
+export function parseInteger(option: string, text: string, min: number, max: number): number {
   const value = /^[0-9]+$/.test(text) ? Number(text) : NaN
   if (Number.isSafeInteger(value) && value >= min && value <= max) return value
   throw new UsageError(`--${option} must be a whole number from ${min} to ${max}, not ${JSON.stringify(text)}.`)
 }
 
 /** Returns `text` if it is one of `names`. Throws `UsageError` otherwise. */
-export function oneOf<T extends string>(option: string, text: string, names: readonly T[]): T {
-  const found = names.find(name => name === text)
-  if (found === undefined)
+export function parseChoice<T extends string>(option: string, text: string, names: readonly T[]): T {
+  const match = names.find(name => name === text)
+  if (match === undefined)
     throw new UsageError(`--${option} must be one of ${names.join(', ')}; not ${JSON.stringify(text)}.`)
-  return found
+  return match
 }
 
 /** Parses `--locale`, which defaults to the system locale. Throws `UsageError` for an unsupported one. */
-export function localeOf(text: string | undefined): string {
+export function parseLocale(text: string | undefined): string {
   if (text === undefined) return new Intl.NumberFormat().resolvedOptions().locale
   if (/^[a-z]{2,3}(?:-[a-z]{2}|-\d{3})?$/i.test(text) && Intl.NumberFormat.supportedLocalesOf(text).length > 0)
     return text

@@ -4,32 +4,32 @@ import type { Express, NextFunction, Request, Response } from 'express'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import { parseJoin, parseCreateClass } from '#shared/wire/parse.ts'
 import { reachableAddresses } from '../infra/reachable-hosts.ts'
-import type { Classes } from '../ownership/classes.ts'
+import type { ClassRegistry } from '../ownership/classes.ts'
 import type { Forwarder } from './forward-to-owner.ts'
-import { onlyKeyShown } from './bearer-keys.ts'
+import { readSingleKey } from './bearer-keys.ts'
 import { roundRoutes } from './class-rounds.ts'
 import { surveyRoutes } from './class-survey.ts'
 import { KnownNetworks, networkOf } from '../infra/networks.ts'
 import { WindowCounter } from '../infra/rate-limits.ts'
 import { logger } from '../infra/journal.ts'
-import { operationRoutes } from './health.ts'
-import { patience } from './stalled-responses.ts'
-import type { Trust } from '../infra/proxies.ts'
+import { healthRoutes } from './health.ts'
+import { closeStalledConnections } from './stalled-responses.ts'
+import type { ProxyTrust } from '../infra/proxies.ts'
 import { RecordingReader } from './recording-reader.ts'
 import { recordingRoutes } from './recordings.ts'
-import { refuse, TOO_MANY } from './errors.ts'
+import { sendError, TOO_MANY_ATTEMPTS } from './errors.ts'
 import { retentionRoutes } from './retention-routes.ts'
-import { isOurs, refuseOrigin, securityHeaders } from './site/same-origin.ts'
+import { isSameOrigin, refuseOrigin, securityHeaders } from './site/same-origin.ts'
 import { shareRoutes } from './shares.ts'
-import { handedInOf, isProjectorKey, buildProjectorView } from './wall.ts'
+import { countSubmissions, isProjectorKey, buildProjectorView } from './wall.ts'
 import { workRoutes } from './work/routes.ts'
 import { StoreError } from '../store/types.ts'
 import type { Store } from '../store/types.ts'
 import { parseClassCode } from '#shared/classroom/class-code.ts'
 import { BUILD_HEADER } from '#shared/wire/headers.ts'
 import { PREFLIGHT_RESERVATION } from '#shared/wire/preflight.ts'
-import { buildOf, pageRoutes } from './site/pages.ts'
-import { proxyFaults } from './site/proxy-faults.ts'
+import { computeBuildId, pageRoutes } from './site/pages.ts'
+import { proxyWarnings } from './site/proxy-faults.ts'
 
 /** Maximum size of a JSON request body. The work routes have their own limit. */
 const BODY_BYTES_MAX = 4_096
@@ -37,13 +37,13 @@ const BODY_BYTES_MAX = 4_096
  * Maximum number of classes created from one network in five minutes. A school creates a few and a script thousands.
  * The window is short so that instructors who share a network with a script are not blocked for long.
  */
-const OPENED_MAX = 60
-const OPENED_WINDOW_MS = 300_000
+const CLASSES_CREATED_MAX = 60
+const CREATION_WINDOW_MS = 300_000
 
 const NO_CLASS = 'This code has no class. Check the wall.'
 
-export interface AppParts {
-  classes: Classes
+export interface AppOptions {
+  classes: ClassRegistry
   store: Store
   /** Directory of the built pages. */
   dist: string
@@ -56,139 +56,143 @@ export interface AppParts {
   /** The wall clock, in ms since 1970. */
   wallMs(): number
   /** The proxies whose `X-Forwarded-For` header is trusted. Defaults to none. */
-  trust?: Trust
+  trust?: ProxyTrust
   /** Forwards requests for classes that other servers own. */
   forwarder?: Forwarder | null
 }
 
 /** Builds the Express app with all HTTP routes: pages, class creation and lookup, recordings, work and room joins. */
-export function app({ classes, store, dist, basePath, host, wallMs, trust, forwarder }: AppParts): Express {
-  const web = express()
-  const build = buildOf(dist)
-  web.set('trust proxy', trust ?? false)
+export function createApp({ classes, store, dist, basePath, host, wallMs, trust, forwarder }: AppOptions): Express {
+  const router = express()
+  const build = computeBuildId(dist)
+  router.set('trust proxy', trust ?? false)
   const failures = new WindowCounter(undefined, undefined, network => {
     logger.warn({ network }, 'Too many wrong codes and keys came from one network: it is told to wait.')
   })
   const knownNetworks = new KnownNetworks()
-  const openings = new WindowCounter(OPENED_MAX, OPENED_WINDOW_MS)
-  web.disable('x-powered-by')
-  web.use(patience())
-  web.use(proxyFaults(trust))
-  web.use((request, response, next) => {
+  const openings = new WindowCounter(CLASSES_CREATED_MAX, CREATION_WINDOW_MS)
+  router.disable('x-powered-by')
+  router.use(closeStalledConnections())
+  router.use(proxyWarnings(trust))
+  router.use((request, response, next) => {
     for (const [name, value] of Object.entries(securityHeaders(request.headers.host))) response.setHeader(name, value)
     response.setHeader(BUILD_HEADER, build)
     // Reject cross-origin writes. No page needs cross-origin access, so the server never sends CORS headers.
-    if (request.method === 'GET' || request.method === 'HEAD' || isOurs(request.headers)) next()
+    if (request.method === 'GET' || request.method === 'HEAD' || isSameOrigin(request.headers)) next()
     else refuseOrigin(request.headers, response)
   })
-  forwarder?.routes(web)
+  forwarder?.routes(router)
   const json = express.json({ limit: BODY_BYTES_MAX, type: 'application/json', strict: true })
 
-  operationRoutes(web, classes, store)
+  healthRoutes(router, classes, store)
 
   // Lets an instructor view opened on localhost show an address that students can reach.
-  web.get('/api/addresses', async (_request, response) => {
+  router.get('/api/addresses', async (_request, response) => {
     response.setHeader('Cache-Control', 'no-store').json({ addresses: await reachableAddresses(host) })
   })
 
-  web.post('/api/classes', json, async (request, response) => {
+  router.post('/api/classes', json, async (request, response) => {
     const network = networkOf(request.ip)
-    if (openings.isOver(network, performance.now()))
-      return refuse(response, 429, 'Too many classes were opened from here. Try again in five minutes.')
-    if (request.is('application/json') === false) return refuse(response, 415, 'Send JSON with a title.')
+    if (openings.isLimitReached(network, performance.now()))
+      return sendError(response, 429, 'Too many classes were opened from here. Try again in five minutes.')
+    if (request.is('application/json') === false) return sendError(response, 415, 'Send JSON with a title.')
     const parsed = parseCreateClass(request.body)
-    if (!parsed.ok) return refuse(response, 400, parsed.reason)
-    const done = await classes.open(parsed.value.title, network)
-    if (!done.ok) return refuse(response, done.status, done.reason)
-    openings.note(network, performance.now())
-    knownNetworks.note(done.opened.code, network)
-    logger.info({ class: done.opened.code }, 'A class was opened.')
-    response.status(201).setHeader('Cache-Control', 'no-store').json(done.opened)
+    if (!parsed.ok) return sendError(response, 400, parsed.reason)
+    const result = await classes.open(parsed.value.title, network)
+    if (!result.ok) return sendError(response, result.status, result.reason)
+    openings.record(network, performance.now())
+    knownNetworks.add(result.opened.code, network)
+    logger.info({ class: result.opened.code }, 'A class was opened.')
+    response.status(201).setHeader('Cache-Control', 'no-store').json(result.opened)
   })
 
-  web.get('/api/classes/:code', async (request, response) => {
+  router.get('/api/classes/:code', async (request, response) => {
     const network = networkOf(request.ip)
     const code = parseClassCode(request.params.code)
-    if (failures.isOver(network, performance.now()) && (code === null || !knownNetworks.has(code, network)))
-      return refuse(response, JOIN_ERROR_CODES.tooMany, TOO_MANY)
-    const glance = code === null ? null : await classes.glance(code)
+    if (failures.isLimitReached(network, performance.now()) && (code === null || !knownNetworks.has(code, network)))
+      return sendError(response, JOIN_ERROR_CODES.tooMany, TOO_MANY_ATTEMPTS)
+    const summary = code === null ? null : await classes.summarize(code)
     response.setHeader('Cache-Control', 'no-store')
-    if (glance !== null) return void response.json(glance)
-    failures.note(network, performance.now())
-    refuse(response, JOIN_ERROR_CODES.noClass, NO_CLASS)
+    if (summary !== null) return void response.json(summary)
+    failures.record(network, performance.now())
+    sendError(response, JOIN_ERROR_CODES.noClass, NO_CLASS)
   })
 
   // The projector view and joins need the class in memory.
-  web.use(['/api/wall/:code', '/matchmake/:method/:code'], async (request, response, next) => {
+  router.use(['/api/wall/:code', '/matchmake/:method/:code'], async (request, response, next) => {
     const code = parseClassCode(String(request.params['code']))
     const refusal = code === null ? null : await classes.wake(code, networkOf(request.ip))
     if (refusal === null) next()
-    else refuse(response, JOIN_ERROR_CODES.unavailable, refusal)
+    else sendError(response, JOIN_ERROR_CODES.unavailable, refusal)
   })
 
-  web.get('/api/wall/:code', async (request, response) => {
+  router.get('/api/wall/:code', async (request, response) => {
     const network = networkOf(request.ip)
     const code = parseClassCode(request.params.code)
     const session = code === null ? null : classes.find(code)
-    const key = onlyKeyShown(request.headers)
+    const key = readSingleKey(request.headers)
     response.setHeader('Cache-Control', 'no-store')
     // A valid key is accepted even if the network has exceeded its limit of failed attempts.
     if (session !== null && isProjectorKey(session, key))
-      return void response.json(buildProjectorView(session, await handedInOf(session)))
-    if (failures.isOver(network, performance.now())) return refuse(response, JOIN_ERROR_CODES.tooMany, TOO_MANY)
-    failures.note(network, performance.now())
-    if (session === null) return refuse(response, JOIN_ERROR_CODES.noClass, NO_CLASS)
-    refuse(response, JOIN_ERROR_CODES.badSecret, "This is not the key of this class's wall.")
+      return void response.json(buildProjectorView(session, await countSubmissions(session)))
+    if (failures.isLimitReached(network, performance.now()))
+      return sendError(response, JOIN_ERROR_CODES.tooMany, TOO_MANY_ATTEMPTS)
+    failures.record(network, performance.now())
+    if (session === null) return sendError(response, JOIN_ERROR_CODES.noClass, NO_CLASS)
+    sendError(response, JOIN_ERROR_CODES.badSecret, "This is not the key of this class's wall.")
   })
 
-  const ports = { classes, store, reader: new RecordingReader(store), failures, json, wallMs }
-  recordingRoutes(web, ports)
-  roundRoutes(web, ports)
-  surveyRoutes(web, ports)
-  shareRoutes(web, ports)
-  retentionRoutes(web, ports)
-  workRoutes(web, ports)
+  const dependencies = { classes, store, reader: new RecordingReader(store), failures, json, wallMs }
+  recordingRoutes(router, dependencies)
+  roundRoutes(router, dependencies)
+  surveyRoutes(router, dependencies)
+  shareRoutes(router, dependencies)
+  retentionRoutes(router, dependencies)
+  workRoutes(router, dependencies)
 
   // The `/preflight` page tests joining as a student does. Its reservation is stateless, so any server can accept the
   // WebSocket connection that follows.
-  web.post(`/matchmake/joinById/${PREFLIGHT_RESERVATION.roomId}`, json, (request, response) => {
+  router.post(`/matchmake/joinById/${PREFLIGHT_RESERVATION.roomId}`, json, (request, response) => {
     const options = parseJoin(request.body)
     if (options.ok) response.setHeader('Cache-Control', 'no-store').json(PREFLIGHT_RESERVATION)
-    else refuse(response, JOIN_ERROR_CODES.malformed, options.reason)
+    else sendError(response, JOIN_ERROR_CODES.malformed, options.reason)
   })
 
   // Admission is checked here, before Colyseus reserves a place, so that joins share the limit on failed attempts.
-  web.post('/matchmake/:method/:code', json, async (request, response) => {
+  router.post('/matchmake/:method/:code', json, async (request, response) => {
     const network = networkOf(request.ip)
     const code = parseClassCode(request.params.code)
     const options = parseJoin(request.body)
     const session = code === null ? null : classes.find(code)
-    const admission = session === null || !options.ok ? null : session.admits(options.value)
+    const admission = session === null || !options.ok ? null : session.checkAdmission(options.value)
     // Valid credentials bypass the network's limit on failed attempts. So does a newcomer on a network that the class
     // already uses. The code is on the projector there anyway, and one student guessing codes would otherwise lock out
     // all the others who share the address.
-    const proven =
+    const isTrusted =
       admission?.ok === true &&
       (admission.who.role !== 'newcomer' || (code !== null && knownNetworks.has(code, network)))
-    if (!proven && failures.isOver(network, performance.now()))
-      return refuse(response, JOIN_ERROR_CODES.tooMany, TOO_MANY)
-    const wrong = (status: number, reason: string): void => {
-      const guessed: readonly number[] = [
+    if (!isTrusted && failures.isLimitReached(network, performance.now()))
+      return sendError(response, JOIN_ERROR_CODES.tooMany, TOO_MANY_ATTEMPTS)
+    const reject = (status: number, reason: string): void => {
+      const guessStatuses: readonly number[] = [
         JOIN_ERROR_CODES.noClass,
         JOIN_ERROR_CODES.badSecret,
         JOIN_ERROR_CODES.badToken,
       ]
-      if (guessed.includes(status)) failures.note(network, performance.now())
-      refuse(response, status, reason)
+      if (guessStatuses.includes(status)) failures.record(network, performance.now())
+      sendError(response, status, reason)
     }
-    if (request.params.method !== 'joinById') return wrong(JOIN_ERROR_CODES.malformed, 'A class is joined by its code.')
-    if (!options.ok) return wrong(JOIN_ERROR_CODES.malformed, options.reason)
+    if (request.params.method !== 'joinById')
+      return reject(JOIN_ERROR_CODES.malformed, 'A class is joined by its code.')
+    if (!options.ok) return reject(JOIN_ERROR_CODES.malformed, options.reason)
     if (code === null || session === null || admission === null) {
-      const ended = code !== null && (await classes.glance(code)) !== null
-      return ended ? wrong(JOIN_ERROR_CODES.ended, 'This class has ended.') : wrong(JOIN_ERROR_CODES.noClass, NO_CLASS)
+      const ended = code !== null && (await classes.summarize(code)) !== null
+      return ended
+        ? reject(JOIN_ERROR_CODES.ended, 'This class has ended.')
+        : reject(JOIN_ERROR_CODES.noClass, NO_CLASS)
     }
-    if (!admission.ok) return wrong(admission.code, admission.reason)
-    knownNetworks.note(code, network)
+    if (!admission.ok) return reject(admission.code, admission.reason)
+    knownNetworks.add(code, network)
     // A browser would reuse a keep-alive connection to rejoin after a network change, and would get no response.
     response
       .setHeader('Connection', 'close')
@@ -196,12 +200,12 @@ export function app({ classes, store, dist, basePath, host, wallMs, trust, forwa
       .json(await matchMaker.joinById(code, options.value))
   })
 
-  pageRoutes(web, { dist, build, basePath })
-  web.use((error: unknown, _request: Request, response: Response, next: NextFunction) => {
+  pageRoutes(router, { dist, build, basePath })
+  router.use((error: unknown, _request: Request, response: Response, next: NextFunction) => {
     if (response.headersSent) return next(error)
     const status = statusOf(error)
     if (status >= 500 && !(error instanceof StoreError)) logger.error({ err: error }, 'A request failed.')
-    refuse(
+    sendError(
       response,
       status,
       status === 413
@@ -211,7 +215,7 @@ export function app({ classes, store, dist, basePath, host, wallMs, trust, forwa
           : 'The server cannot do this at the moment. Try again.',
     )
   })
-  return web
+  return router
 }
 
 function statusOf(error: unknown): number {

@@ -3,15 +3,15 @@ import type { Header } from '#shared/recording/format.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import { seatingOf } from '#shared/classroom/seatings.ts'
 import type { PlayedRound, PlayedRounds, SeatedRound, SeatedRounds } from '#shared/wire/rounds.ts'
-import { askerOf, isPlaying, turnAway } from './recording-access.ts'
-import type { RecordingPorts } from './recording-access.ts'
+import { authenticate, isPlaying, sendUnauthorized } from './recording-access.ts'
+import type { RouteDependencies } from './recording-access.ts'
 import { recordOf } from '../class/record-store.ts'
-import type { Asker } from './bearer-keys.ts'
+import type { Requester } from './bearer-keys.ts'
 import type { NewRecording } from '../store/types.ts'
 import { parseClassCode } from '#shared/classroom/class-code.ts'
 
 /** Registers the routes that list the finished rounds of an open or closed class, for its instructors and students. */
-export function roundRoutes(web: Express, ports: RecordingPorts): void {
+export function roundRoutes(router: Express, ports: RouteDependencies): void {
   const { classes, store } = ports
 
   /**
@@ -19,35 +19,42 @@ export function roundRoutes(web: Express, ports: RecordingPorts): void {
    * requester.
    */
   const addRoute = (
-    what: 'recordings' | 'seatings',
-    may: (asker: Asker) => boolean,
+    resource: 'recordings' | 'seatings',
+    isAllowed: (requester: Requester) => boolean,
     refusal: string,
-    buildResponse: (played: NewRecording[], record: ClassRecord | null, asker: Asker) => PlayedRounds | SeatedRounds,
+    buildResponse: (
+      played: NewRecording[],
+      record: ClassRecord | null,
+      requester: Requester,
+    ) => PlayedRounds | SeatedRounds,
   ): void => {
-    web.get(`/api/classes/:code/${what}`, async (request, response) => {
+    router.get(`/api/classes/:code/${resource}`, async (request, response) => {
       response.setHeader('Cache-Control', 'no-store')
       const code = parseClassCode(request.params.code)
       const row = code === null ? null : await store.readClass(code)
-      const asker: Asker | null = row === null ? { role: 'anyone' } : askerOf(ports, row, request, response)
-      if (asker === null) return
-      if (row === null || !may(asker)) return void turnAway(ports, row, request, response, refusal)
+      const requester: Requester | null =
+        row === null ? { role: 'anyone' } : authenticate(ports, row, request, response)
+      if (requester === null) return
+      if (row === null || !isAllowed(requester)) return void sendUnauthorized(ports, row, request, response, refusal)
       const played = (await store.listRecordings(row.classId)).filter(
         ({ round }) => !row.open || !isPlaying(classes.find(row.classId)?.record ?? recordOf(row), round),
       )
-      response.json(buildResponse(played, recordOf(row), asker))
+      response.json(buildResponse(played, recordOf(row), requester))
     })
   }
   addRoute(
     'recordings',
     ({ role }) => role !== 'anyone',
     'Only who belongs to a class is told what it played.',
-    (played, record, asker) => ({ rounds: roundsFor(played, record, asker) }),
+    (played, record, requester) => ({ rounds: roundsFor(played, record, requester) }),
   )
   addRoute(
     'seatings',
     ({ role }) => role === 'instructor',
     'Only an instructor of the class can do this.',
-    (played, record, asker) => ({ rounds: withSeats(roundsFor(played, record, asker).toReversed(), played, record) }),
+    (played, record, requester) => ({
+      rounds: withSeats(roundsFor(played, record, requester).toReversed(), played, record),
+    }),
   )
 }
 
@@ -56,12 +63,15 @@ function withSeats(
   recordings: readonly NewRecording[],
   record: ClassRecord | null,
 ): SeatedRound[] {
-  const places = new Map(recordings.map(({ recordingId, cluster }) => [recordingId, cluster]))
+  const clusterIndexes = new Map(recordings.map(({ recordingId, cluster }) => [recordingId, cluster]))
   return rounds.map(played => {
     const seating = record === null ? null : seatingOf(record, played.round)
     return {
       ...played,
-      clusters: played.clusters.map(one => ({ ...one, seats: seating?.clusters[places.get(one.id) ?? -1] ?? [] })),
+      clusters: played.clusters.map(item => ({
+        ...item,
+        seats: seating?.clusters[clusterIndexes.get(item.id) ?? -1] ?? [],
+      })),
     }
   })
 }
@@ -70,19 +80,23 @@ function withSeats(
  * Returns the rounds that the requester may see, newest first. An instructor sees every cluster, and a student only the
  * clusters in which they had a seat. `record` is null if the class's personal data has been erased.
  */
-function roundsFor(recordings: readonly NewRecording[], record: ClassRecord | null, asker: Asker): PlayedRound[] {
-  const satIn = ({ round, cluster }: NewRecording, id: string): boolean =>
+function roundsFor(
+  recordings: readonly NewRecording[],
+  record: ClassRecord | null,
+  requester: Requester,
+): PlayedRound[] {
+  const hadSeat = ({ round, cluster }: NewRecording, id: string): boolean =>
     record !== null && seatingOf(record, round)?.clusters[cluster]?.includes(id) === true
   const rounds = new Map<number, PlayedRound>()
-  for (const one of recordings) {
-    if (asker.role === 'anyone' || (asker.role === 'student' && !satIn(one, asker.id))) continue
+  for (const item of recordings) {
+    if (requester.role === 'anyone' || (requester.role === 'student' && !hadSeat(item, requester.id))) continue
     // The cast is safe because only this program writes the store.
-    const { scenario: mission, cluster } = one.header as Header
-    const { clusters } = rounds.get(one.round) ?? { clusters: [] }
-    rounds.set(one.round, {
-      round: one.round,
+    const { scenario: mission, cluster } = item.header as Header
+    const { clusters } = rounds.get(item.round) ?? { clusters: [] }
+    rounds.set(item.round, {
+      round: item.round,
       mission,
-      clusters: [...clusters, { id: one.recordingId, name: cluster }],
+      clusters: [...clusters, { id: item.recordingId, name: cluster }],
     })
   }
   return [...rounds.values()].toSorted((a, b) => b.round - a.round)

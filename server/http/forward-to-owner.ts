@@ -7,58 +7,58 @@ import type { Duplex } from 'node:stream'
 import type { Express } from 'express'
 import { createProxyServer } from 'httpxy'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
-import { COMING_BACK } from '../ownership/classes.ts'
-import type { Classes } from '../ownership/classes.ts'
+import { CLASS_RESTORING } from '../ownership/classes.ts'
+import type { ClassRegistry } from '../ownership/classes.ts'
 import { logger } from '../infra/journal.ts'
-import { askerAddress } from '../infra/proxies.ts'
-import type { Trust } from '../infra/proxies.ts'
-import { refuse } from './errors.ts'
+import { requesterAddress } from '../infra/proxies.ts'
+import type { ProxyTrust } from '../infra/proxies.ts'
+import { sendError } from './errors.ts'
 import type { Store } from '../store/types.ts'
 import { parseClassCode } from '#shared/classroom/class-code.ts'
 
 /** Header that marks a forwarded request. It prevents forwarding loops when a class changes owner in the meantime. */
-const PASSED_ON = 'x-netsplit-passed-on'
+const FORWARDED_HEADER = 'x-netsplit-passed-on'
 /** The path prefixes of all routes that address a class by its code. */
-const ABOUT_A_CLASS = ['/api/classes/:code', '/api/wall/:code', '/matchmake/:method/:code']
+const CLASS_PATHS = ['/api/classes/:code', '/api/wall/:code', '/matchmake/:method/:code']
 /** Timeout for a stalled owner, after which pages retry. Deleting a class is slow and has a longer timeout. */
-const ANSWER_MS_MAX = 4_000
-const DELETED_MS_MAX = 120_000
+const PROXY_TIMEOUT_MS = 4_000
+const DELETE_TIMEOUT_MS = 120_000
 /**
  * Maximum number of concurrent owner lookups. Otherwise a flood of guessed codes could starve running classes of
  * database access.
  */
-const SEEKING_MAX = 32
-const UNREACHED_EVERY_MS = 60_000
+const LOOKUPS_MAX = 32
+const WARNING_INTERVAL_MS = 60_000
 
 export interface Forwarder {
   /** Registers the forwarding middleware. Call it before registering the class routes. */
-  routes(web: Express): void
+  routes(router: Express): void
   /**
    * Takes over a WebSocket upgrade unless this server has the class in memory, and returns whether it did. The socket
    * is proxied to the owner, or destroyed if there is no other server to forward to.
    */
-  readonly line: (code: string, request: IncomingMessage, socket: Duplex, head: Buffer) => boolean
+  readonly forwardUpgrade: (code: string, request: IncomingMessage, socket: Duplex, head: Buffer) => boolean
 }
 
-export function forwarder(classes: Classes, store: Store, trust: Trust): Forwarder {
+export function createForwarder(classes: ClassRegistry, store: Store, trust: ProxyTrust): Forwarder {
   const proxy = createProxyServer({})
-  let seeking = 0
-  let complainedAtMs = -Infinity
+  let activeLookups = 0
+  let lastWarningMs = -Infinity
 
   /** Returns the owner's address, null if the class is temporarily unavailable, or undefined to handle it locally. */
-  async function wayTo(code: string, { headers }: IncomingMessage): Promise<string | null | undefined> {
+  async function findOwnerAddress(code: string, { headers }: IncomingMessage): Promise<string | null | undefined> {
     if (classes.find(code) !== null || classes.isDormant(code)) return undefined
-    if (seeking >= SEEKING_MAX) return null
-    seeking++
-    const home = await store.homeOf(code).finally(() => {
-      seeking--
+    if (activeLookups >= LOOKUPS_MAX) return null
+    activeLookups++
+    const owner = await store.homeOf(code).finally(() => {
+      activeLookups--
     })
-    return home === null ? undefined : headers[PASSED_ON] === undefined ? home.address : null
+    return owner === null ? undefined : headers[FORWARDED_HEADER] === undefined ? owner.address : null
   }
 
-  const unreached = (address: string, error: unknown): void => {
-    if (performance.now() - complainedAtMs < UNREACHED_EVERY_MS) return
-    complainedAtMs = performance.now()
+  const warnUnreachable = (address: string, error: unknown): void => {
+    if (performance.now() - lastWarningMs < WARNING_INTERVAL_MS) return
+    lastWarningMs = performance.now()
     logger.warn(
       { server: address, err: error },
       'Another server does not answer here. PEER_ADDRESS there must be an address that this one reaches.',
@@ -69,46 +69,46 @@ export function forwarder(classes: Classes, store: Store, trust: Trust): Forward
    * Returns the headers for a forwarded request. The owner trusts `X-Forwarded-For` from this server, so the value that
    * the requester sent is overwritten.
    */
-  const passedOn = (request: IncomingMessage): { [header: string]: string } => ({
-    [PASSED_ON]: '1',
-    'x-forwarded-for': askerAddress(request, trust) ?? '',
+  const forwardedHeaders = (request: IncomingMessage): { [header: string]: string } => ({
+    [FORWARDED_HEADER]: '1',
+    'x-forwarded-for': requesterAddress(request, trust) ?? '',
   })
 
   return {
-    routes(web) {
-      web.use(ABOUT_A_CLASS, async (request, response, next) => {
+    routes(router) {
+      router.use(CLASS_PATHS, async (request, response, next) => {
         const code = parseClassCode(String(request.params['code']))
-        const target = code === null ? undefined : await wayTo(code, request)
+        const target = code === null ? undefined : await findOwnerAddress(code, request)
         if (target === undefined) return next()
-        const moving = (): void => {
+        const sendUnavailable = (): void => {
           if (response.headersSent) response.destroy()
-          else refuse(response, JOIN_ERROR_CODES.unavailable, COMING_BACK)
+          else sendError(response, JOIN_ERROR_CODES.unavailable, CLASS_RESTORING)
         }
-        if (target === null) return moving()
+        if (target === null) return sendUnavailable()
         request.url = request.originalUrl
-        const proxyTimeout = request.method === 'DELETE' ? DELETED_MS_MAX : ANSWER_MS_MAX
+        const proxyTimeout = request.method === 'DELETE' ? DELETE_TIMEOUT_MS : PROXY_TIMEOUT_MS
         await proxy
-          .web(request, response, { target, proxyTimeout, headers: passedOn(request) })
+          .web(request, response, { target, proxyTimeout, headers: forwardedHeaders(request) })
           .catch((error: unknown) => {
-            unreached(target, error)
-            moving()
+            warnUnreachable(target, error)
+            sendUnavailable()
           })
       })
     },
-    line: (code, request, socket, head) => {
+    forwardUpgrade: (code, request, socket, head) => {
       if (classes.find(code) !== null) return false
       const end = (): void => {
         socket.destroy()
       }
       socket.on('error', end)
-      wayTo(code, request)
+      findOwnerAddress(code, request)
         .then(target =>
           target === undefined || target === null
             ? end()
             : proxy.ws(
                 request,
                 socket as never,
-                { target, upgradeTimeout: ANSWER_MS_MAX, headers: passedOn(request) },
+                { target, upgradeTimeout: PROXY_TIMEOUT_MS, headers: forwardedHeaders(request) },
                 head,
               ),
         )

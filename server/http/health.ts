@@ -3,18 +3,18 @@
 
 import type { Express } from 'express'
 import { collectDefaultMetrics, Gauge, Registry } from 'prom-client'
-import type { Classes } from '../ownership/classes.ts'
-import { fits, hashOf } from '../infra/secrets.ts'
+import type { ClassRegistry } from '../ownership/classes.ts'
+import { matchesHash, hashSecret } from '../infra/secrets.ts'
 import { networkOf } from '../infra/networks.ts'
 import { WindowCounter } from '../infra/rate-limits.ts'
 import { logger } from '../infra/journal.ts'
-import { counted } from '../infra/metrics.ts'
-import { onlyKeyShown } from './bearer-keys.ts'
-import { refuse } from './errors.ts'
+import { metricsRegistry } from '../infra/metrics.ts'
+import { readSingleKey } from './bearer-keys.ts'
+import { sendError } from './errors.ts'
 import type { Store } from '../store/types.ts'
 
 /** Timeout for the store's readiness check, in ms. Results are cached briefly so that frequent probes are cheap. */
-const STORE_MS_MAX = 2_000
+const STORE_TIMEOUT_MS = 2_000
 const CACHE_MS = 1_000
 
 /**
@@ -22,17 +22,17 @@ const CACHE_MS = 1_000
  * is ''. The metrics reveal when an instructor acts, and an IP allowlist would not exclude students: they use private
  * networks, and through a tunnel their requests come from localhost.
  */
-export function operationRoutes(
-  web: Express,
-  classes: Classes,
+export function healthRoutes(
+  router: Express,
+  classes: ClassRegistry,
   store: Store,
   metricsToken = process.env['METRICS_TOKEN'] ?? '',
 ): void {
-  web.get('/healthz', (_request, response) => {
+  router.get('/healthz', (_request, response) => {
     response.setHeader('Cache-Control', 'no-store').json({ ok: true })
   })
 
-  const answers = cachedBriefly(() =>
+  const probeStore = cachedBriefly(() =>
     store.readClass('').then(
       () => true,
       (error: unknown) => {
@@ -41,33 +41,33 @@ export function operationRoutes(
       },
     ),
   )
-  const storeAnswers = (): Promise<boolean> =>
+  const isStoreReady = (): Promise<boolean> =>
     Promise.race([
-      answers(),
-      new Promise<false>(late => {
-        setTimeout(late, STORE_MS_MAX, false).unref()
+      probeStore(),
+      new Promise<false>(resolve => {
+        setTimeout(resolve, STORE_TIMEOUT_MS, false).unref()
       }),
     ])
-  web.get('/readyz', async (_request, response) => {
-    if (!classes.served) return refuse(response, 503, 'Classes are being brought back, or the server is stopping.')
-    if (!(await storeAnswers()))
-      return refuse(response, 503, 'The disk or the database does not answer. The journal says why.')
+  router.get('/readyz', async (_request, response) => {
+    if (!classes.isReady) return sendError(response, 503, 'Classes are being brought back, or the server is stopping.')
+    if (!(await isStoreReady()))
+      return sendError(response, 503, 'The disk or the database does not answer. The journal says why.')
     response.setHeader('Cache-Control', 'no-store').json({ ok: true })
   })
 
-  const now = createGauges(classes)
-  const renderMetrics = cachedBriefly(async () => `${await now.metrics()}\n${await counted.metrics()}`)
+  const gauges = createGauges(classes)
+  const renderMetrics = cachedBriefly(async () => `${await gauges.metrics()}\n${await metricsRegistry.metrics()}`)
   const failures = new WindowCounter()
-  const tokenHash = hashOf(metricsToken)
-  web.get('/metrics', async (request, response) => {
+  const tokenHash = hashSecret(metricsToken)
+  router.get('/metrics', async (request, response) => {
     const network = networkOf(request.ip)
-    if (metricsToken === '') return refuse(response, 403, 'Set METRICS_TOKEN on the server to read the figures.')
-    if (failures.isOver(network, performance.now()))
-      return refuse(response, 429, 'Too many wrong tokens came from this network. Wait five minutes.')
-    const token = onlyKeyShown(request.headers)
-    if (!fits(token, tokenHash)) {
-      failures.note(network, performance.now())
-      return refuse(
+    if (metricsToken === '') return sendError(response, 403, 'Set METRICS_TOKEN on the server to read the figures.')
+    if (failures.isLimitReached(network, performance.now()))
+      return sendError(response, 429, 'Too many wrong tokens came from this network. Wait five minutes.')
+    const token = readSingleKey(request.headers)
+    if (!matchesHash(token, tokenHash)) {
+      failures.record(network, performance.now())
+      return sendError(
         response.setHeader('WWW-Authenticate', 'Bearer'),
         401,
         'The figures need the token that METRICS_TOKEN has on the server, as "Authorization: Bearer TOKEN".',
@@ -75,7 +75,7 @@ export function operationRoutes(
     }
     response
       .setHeader('Cache-Control', 'no-store')
-      .type(counted.contentType)
+      .type(metricsRegistry.contentType)
       .send(await renderMetrics())
   })
 }
@@ -92,9 +92,9 @@ function cachedBriefly<T>(load: () => Promise<T>): () => Promise<T> {
 }
 
 /** Returns a registry of gauges that are evaluated at scrape time. */
-function createGauges(classes: Classes): Registry {
-  const now = new Registry()
-  const registers = [now]
+function createGauges(classes: ClassRegistry): Registry {
+  const gauges = new Registry()
+  const registers = [gauges]
   const gauge = (name: string, help: string, value: () => number): void => {
     new Gauge({
       name,
@@ -105,7 +105,7 @@ function createGauges(classes: Classes): Registry {
       },
     })
   }
-  const sum = (count: (session: Classes['sessions'][number]) => number): number =>
+  const sum = (count: (session: ClassRegistry['sessions'][number]) => number): number =>
     classes.sessions.reduce((all, session) => all + count(session), 0)
   gauge('netsplit_classes', 'Classes that are open.', () => classes.sessions.length)
   gauge('netsplit_students', 'Students whose page is connected.', () =>
@@ -121,6 +121,6 @@ function createGauges(classes: Classes): Registry {
     sum(({ round }) => (round?.running === true ? 1 : 0)),
   )
   // Process metrics: memory, handles, garbage collection and event loop lag.
-  collectDefaultMetrics({ register: now })
-  return now
+  collectDefaultMetrics({ register: gauges })
+  return gauges
 }

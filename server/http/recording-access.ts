@@ -2,19 +2,19 @@ import type { json, Request, Response } from 'express'
 import { KEYS_PER_REQUEST_MAX } from '#shared/wire/share.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
-import type { Classes } from '../ownership/classes.ts'
+import type { ClassRegistry } from '../ownership/classes.ts'
 import { networkOf } from '../infra/networks.ts'
 import type { WindowCounter } from '../infra/rate-limits.ts'
 import type { RecordingReader } from './recording-reader.ts'
-import { refuse, TOO_MANY } from './errors.ts'
+import { sendError, TOO_MANY_ATTEMPTS } from './errors.ts'
 import { recordOf } from '../class/record-store.ts'
-import { keysShown, whoShows } from './bearer-keys.ts'
-import type { Asker } from './bearer-keys.ts'
+import { readBearerKeys, identifyRequester } from './bearer-keys.ts'
+import type { Requester } from './bearer-keys.ts'
 import type { ClassRow, NewRecording, Share, Store } from '../store/types.ts'
 
 /** Dependencies of the routes for recordings and other stored data of a class. */
-export interface RecordingPorts {
-  classes: Classes
+export interface RouteDependencies {
+  classes: ClassRegistry
   store: Store
   reader: RecordingReader
   /** Failed attempts to guess a code or key, by network. Shared by all class routes. */
@@ -28,7 +28,7 @@ export interface RecordingPorts {
 const ID_LENGTH_MAX = 60
 
 /** A recording and the share link through which it was requested. `share` is null if its own id was used. */
-export interface Found {
+export interface RecordingLookup {
   stored: NewRecording
   share: Share | null
   /** Whether the class's personal data has been erased. */
@@ -40,22 +40,22 @@ export interface Found {
  * has disconnected. The recording of a round in progress is refused to all requesters.
  */
 export async function findRecording(
-  { classes, store, reader, wallMs }: RecordingPorts,
+  { classes, store, reader, wallMs }: RouteDependencies,
   id: string,
   response: Response,
-): Promise<Found | null> {
+): Promise<RecordingLookup | null> {
   const direct = id.length > ID_LENGTH_MAX ? null : await reader.read(id)
   const share = direct !== null || id.length > ID_LENGTH_MAX ? null : await store.readShare(id)
   if (share !== null && wallMs() >= share.untilMs)
-    return no(response, 410, 'This link has expired. Ask your instructor for a new one.')
+    return reject(response, 410, 'This link has expired. Ask your instructor for a new one.')
   const stored = share === null ? direct : await reader.read(share.recordingId)
   // Skip the remaining reads if the requester has disconnected.
   if (response.destroyed) return null
-  if (stored === null) return no(response, 404, 'There is no such recording.')
+  if (stored === null) return reject(response, 404, 'There is no such recording.')
   const row = classes.find(stored.classId) === null ? await store.readClass(stored.classId) : null
   const record = classes.find(stored.classId)?.record ?? (row === null ? null : recordOf(row))
   if (row?.open !== false && isPlaying(record, stored.round))
-    return no(response, 409, 'This round is still being played.')
+    return reject(response, 409, 'This round is still being played.')
   return { stored, share, isErased: record === null }
 }
 
@@ -71,29 +71,30 @@ export function isPlaying(record: ClassRecord | null, round: number): boolean {
  * Authenticates a request to this class and counts its wrong keys. Returns null after sending an error response. A
  * valid key is accepted even if the network has exceeded its limit of failed attempts.
  */
-export function askerOf(
-  { failures }: RecordingPorts,
+export function authenticate(
+  { failures }: RouteDependencies,
   row: ClassRow,
   request: Pick<Request, 'headers' | 'ip'>,
   response: Response,
-): Asker | null {
-  const keys = keysShown(request.headers)
-  if (keys === null) return no(response, 400, `Show at most ${KEYS_PER_REQUEST_MAX} keys, with commas between them.`)
-  const { asker, wrong } = whoShows(row, keys)
+): Requester | null {
+  const keys = readBearerKeys(request.headers)
+  if (keys === null)
+    return reject(response, 400, `Show at most ${KEYS_PER_REQUEST_MAX} keys, with commas between them.`)
+  const { requester, wrongKeys } = identifyRequester(row, keys)
   const network = networkOf(request.ip)
   const nowMs = performance.now()
-  if (asker.role === 'anyone' && wrong > 0 && failures.isOver(network, nowMs))
-    return no(response, JOIN_ERROR_CODES.tooMany, TOO_MANY)
-  for (let n = 0; n < wrong; n++) failures.note(network, nowMs)
-  return asker
+  if (requester.role === 'anyone' && wrongKeys > 0 && failures.isLimitReached(network, nowMs))
+    return reject(response, JOIN_ERROR_CODES.tooMany, TOO_MANY_ATTEMPTS)
+  for (let n = 0; n < wrongKeys; n++) failures.record(network, nowMs)
+  return requester
 }
 
 /**
  * Sends the error response for an unauthorised request. `row` is null if the code matches no class. A network that has
  * exceeded its limit of failed attempts gets the same response either way, so it cannot discover valid codes.
  */
-export function turnAway(
-  { failures }: RecordingPorts,
+export function sendUnauthorized(
+  { failures }: RouteDependencies,
   row: ClassRow | null,
   request: Pick<Request, 'ip'>,
   response: Response,
@@ -101,13 +102,13 @@ export function turnAway(
 ): null {
   const network = networkOf(request.ip)
   const nowMs = performance.now()
-  if (failures.isOver(network, nowMs)) return no(response, JOIN_ERROR_CODES.tooMany, TOO_MANY)
-  if (row !== null) return no(response, JOIN_ERROR_CODES.badSecret, why)
-  failures.note(network, nowMs)
-  return no(response, JOIN_ERROR_CODES.noClass, 'This code has no class.')
+  if (failures.isLimitReached(network, nowMs)) return reject(response, JOIN_ERROR_CODES.tooMany, TOO_MANY_ATTEMPTS)
+  if (row !== null) return reject(response, JOIN_ERROR_CODES.badSecret, why)
+  failures.record(network, nowMs)
+  return reject(response, JOIN_ERROR_CODES.noClass, 'This code has no class.')
 }
 
-function no(response: Response, status: number, error: string): null {
-  refuse(response, status, error)
+function reject(response: Response, status: number, error: string): null {
+  sendError(response, status, error)
   return null
 }

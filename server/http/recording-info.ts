@@ -2,17 +2,17 @@ import type { Header } from '#shared/recording/format.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import { seatingOf } from '#shared/classroom/seatings.ts'
 import type { RecordingInfo } from '#shared/wire/about.ts'
-import type { Asker } from './bearer-keys.ts'
+import type { Requester } from './bearer-keys.ts'
 import type { NewRecording, Share } from '../store/types.ts'
 
 /** A recording with the seats that a student played at some point. */
-type Played = NewRecording & { readonly playedSeats: ReadonlySet<number> }
+type PlayedRecording = NewRecording & { readonly playedSeats: ReadonlySet<number> }
 
 /**
  * `record` is the class record, or null if personal data was erased. `round` holds all recordings of the same round.
  */
-interface Known {
-  stored: Played
+interface RecordingContext {
+  stored: PlayedRecording
   record: ClassRecord | null
   round: readonly NewRecording[]
 }
@@ -24,20 +24,21 @@ const headerOf = ({ header }: NewRecording): Header => header as Header
  * Returns the metadata of a recording that the requester may see. An instructor sees all names, and a student only
  * their own. As in the debrief, only an instructor learns the ids of the other clusters' recordings.
  */
-export function aboutFor({ stored, record, round }: Known, asker: Asker): RecordingInfo {
+export function metadataFor({ stored, record, round }: RecordingContext, requester: Requester): RecordingInfo {
   const own = headerOf(stored)
-  const shown = asker.role === 'instructor' ? round : round.filter(one => one.recordingId === stored.recordingId)
+  const visible =
+    requester.role === 'instructor' ? round : round.filter(recording => recording.recordingId === stored.recordingId)
   return {
-    viewer: asker.role,
-    ...(asker.role === 'instructor' ? { classCode: stored.classId } : {}),
-    clusters: shown.map(one => ({
-      id: one.recordingId,
-      name: headerOf(one).cluster,
-      sameSeed: headerOf(one).seed === own.seed,
+    viewer: requester.role,
+    ...(requester.role === 'instructor' ? { classCode: stored.classId } : {}),
+    clusters: visible.map(recording => ({
+      id: recording.recordingId,
+      name: headerOf(recording).cluster,
+      sameSeed: headerOf(recording).seed === own.seed,
     })),
     seats: seatsOf(stored, record).map(({ node, student, name }) => {
-      const isOwn = asker.role === 'student' && asker.id === student
-      return { node, name: asker.role === 'instructor' || isOwn ? name : null, isOwn: isOwn }
+      const isOwn = requester.role === 'student' && requester.id === student
+      return { node, name: requester.role === 'instructor' || isOwn ? name : null, isOwn: isOwn }
     }),
   }
 }
@@ -46,7 +47,7 @@ export function aboutFor({ stored, record, round }: Known, asker: Asker): Record
  * Returns the metadata for a share link, which is the same for every requester. It omits the class code and replaces
  * the recording's id with the link's.
  */
-export function aboutThrough(share: Share, stored: Played, record: ClassRecord | null): RecordingInfo {
+export function metadataForShare(share: Share, stored: PlayedRecording, record: ClassRecord | null): RecordingInfo {
   return {
     viewer: share.names ? 'link with names' : 'anyone',
     clusters: [{ id: share.shareId, name: headerOf(stored).cluster, sameSeed: true }],
@@ -59,7 +60,7 @@ export function aboutThrough(share: Share, stored: Played, record: ClassRecord |
  * who was removed from the roster.
  */
 function seatsOf(
-  stored: Played,
+  stored: PlayedRecording,
   record: ClassRecord | null,
 ): { node: string; student: string | null; name: string | null }[] {
   const { nodes } = headerOf(stored)

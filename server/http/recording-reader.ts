@@ -6,7 +6,7 @@ import type { NewRecording, Store } from '../store/types.ts'
  * Maximum number of queued lookups; further ones are refused. A queue this long consists mostly of guessed ids, which
  * are quick to look up.
  */
-const WAITING_MAX = 1_000
+const PENDING_MAX = 1_000
 
 /**
  * Looks up recordings by id, one at a time, and merges concurrent lookups of the same id. Otherwise a flood of guessed
@@ -14,7 +14,7 @@ const WAITING_MAX = 1_000
  */
 export class RecordingReader {
   readonly #store: Store
-  readonly #waiting = new Map<string, Promise<NewRecording | null>>()
+  readonly #pending = new Map<string, Promise<NewRecording | null>>()
   readonly #reads = new SerialQueue()
 
   constructor(store: Store) {
@@ -23,12 +23,12 @@ export class RecordingReader {
 
   /** Resolves to null for an unknown id. Rejects with `StoreError` 'overloaded' if the queue is full. */
   read(id: string): Promise<NewRecording | null> {
-    const same = this.#waiting.get(id)
-    if (same !== undefined) return same
-    if (this.#waiting.size >= WAITING_MAX)
+    const existing = this.#pending.get(id)
+    if (existing !== undefined) return existing
+    if (this.#pending.size >= PENDING_MAX)
       return Promise.reject(new StoreError('overloaded', 'Too many recordings are asked for. Try again in a moment.'))
-    const read = this.#reads.run(() => this.#store.readRecording(id).finally(() => this.#waiting.delete(id)))
-    this.#waiting.set(id, read)
+    const read = this.#reads.run(() => this.#store.readRecording(id).finally(() => this.#pending.delete(id)))
+    this.#pending.set(id, read)
     return read
   }
 }

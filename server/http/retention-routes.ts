@@ -4,9 +4,9 @@ import type { ClassRetention, RetentionOption, RetentionPolicy } from '#shared/w
 import { SHARE_DAYS_MAX } from '#shared/wire/share.ts'
 import { logger } from '../infra/journal.ts'
 import { eraseClass, eraseNames } from '../ownership/erase.ts'
-import { askerOf, turnAway } from './recording-access.ts'
-import type { RecordingPorts } from './recording-access.ts'
-import { refuse } from './errors.ts'
+import { authenticate, sendUnauthorized } from './recording-access.ts'
+import type { RouteDependencies } from './recording-access.ts'
+import { sendError } from './errors.ts'
 import {
   BIN_MS,
   homeworkEndMs,
@@ -16,7 +16,7 @@ import {
 } from '../ownership/retention.ts'
 import { DAY_MS } from '../ownership/wall-clock.ts'
 import { recordOf } from '../class/record-store.ts'
-import { WITHOUT_END_MS } from '../store/limits.ts'
+import { FOREVER_MS } from '../store/limits.ts'
 import { StoreError } from '../store/types.ts'
 import type { ClassRow } from '../store/types.ts'
 import { parseClassCode } from '#shared/classroom/class-code.ts'
@@ -25,23 +25,23 @@ import { parseClassCode } from '#shared/classroom/class-code.ts'
  * Registers the routes that set the retention of an open or closed class, delete it and restore it. Except for
  * `/api/privacy`, they require the primary instructor's key; a co-instructor's is refused.
  */
-export function retentionRoutes(web: Express, ports: RecordingPorts): void {
+export function retentionRoutes(router: Express, ports: RouteDependencies): void {
   const { classes, store, json, wallMs } = ports
 
-  web.get('/api/privacy', (_request, response) => {
-    const keeps: RetentionPolicy = {
+  router.get('/api/privacy', (_request, response) => {
+    const policy: RetentionPolicy = {
       retentionDays: classes.retentionDays,
       workRetentionDays: workRetentionDays(classes.retentionDays),
     }
-    response.setHeader('Cache-Control', 'no-store').json(keeps)
+    response.setHeader('Cache-Control', 'no-store').json(policy)
   })
 
-  web.get('/api/classes/:code/keeping', async (request, response) => {
+  router.get('/api/classes/:code/keeping', async (request, response) => {
     const row = await requirePrimaryInstructor(ports, request, response, 'binned too')
     if (row !== null) await sendRetention(row, response)
   })
 
-  web.post('/api/classes/:code/back', async (request, response) => {
+  router.post('/api/classes/:code/back', async (request, response) => {
     const row = await requirePrimaryInstructor(ports, request, response, 'binned too')
     if (row === null) return
     // A repeated request finds the class already restored.
@@ -58,11 +58,11 @@ export function retentionRoutes(web: Express, ports: RecordingPorts): void {
     await sendRetention(row, response)
   })
 
-  web.put('/api/classes/:code/keeping', json, async (request, response) => {
+  router.put('/api/classes/:code/keeping', json, async (request, response) => {
     const row = await requirePrimaryInstructor(ports, request, response)
     if (row === null) return
-    const wanted = parseRetention(request.body)
-    if (!wanted.ok) return refuse(response, 400, wanted.reason)
+    const parsed = parseRetention(request.body)
+    if (!parsed.ok) return sendError(response, 400, parsed.reason)
     // The default retention must still cover the class's share links and the submission period of its homework.
     const endsMs = [await linksEndMs(store, row.classId), homeworkEndMs(recordOf(row), wallMs())].filter(
       ms => ms !== null,
@@ -70,9 +70,9 @@ export function retentionRoutes(web: Express, ports: RecordingPorts): void {
     const untilMs = {
       usual: endsMs.length === 0 ? null : Math.max(...endsMs),
       year: wallMs() + EXTENDED_RETENTION_DAYS * DAY_MS,
-      always: WITHOUT_END_MS,
+      always: FOREVER_MS,
     } satisfies { [K in RetentionOption]: number | null }
-    await store.keepClass(row.classId, untilMs[wanted.value.retention])
+    await store.keepClass(row.classId, untilMs[parsed.value.retention])
     await sendRetention(row, response)
   })
 
@@ -80,7 +80,7 @@ export function retentionRoutes(web: Express, ports: RecordingPorts): void {
     ['/api/classes/:code/names', eraseNames],
     ['/api/classes/:code', eraseClass],
   ] as const) {
-    web.delete(path, async (request: Request<{ code: string }>, response: Response) => {
+    router.delete(path, async (request: Request<{ code: string }>, response: Response) => {
       const row = await requirePrimaryInstructor(
         ports,
         request,
@@ -90,7 +90,7 @@ export function retentionRoutes(web: Express, ports: RecordingPorts): void {
       if (row === null) return
       const refusal = await erase(ports, row.classId)
       if (refusal === null) response.status(204).end()
-      else refuse(response, 409, refusal)
+      else sendError(response, 409, refusal)
     })
   }
 
@@ -109,10 +109,10 @@ export function retentionRoutes(web: Express, ports: RecordingPorts): void {
       retentionDays,
       hasRecord: recordOf(row) !== null,
       open: row.open,
-      retention: isDefault ? 'usual' : untilMs === WITHOUT_END_MS ? 'always' : 'year',
+      retention: isDefault ? 'usual' : untilMs === FOREVER_MS ? 'always' : 'year',
       restorableUntilMs: typeof retention?.binnedAtMs === 'number' ? retention.binnedAtMs + BIN_MS : null,
       clockAnomaly: classes.clock.doubt,
-      deletedAtMs: untilMs === WITHOUT_END_MS ? null : Math.max(defaultExpiryMs, untilMs ?? 0),
+      deletedAtMs: untilMs === FOREVER_MS ? null : Math.max(defaultExpiryMs, untilMs ?? 0),
     } satisfies ClassRetention)
   }
 }
@@ -122,7 +122,7 @@ export function retentionRoutes(web: Express, ports: RecordingPorts): void {
  * null. A soft-deleted class is found only if `which` is 'binned too'.
  */
 async function requirePrimaryInstructor(
-  ports: RecordingPorts,
+  ports: RouteDependencies,
   request: Request<{ code: string }>,
   response: Response,
   which: 'found' | 'binned too' = 'found',
@@ -130,10 +130,10 @@ async function requirePrimaryInstructor(
   const { store } = ports
   response.setHeader('Cache-Control', 'no-store')
   const code = parseClassCode(request.params.code)
-  const found = code === null ? null : await store.readClass(code)
-  const row = found === null && code !== null && which === 'binned too' ? await store.readBinned(code) : found
-  const asker = row === null ? null : askerOf(ports, row, request, response)
-  if (row !== null && asker === null) return null
-  if (asker?.role === 'instructor' && asker.rank === 'host') return row
-  return turnAway(ports, row, request, response, 'Only whoever opened the class can do this.')
+  const liveRow = code === null ? null : await store.readClass(code)
+  const row = liveRow === null && code !== null && which === 'binned too' ? await store.readBinned(code) : liveRow
+  const requester = row === null ? null : authenticate(ports, row, request, response)
+  if (row !== null && requester === null) return null
+  if (requester?.role === 'instructor' && requester.rank === 'host') return row
+  return sendUnauthorized(ports, row, request, response, 'Only whoever opened the class can do this.')
 }

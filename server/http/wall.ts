@@ -3,18 +3,18 @@ import type { ProjectorView } from '#shared/wire/messages.ts'
 import { itemKey, formatOccasion } from '#shared/wire/work.ts'
 import { StoreError } from '../store/types.ts'
 import type { ClassSession } from '../class/class-session.ts'
-import { fits } from '../infra/secrets.ts'
+import { matchesHash } from '../infra/secrets.ts'
 import { lobbyClusters, lobbyFields } from '../class/lobby.ts'
 
 /** Returns whether a key grants access to the projector view: the projector key or either instructor key. */
 export function isProjectorKey(session: ClassSession, key: string): boolean {
   const { keys } = session.record
   const known = [session.instructorSecretHash, ...(keys === undefined ? [] : [keys.coHash, keys.wallHash])]
-  return known.some(hash => fits(key, hash))
+  return known.some(hash => matchesHash(key, hash))
 }
 
 /** Counts the students who have submitted the displayed worksheet. Null if none is displayed or the store fails. */
-export async function handedInOf({ id, store, record: { shown, round } }: ClassSession): Promise<number | null> {
+export async function countSubmissions({ id, store, record: { shown, round } }: ClassSession): Promise<number | null> {
   if (shown?.slide.kind !== 'sheet') return null
   const item = itemKey({ kind: 'sheet', name: shown.slide.sheet, occasion: formatOccasion({ round }) })
   try {
@@ -29,9 +29,9 @@ export async function handedInOf({ id, store, record: { shown, round } }: ClassS
  * Returns the current state of the projector view, which contains no student names or ids. Each call counts as viewing
  * the round, which loads it or keeps it in memory.
  */
-export function buildProjectorView(session: ClassSession, handedIn: number | null = null): ProjectorView {
-  session.residency.want('wall')
-  const { record, round, here, scores } = session
+export function buildProjectorView(session: ClassSession, submitted: number | null = null): ProjectorView {
+  session.roundLoader.request('wall')
+  const { record, round, connectedIds, scores } = session
   const { title, code, phase, paused, readback, speed, elapsedMs, durationMs } = lobbyFields(session)
   // During the debrief, show the finished round's settings, even if the next mission has already been chosen.
   const {
@@ -48,33 +48,33 @@ export function buildProjectorView(session: ClassSession, handedIn: number | nul
     ...(position === undefined ? {} : { position }),
     level,
     paused,
-    loadState: scores.areKnown ? '' : readback,
+    loadState: scores.areAvailable ? '' : readback,
     speed,
     elapsedMs,
     durationMs,
-    connectedCount: here.size,
+    connectedCount: connectedIds.size,
     live: record.scoresLive === true,
     clusters: lobbyClusters(session).map(({ name, seats }, cluster) => ({
       name,
-      seats: seats.map((who, seat) => ({
+      seats: seats.map((occupant, seat) => ({
         node: NODE_IDS[seat] ?? '',
-        connected: who !== null && here.has(who),
+        connected: occupant !== null && connectedIds.has(occupant),
         bot:
           phase === 'round' && round !== null
             ? round.playedBy(cluster, seat) === 'bot'
-            : who === null || !here.has(who),
+            : occupant === null || !connectedIds.has(occupant),
       })),
       recording: phase === 'debrief' ? (record.playing?.clusters[cluster]?.recordingId ?? null) : null,
       ...scores.projectorView(cluster),
     })),
-    question: session.questions.seenBy({ role: 'wall' }),
+    question: session.questions.viewFor({ role: 'wall' }),
     activeSlide:
       record.shown === undefined
         ? null
         : {
             ...record.shown,
             elapsedMs: session.recordStore.wallMs() - record.shown.sinceMs,
-            submissionCount: handedIn,
+            submissionCount: submitted,
           },
   }
 }

@@ -4,7 +4,7 @@
 import pino from 'pino'
 
 /** The structured fields of a log line. Never add a field for a name, a secret or any text that a student wrote. */
-export interface About {
+export interface LogFields {
   /** The class code. It is not secret: the projector view shows it. */
   class?: string
   /** Zero-based, as in a recording. */
@@ -23,7 +23,7 @@ export interface About {
   err?: unknown
 }
 
-type LogMethod = (about: About, sentence: string) => void
+type LogMethod = (fields: LogFields, sentence: string) => void
 export interface Logger {
   readonly debug: LogMethod
   readonly info: LogMethod
@@ -32,7 +32,7 @@ export interface Logger {
 }
 
 const LEVELS: readonly string[] = ['debug', 'info', 'warn', 'error', 'silent']
-const HIDDEN = '[hidden]'
+const REDACTED = '[hidden]'
 /** Fields that are redacted if they are logged by mistake, at the top level or one level down. */
 const SECRET_FIELDS = [
   'secret',
@@ -47,17 +47,19 @@ const SECRET_FIELDS = [
   'body',
 ].flatMap(field => [field, `*.${field}`])
 /** Matches a secret key, a student's token or a recording id. Each is, or ends with, 24 base64url characters. */
-const KEY = /(?<![\w-])[\w-]{24}(?![\w-])/g
+const SECRET_PATTERN = /(?<![\w-])[\w-]{24}(?![\w-])/g
 /** Matches the credentials in a URL, such as the database's. */
-const LOGIN = /:\/\/[^/@\s"]*@/g
+const CREDENTIALS_PATTERN = /:\/\/[^/@\s"]*@/g
 const STACK_LENGTH_MAX = 4_000
 
 /**
  * A JSON reviver that redacts secrets in strings. It works on decoded strings, because in JSON text the `n` of an
  * escaped line break would merge with a key that follows it and prevent the match.
  */
-const hide = (_field: string, value: unknown): unknown =>
-  typeof value === 'string' ? value.replace(KEY, HIDDEN).replace(LOGIN, `://${HIDDEN}@`) : value
+const redactSecrets = (_field: string, value: unknown): unknown =>
+  typeof value === 'string'
+    ? value.replace(SECRET_PATTERN, REDACTED).replace(CREDENTIALS_PATTERN, `://${REDACTED}@`)
+    : value
 
 /** Creates a logger with the given minimum level. `write` receives complete lines of JSON. */
 export function createLogger(write: (line: string) => void, level: string): Logger {
@@ -66,7 +68,7 @@ export function createLogger(write: (line: string) => void, level: string): Logg
       level,
       base: null,
       timestamp: pino.stdTimeFunctions.isoTime,
-      redact: { paths: SECRET_FIELDS, censor: HIDDEN },
+      redact: { paths: SECRET_FIELDS, censor: REDACTED },
       formatters: { level: label => ({ level: label }) },
       // Log only an error's stack or message. Its other properties may hold data such as a request body.
       serializers: {
@@ -74,31 +76,31 @@ export function createLogger(write: (line: string) => void, level: string): Logg
           error instanceof Error ? (error.stack ?? error.message).slice(0, STACK_LENGTH_MAX) : String(error),
       },
     },
-    { write: line => write(`${JSON.stringify(JSON.parse(line, hide))}\n`) },
+    { write: line => write(`${JSON.stringify(JSON.parse(line, redactSecrets))}\n`) },
   )
 }
 
 /** Formats a JSON log line for a terminal: time, level, fields, message. */
-export function readable(line: string): string {
-  const { level, time, msg, err, ...where } = JSON.parse(line) as {
+export function formatForTerminal(line: string): string {
+  const { level, time, msg, err, ...fields } = JSON.parse(line) as {
     level: string
     time: string
     msg: string
     err?: string
-  } & About
-  const places = Object.entries(where)
+  } & LogFields
+  const fieldsText = Object.entries(fields)
     .map(([field, value]) => `${field} ${String(value)}`)
     .join(', ')
-  return `${time.slice(11, 19)} ${level.padEnd(5)} ${places === '' ? '' : `${places}: `}${msg}${err === undefined ? '' : `\n${err}`}\n`
+  return `${time.slice(11, 19)} ${level.padEnd(5)} ${fieldsText === '' ? '' : `${fieldsText}: `}${msg}${err === undefined ? '' : `\n${err}`}\n`
 }
 
 const isTerminal = process.stderr.isTTY
-const wanted = process.env['LOG_LEVEL'] ?? ''
+const requestedLevel = process.env['LOG_LEVEL'] ?? ''
 
 /** The process's logger. On a terminal the default level is warn, so that joins and leaves do not flood it. */
 export const logger = createLogger(
   line => {
-    process.stderr.write(isTerminal ? readable(line) : line)
+    process.stderr.write(isTerminal ? formatForTerminal(line) : line)
   },
-  LEVELS.includes(wanted) ? wanted : isTerminal ? 'warn' : 'info',
+  LEVELS.includes(requestedLevel) ? requestedLevel : isTerminal ? 'warn' : 'info',
 )

@@ -27,7 +27,7 @@ export function networkOf(address: string | undefined): string {
 export class KnownNetworks {
   readonly #known = new Set<string>()
 
-  note(code: string, network: string): void {
+  add(code: string, network: string): void {
     this.#known.add(`${code} ${network}`)
     if (this.#known.size > NETWORKS_MAX)
       for (const oldest of this.#known) {
@@ -42,12 +42,12 @@ export class KnownNetworks {
 }
 
 /** Returns the items of the network with the greatest total weight, in their original order. Empty if `all` is. */
-export function ofHeaviestNetwork<T extends { readonly network: string }>(
+export function filterHeaviestNetwork<T extends { readonly network: string }>(
   all: readonly T[],
-  weightOf: (one: T) => number,
+  weightOf: (item: T) => number,
 ): T[] {
   const weights = new Map<string, number>()
-  for (const one of all) weights.set(one.network, (weights.get(one.network) ?? 0) + weightOf(one))
+  for (const item of all) weights.set(item.network, (weights.get(item.network) ?? 0) + weightOf(item))
   const maxWeight = Math.max(...weights.values())
   const heaviest = all.find(({ network }) => weights.get(network) === maxWeight)?.network
   return all.filter(({ network }) => network === heaviest)

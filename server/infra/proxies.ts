@@ -3,21 +3,21 @@ import proxyaddr from 'proxy-addr'
 import { withoutPort } from './networks.ts'
 
 /** A test of whether an address is a proxy whose X-Forwarded-For header is trusted. */
-export type Trust = (address: string, hops: number) => boolean
+export type ProxyTrust = (address: string, hops: number) => boolean
 
 /**
  * Parses a comma-separated list of trusted proxies: addresses, subnets such as `10.0.0.0/8`, and the keywords
  * `loopback`, `linklocal` and `uniquelocal`. Without a list, no proxy is trusted. Throws a `TypeError` for an invalid
  * entry.
  */
-export function trustIn(list: string | undefined): Trust {
+export function parseTrustedProxies(list: string | undefined): ProxyTrust {
   if (list === undefined) return () => false
-  const isListed = proxyaddr.compile(list.split(',').map(one => one.trim()))
+  const isListed = proxyaddr.compile(list.split(',').map(entry => entry.trim()))
   return (address, hops) => isListed(withoutPort(address), hops)
 }
 
 /** Returns the requester's address: the nearest hop that is not a trusted proxy. Hops beyond it could be forged. */
-export function askerAddress(request: IncomingMessage, trust: Trust): string | undefined {
+export function requesterAddress(request: IncomingMessage, trust: ProxyTrust): string | undefined {
   // A socket that has already closed has no remote address.
   return request.socket.remoteAddress === undefined ? undefined : proxyaddr(request, trust)
 }

@@ -5,8 +5,8 @@ const FAILURES_WINDOW_MS = 300_000
 /** Maximum number of tracked addresses. Beyond it, the oldest is evicted. */
 const ADDRESSES_MAX = 10_000
 
-interface Count {
-  from: number
+interface WindowCount {
+  startMs: number
   n: number
 }
 
@@ -14,30 +14,30 @@ interface Count {
 export class WindowCounter {
   readonly #max: number
   readonly #windowMs: number
-  readonly #reached: (address: string) => void
-  readonly #counts = new Map<string, Count>()
+  readonly #onLimitReached: (address: string) => void
+  readonly #counts = new Map<string, WindowCount>()
 
   /** `onLimitReached` is called once per window, when an address reaches the limit. */
-  constructor(max = FAILURES_MAX, windowMs = FAILURES_WINDOW_MS, reached: (address: string) => void = () => {}) {
+  constructor(max = FAILURES_MAX, windowMs = FAILURES_WINDOW_MS, onLimitReached: (address: string) => void = () => {}) {
     this.#max = max
     this.#windowMs = windowMs
-    this.#reached = reached
+    this.#onLimitReached = onLimitReached
   }
 
   /** Returns whether the address has reached the limit in its current window. */
-  isOver(address: string, nowMs: number): boolean {
+  isLimitReached(address: string, nowMs: number): boolean {
     const count = this.#counts.get(address)
-    return count !== undefined && nowMs - count.from < this.#windowMs && count.n >= this.#max
+    return count !== undefined && nowMs - count.startMs < this.#windowMs && count.n >= this.#max
   }
 
-  note(address: string, nowMs: number): void {
+  record(address: string, nowMs: number): void {
     const count = this.#counts.get(address)
-    if (count !== undefined && nowMs - count.from < this.#windowMs) {
-      if (++count.n === this.#max) this.#reached(address)
+    if (count !== undefined && nowMs - count.startMs < this.#windowMs) {
+      if (++count.n === this.#max) this.#onLimitReached(address)
       return
     }
     this.#counts.delete(address)
-    this.#counts.set(address, { from: nowMs, n: 1 })
+    this.#counts.set(address, { startMs: nowMs, n: 1 })
     if (this.#counts.size > ADDRESSES_MAX)
       for (const oldest of this.#counts.keys()) {
         this.#counts.delete(oldest)
@@ -50,21 +50,21 @@ export class WindowCounter {
 export class TokenBucket {
   readonly #capacity: number
   readonly #perSecond: number
-  #left: number
-  #atMs: number
+  #tokens: number
+  #refilledAtMs: number
 
   constructor(capacity: number, perSecond: number, nowMs: number) {
     this.#capacity = capacity
     this.#perSecond = perSecond
-    this.#left = capacity
-    this.#atMs = nowMs
+    this.#tokens = capacity
+    this.#refilledAtMs = nowMs
   }
 
   take(nowMs: number): boolean {
-    this.#left = Math.min(this.#capacity, this.#left + ((nowMs - this.#atMs) * this.#perSecond) / 1_000)
-    this.#atMs = nowMs
-    if (this.#left < 1) return false
-    this.#left--
+    this.#tokens = Math.min(this.#capacity, this.#tokens + ((nowMs - this.#refilledAtMs) * this.#perSecond) / 1_000)
+    this.#refilledAtMs = nowMs
+    if (this.#tokens < 1) return false
+    this.#tokens--
     return true
   }
 }

@@ -3,23 +3,23 @@ import { isIP } from 'node:net'
 import { networkInterfaces } from 'node:os'
 import type { NetworkInterfaceInfo } from 'node:os'
 
-const EVERYWHERE: readonly string[] = ['0.0.0.0', '::', '']
+const WILDCARD_ADDRESSES: readonly string[] = ['0.0.0.0', '::', '']
 /** Interface names of virtual machines and containers, which students cannot reach. */
 const VIRTUAL = /^(docker|br-|bridge\d|veth|virbr|vmnet|vmenet|vnic|vboxnet|lx[cd]|podman|cni)|virtualbox|vmware/i
 /** Interface names of VPN tunnels. A tunnel often has the default route, but students cannot reach it. */
 const TUNNEL = /^(utun|tun|tap|ppp|ipsec|zt|wg|gpd|cscotun|nordlynx)|vpn|tailscale|zerotier|wireguard/i
 /** An address reserved for documentation (RFC 5737), so that only the default route matches it. */
-const FAR_AWAY = '198.51.100.1'
+const PROBE_ADDRESS = '198.51.100.1'
 
 type Interfaces = { readonly [name: string]: readonly NetworkInterfaceInfo[] | undefined }
 
 /** Returns the source address of this machine's default route, or null if there is none. Sends no packet. */
 function defaultRouteAddress(): Promise<string | null> {
   const socket = createSocket('udp4')
-  return new Promise<string | null>(settle => {
-    socket.once('error', () => settle(null))
-    socket.once('connect', () => settle(socket.address().address))
-    socket.connect(9, FAR_AWAY)
+  return new Promise<string | null>(resolve => {
+    socket.once('error', () => resolve(null))
+    socket.once('connect', () => resolve(socket.address().address))
+    socket.connect(9, PROBE_ADDRESS)
   }).finally(() => socket.close())
 }
 
@@ -34,7 +34,7 @@ function rank(name: string, { address, netmask }: NetworkInterfaceInfo, routed: 
   // A /32 netmask indicates a tunnel with an unknown name, or a cloud machine.
   if (netmask === '255.255.255.255') return 4
   if (address === routed) return -1
-  const range = [/^192\.168\./, /^10\./, /^172\.(1[6-9]|2\d|3[01])\./, /./].findIndex(one => one.test(address))
+  const range = [/^192\.168\./, /^10\./, /^172\.(1[6-9]|2\d|3[01])\./, /./].findIndex(pattern => pattern.test(address))
   return range + (address.endsWith('.1') ? 5 : 0) + (VIRTUAL.test(name) ? 10 : 0)
 }
 
@@ -48,13 +48,13 @@ export async function reachableAddresses(
   route = defaultRouteAddress,
 ): Promise<string[]> {
   if (host === 'localhost' || host === '::1' || host.startsWith('127.')) return []
-  if (!EVERYWHERE.includes(host)) return [isIP(host) === 6 ? `[${host}]` : host]
+  if (!WILDCARD_ADDRESSES.includes(host)) return [isIP(host) === 6 ? `[${host}]` : host]
   const routed = await route()
   return Object.entries(interfaces)
     .flatMap(([name, all]) =>
       (all ?? [])
         .filter(({ family, internal }) => family === 'IPv4' && !internal)
-        .map(one => ({ address: one.address, rank: rank(name, one, routed) })),
+        .map(info => ({ address: info.address, rank: rank(name, info, routed) })),
     )
     .sort((a, b) => a.rank - b.rank)
     .map(({ address }) => address)

@@ -25,7 +25,7 @@ export function newSecret(): string {
  * Derives the keys for the co-instructor and the projector view from the instructor's secret. Neither key reveals the
  * secret or the other key.
  */
-export function keysOf(secret: string): { coInstructor: string; projector: string } {
+export function deriveKeys(secret: string): { coInstructor: string; projector: string } {
   const derived = (use: string): string =>
     createHmac('sha256', secret).update(use).digest('base64url').slice(0, KEY_LENGTH)
   return { coInstructor: derived('netsplit co-instructor'), projector: derived('netsplit wall') }
@@ -40,7 +40,7 @@ export function newSeatToken(id = randomBytes(STUDENT_ID_BYTES).toString('hex'))
 }
 
 /** Returns the student id in a token, without verifying the token. */
-export function idOf(token: string): string {
+export function studentIdOf(token: string): string {
   return token.slice(0, STUDENT_ID_BYTES * 2)
 }
 
@@ -49,14 +49,14 @@ export function newSeed(): number {
 }
 
 /** Hashes a secret for storage. A fast hash is enough, because the secret has 144 random bits. */
-export function hashOf(secret: string): string {
+export function hashSecret(secret: string): string {
   return createHash('sha256').update(secret).digest('base64url')
 }
 
 /** Returns whether `secret` matches the stored `hash`, comparing in constant time. */
-export function fits(secret: string, hash: string): boolean {
+export function matchesHash(secret: string, hash: string): boolean {
   return timingSafeEqual(
-    createHash('sha256').update(hashOf(secret)).digest(),
+    createHash('sha256').update(hashSecret(secret)).digest(),
     createHash('sha256').update(hash).digest(),
   )
 }

@@ -5,18 +5,18 @@ import { TITLE_LENGTH_MAX } from '#shared/classroom/limits.ts'
 import type { ClassSummary, CreatedClass } from '#shared/wire/messages.ts'
 import { cleanTitle } from '#shared/classroom/names.ts'
 import { ClassSession } from '../class/class-session.ts'
-import { diskLimits } from '../class/resources/disk-quota.ts'
+import { createDiskLimits } from '../class/resources/disk-quota.ts'
 import { MemoryBudget } from '../class/resources/memory-budget.ts'
-import { hashOf, keysOf, newCode, newSecret } from '../infra/secrets.ts'
+import { hashSecret, deriveKeys, newCode, newSecret } from '../infra/secrets.ts'
 import { logger } from '../infra/journal.ts'
 import { recordOf } from '../class/record-store.ts'
 import { KeyedQueues } from '../infra/keyed-queues.ts'
-import { whoGivesWay } from './giving-way.ts'
+import { chooseClassToEvict } from './giving-way.ts'
 import type { Lease } from './lease.ts'
 import { restoreClass } from './restore.ts'
 import { DAY_MS, WallClock } from './wall-clock.ts'
-import { forgetOldClasses, forgetOldShares, DEFAULT_RETENTION_DAYS, workRetentionDays } from './retention.ts'
-import type { ServerParts, Timing } from './restore.ts'
+import { deleteExpiredClasses, deleteExpiredShares, DEFAULT_RETENTION_DAYS, workRetentionDays } from './retention.ts'
+import type { SharedOptions, Timing } from './restore.ts'
 import { StoreError } from '../store/types.ts'
 import type { Store } from '../store/types.ts'
 
@@ -27,42 +27,42 @@ const CLASSES_MAX = 200
 /** How long a request for a class counts as recent. By then the browser has connected or given up. */
 const RECENT_REQUEST_MS = 20_000
 /** Maximum number of attempts to generate an unused class code. */
-const DRAWS_MAX = 20
+const CODE_ATTEMPTS_MAX = 20
 /** Minimum age at which an empty class is closed automatically. */
 const CLASS_LIFE_MS = 36 * 3_600_000
 const SWEEP_MS = 3_600_000
 /** Minimum time since its last use before an empty class is closed automatically. */
 const CLASS_EMPTY_MS = 2 * SWEEP_MS
 
-export const COMING_BACK = 'This class is being brought back. Wait a moment.'
-const FULL = `This server has ${CLASSES_MAX} classes open and takes no more. Close one.`
+export const CLASS_RESTORING = 'This class is being brought back. Wait a moment.'
+const SERVER_FULL = `This server has ${CLASSES_MAX} classes open and takes no more. Close one.`
 
-interface Open {
+interface LoadedClass {
   session: ClassSession
   createdAtMs: number
   /** When the class was loaded or last requested, on the clock of `performance.now()`. */
   requestedAtMs: number
 }
 
-export type Opened = { ok: true; opened: CreatedClass } | { ok: false; status: number; reason: string }
+export type OpenResult = { ok: true; opened: CreatedClass } | { ok: false; status: number; reason: string }
 
 /**
  * The registry of the classes that this server owns, by class code. It creates and restores classes, evicts them from
  * memory when the server is full, and periodically closes and deletes old ones.
  */
-export class Classes {
+export class ClassRegistry {
   /** Days after its last use until a class is deleted. */
   readonly retentionDays: number
   /** The wall clock for retention. */
   readonly clock: WallClock
   readonly #store: Store
-  readonly #unserved = new KeyedQueues()
-  readonly #parts: ServerParts
+  readonly #sessionlessQueues = new KeyedQueues()
+  readonly #sharedOptions: SharedOptions
   /** This server's lease, or null if the store is not shared with other servers. */
   readonly #lease: Lease | null
-  readonly #open = new Map<string, Open>()
+  readonly #open = new Map<string, LoadedClass>()
   /** Codes of the classes that are being created or restored. */
-  readonly #coming = new Set<string>()
+  readonly #loading = new Set<string>()
   /** Codes of the classes whose restore failed because of a bug. They are not retried. */
   readonly #broken = new Set<string>()
   /** Codes of the open classes that this server owns but does not hold in memory. */
@@ -85,10 +85,10 @@ export class Classes {
     this.#lease = lease
     // A class's clock stops when the lease expires. Its simulation later resumes from the log, here or on another
     // server.
-    this.#parts = {
+    this.#sharedOptions = {
       ...timing,
       memory: new MemoryBudget(),
-      disk: diskLimits(),
+      disk: createDiskLimits(),
       now: () => Math.min(timing.now(), lease?.untilMs ?? Infinity),
       wallMs: () => clock.nowMs(),
     }
@@ -110,11 +110,11 @@ export class Classes {
   }
 
   get #isFull(): boolean {
-    return this.#open.size + this.#coming.size >= CLASSES_MAX
+    return this.#open.size + this.#loading.size >= CLASSES_MAX
   }
 
   /** Whether the server is ready: the stored classes have been restored, and shutdown has not begun. */
-  get served(): boolean {
+  get isReady(): boolean {
     return this.#sweeper !== null
   }
 
@@ -122,7 +122,7 @@ export class Classes {
    * Restores the given classes one at a time, skipping those that are already loaded or dormant. One failure does not
    * affect the others. Classes that do not fit in memory become dormant.
    */
-  async bringBack(classIds: readonly string[]): Promise<void> {
+  async restoreAll(classIds: readonly string[]): Promise<void> {
     for (const classId of classIds) {
       if (!this.isDormant(classId)) await this.#restore(classId)
     }
@@ -135,9 +135,9 @@ export class Classes {
 
   #mayRestore(classId: string): boolean {
     // If this server has just dropped the class, its old room must finish disconnecting first.
-    const isHere =
-      this.#open.has(classId) || this.#coming.has(classId) || matchMaker.getLocalRoomById(classId) !== undefined
-    return !isHere && !this.#broken.has(classId) && this.#lease?.runs !== false && !this.#disposed
+    const isLoaded =
+      this.#open.has(classId) || this.#loading.has(classId) || matchMaker.getLocalRoomById(classId) !== undefined
+    return !isLoaded && !this.#broken.has(classId) && this.#lease?.isValid !== false && !this.#disposed
   }
 
   async #restore(classId: string, network = ''): Promise<void> {
@@ -149,12 +149,12 @@ export class Classes {
         this.#dormant.add(classId)
         return
       }
-      this.#coming.add(classId)
-      const restored = await restoreClass(this.#store, classId, this.#parts, this.#lease)
+      this.#loading.add(classId)
+      const restored = await restoreClass(this.#store, classId, this.#sharedOptions, this.#lease)
       if (restored !== null) await this.#serve(restored.session, restored.createdAtMs, network)
       this.#dormant.delete(classId)
     } catch (error) {
-      if (!(error instanceof StoreError && error.isPassing)) this.#dormant.delete(classId)
+      if (!(error instanceof StoreError && error.isTransient)) this.#dormant.delete(classId)
       if (error instanceof StoreError && (error.code === 'leased' || error.code === 'unknown-class')) return
       if (!(error instanceof StoreError)) {
         this.#broken.add(classId)
@@ -163,7 +163,7 @@ export class Classes {
       }
       logger.error({ class: classId, err: error }, 'A class cannot be brought back.')
     } finally {
-      this.#coming.delete(classId)
+      this.#loading.delete(classId)
     }
   }
 
@@ -181,14 +181,14 @@ export class Classes {
   }
 
   async #wake(code: string, network: string): Promise<string | null> {
-    if (this.#mayRestore(code) && !this.#makeRoom(network)) return FULL
+    if (this.#mayRestore(code) && !this.#makeRoom(network)) return SERVER_FULL
     await this.#restore(code, network)
-    return this.isDormant(code) ? COMING_BACK : null
+    return this.isDormant(code) ? CLASS_RESTORING : null
   }
 
   /** Serialises changes to a class that has no session, because each `acquire` invalidates the previous epoch. */
-  inTurn<T>(classId: string, work: () => Promise<T>): Promise<T> {
-    return this.#unserved.run(classId, work)
+  runExclusive<T>(classId: string, work: () => Promise<T>): Promise<T> {
+    return this.#sessionlessQueues.run(classId, work)
   }
 
   /** Takes ownership of a class that has no session on this server, and returns the new epoch. */
@@ -197,7 +197,7 @@ export class Classes {
   }
 
   /** Starts the sweep that closes and deletes old classes. It runs now and then every hour. */
-  sweepOn(): void {
+  startSweeping(): void {
     const sweep = (): void => {
       this.#sweep().catch((error: unknown) => logger.warn({ err: error }, 'Old classes and links were not swept up.'))
     }
@@ -209,7 +209,7 @@ export class Classes {
     await matchMaker.createRoom(ROOM, { session })
     session.network = network
     this.#open.set(session.id, { session, createdAtMs, requestedAtMs: performance.now() })
-    this.#coming.delete(session.id)
+    this.#loading.delete(session.id)
     const { gone } = session.events
     session.events.gone = () => {
       if (this.find(session.id) === session) this.#open.delete(session.id)
@@ -228,17 +228,17 @@ export class Classes {
    */
   async #sweep(): Promise<void> {
     const { clock } = this
-    await clock.look()
+    await clock.check()
     for (const { session, createdAtMs } of [...this.#open.values()]) {
-      if (!session.isEmpty) await session.recordStore.noteUse()
-      else if (await this.#isOver(session.id, createdAtMs, session.record)) await this.#close(session)
+      if (!session.isEmpty) await session.recordStore.touch()
+      else if (await this.#shouldClose(session.id, createdAtMs, session.record)) await this.#close(session)
     }
     for (const classId of [...this.#dormant]) await this.#sweepDormant(classId)
-    if (clock.doubt === null) await forgetOldShares(this.#store, clock.nowMs())
-    await forgetOldClasses(this.#store, this.retentionDays, clock)
+    if (clock.doubt === null) await deleteExpiredShares(this.#store, clock.nowMs())
+    await deleteExpiredClasses(this.#store, this.retentionDays, clock)
   }
 
-  async #isOver(classId: string, createdAtMs: number, record: ClassRecord | null): Promise<boolean> {
+  async #shouldClose(classId: string, createdAtMs: number, record: ClassRecord | null): Promise<boolean> {
     const { clock } = this
     if (clock.doubt !== null || clock.sureMs - createdAtMs < CLASS_LIFE_MS) return false
     // Check the last use too, because every class is empty just after a restart.
@@ -251,7 +251,7 @@ export class Classes {
 
   async #sweepDormant(classId: string): Promise<void> {
     const row = await this.#store.readClass(classId)
-    if (row?.open === true && !(await this.#isOver(classId, row.createdAtMs, recordOf(row)))) return
+    if (row?.open === true && !(await this.#shouldClose(classId, row.createdAtMs, recordOf(row)))) return
     // A request may have started to restore the class during the awaits above.
     if (this.#waking.has(classId) || !this.#dormant.delete(classId) || row?.open !== true) return
     await this.#store.closeClass(classId, (await this.acquire(classId)).ownerEpoch, this.clock.nowMs())
@@ -259,7 +259,7 @@ export class Classes {
 
   async #close(session: ClassSession): Promise<void> {
     await this.#store.closeClass(session.id, session.ownerEpoch, this.clock.nowMs())
-    session.sendHome()
+    session.disconnectAll()
   }
 
   /**
@@ -276,34 +276,34 @@ export class Classes {
       hasPlayed: session.record.round > 0,
       students: session.connections.students.size,
     }))
-    const session = whoGivesWay(occupants, network)?.session
+    const session = chooseClassToEvict(occupants, network)?.session
     if (session === undefined) return false
     this.#dormant.add(session.id)
-    session.lose('it is dormant, since the server is full.')
+    session.stopServing('it is dormant, since the server is full.')
     return !this.#isFull
   }
 
   /**
    * Creates a class and its room for a request from `network`. The secret is returned once; only its hash is stored.
    */
-  async open(rawTitle: string, network: string): Promise<Opened> {
+  async open(rawTitle: string, network: string): Promise<OpenResult> {
     const title = cleanTitle(rawTitle, TITLE_LENGTH_MAX)
     if (!title.ok) return { ok: false, status: 400, reason: title.reason }
-    if (!this.#makeRoom(network)) return { ok: false, status: 503, reason: FULL }
+    if (!this.#makeRoom(network)) return { ok: false, status: 503, reason: SERVER_FULL }
     const secret = newSecret()
-    const instructorSecretHash = hashOf(secret)
-    const { coInstructor: co, projector } = keysOf(secret)
-    const record = newClass(title.name, { coHash: hashOf(co), wallHash: hashOf(projector) })
-    for (let draw = 0; draw < DRAWS_MAX; draw++) {
+    const instructorSecretHash = hashSecret(secret)
+    const { coInstructor, projector } = deriveKeys(secret)
+    const record = newClass(title.name, { coHash: hashSecret(coInstructor), wallHash: hashSecret(projector) })
+    for (let attempt = 0; attempt < CODE_ATTEMPTS_MAX; attempt++) {
       const code = newCode()
       const createdAtMs = this.clock.nowMs()
-      this.#coming.add(code)
+      this.#loading.add(code)
       try {
         const { ownerEpoch } = await this.#store.createClass(
           { classId: code, createdAtMs, instructorSecretHash, body: record },
           this.#lease?.serverId,
         )
-        this.#lease?.note(code, ownerEpoch)
+        this.#lease?.logOwnership(code, ownerEpoch)
         await this.#serve(
           new ClassSession({
             store: this.#store,
@@ -311,7 +311,7 @@ export class Classes {
             ownerEpoch,
             instructorSecretHash,
             record,
-            ...this.#parts,
+            ...this.#sharedOptions,
           }),
           createdAtMs,
           network,
@@ -322,21 +322,21 @@ export class Classes {
         if (error.code !== 'class-taken')
           return { ok: false, status: 503, reason: 'The server cannot write this down at the moment. Try again.' }
       } finally {
-        this.#coming.delete(code)
+        this.#loading.delete(code)
       }
     }
     return { ok: false, status: 503, reason: 'No free class code was found. Try again.' }
   }
 
   /** Returns the summary of an open or closed class for the join page, or null if the code is unknown. */
-  async glance(code: string): Promise<ClassSummary | null> {
+  async summarize(code: string): Promise<ClassSummary | null> {
     const session = this.find(code)
     const isDormant = this.isDormant(code)
     const row = session === null ? await this.#store.readClass(code) : null
     const record = session?.record ?? (isDormant && row?.open === true ? recordOf(row) : null)
     if (record !== null) {
-      const seats = record.clusters.reduce((sum, { seats: one }) => sum + one.length, 0)
-      return { code, title: record.title, connectedCount: session?.here.size ?? 0, seats, phase: record.phase }
+      const seats = record.clusters.reduce((sum, { seats: clusterSeats }) => sum + clusterSeats.length, 0)
+      return { code, title: record.title, connectedCount: session?.connectedIds.size ?? 0, seats, phase: record.phase }
     }
     return row === null || row.open ? null : { code, title: '', connectedCount: 0, seats: 0, phase: 'closed' }
   }

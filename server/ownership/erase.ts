@@ -4,31 +4,31 @@
 import type { Entry } from '#shared/recording/format.ts'
 import { closeClass } from '#shared/classroom/class-phases.ts'
 import { createAnonymiser } from '#shared/recording/anonymise.ts'
-import type { Classes } from './classes.ts'
-import { deleteNow } from './retention.ts'
-import { readInParts } from '../store/read-in-parts.ts'
-import type { Rewritten, Store } from '../store/types.ts'
+import type { ClassRegistry } from './classes.ts'
+import { deleteClassNow } from './retention.ts'
+import { readInBatches } from '../store/read-in-parts.ts'
+import type { RecordRewrite, Store } from '../store/types.ts'
 
-interface Ports {
-  classes: Classes
+interface Dependencies {
+  classes: ClassRegistry
   store: Store
 }
 
-const PLAYING = 'A round is being played. End it first.'
+const ROUND_IN_PROGRESS = 'A round is being played. End it first.'
 
 /** Deletes a class and all its data. If the class is open, ends it and disconnects everyone. */
-export async function eraseClass({ classes, store }: Ports, classId: string): Promise<string | null> {
+export async function eraseClass({ classes, store }: Dependencies, classId: string): Promise<string | null> {
   const session = classes.find(classId)
-  if (session?.record.phase === 'round') return PLAYING
+  if (session?.record.phase === 'round') return ROUND_IN_PROGRESS
   // After this, the session writes nothing and accepts no joins.
   await session?.dispose()
   try {
-    await classes.inTurn(classId, async () =>
-      deleteNow(store, classId, (await classes.acquire(classId)).ownerEpoch, classes.clock.nowMs()),
+    await classes.runExclusive(classId, async () =>
+      deleteClassNow(store, classId, (await classes.acquire(classId)).ownerEpoch, classes.clock.nowMs()),
     )
     return null
   } finally {
-    session?.sendHome()
+    session?.disconnectAll()
   }
 }
 
@@ -36,9 +36,9 @@ export async function eraseClass({ classes, store }: Ports, classId: string): Pr
  * Erases all personal data from a class: its class record (names, titles, questions), all work and grades, and free
  * text in its recordings. An open class is closed, because a later join would add a name again.
  */
-export async function eraseNames({ classes, store }: Ports, classId: string): Promise<string | null> {
+export async function eraseNames({ classes, store }: Dependencies, classId: string): Promise<string | null> {
   const session = classes.find(classId)
-  if (session?.record.phase === 'round') return PLAYING
+  if (session?.record.phase === 'round') return ROUND_IN_PROGRESS
   if (session !== null) {
     const closed = await session.recordStore.change(closeClass)
     if (!closed.ok) return closed.reason
@@ -46,25 +46,25 @@ export async function eraseNames({ classes, store }: Ports, classId: string): Pr
   try {
     // After this, the session writes nothing, so the writes below are the last.
     await session?.dispose()
-    await classes.inTurn(classId, async () => {
+    await classes.runExclusive(classId, async () => {
       const { ownerEpoch } = await classes.acquire(classId)
       await store.closeClass(classId, ownerEpoch, classes.clock.nowMs())
       // Deletes in batches, because running rounds share the disk. `rewrite` deletes any work that arrives meanwhile.
       let hasWork = true
       while (hasWork) hasWork = await store.trimWork(classId, ownerEpoch, [])
-      await store.rewrite(classId, ownerEpoch, null, await rewritten(store, classId))
+      await store.rewrite(classId, ownerEpoch, null, await stripTypedText(store, classId))
     })
     return null
   } finally {
-    session?.sendHome()
+    session?.disconnectAll()
   }
 }
 
 /** Returns the records of a class that contain text typed by users, with that text removed. */
-async function rewritten(store: Store, classId: string): Promise<Rewritten[]> {
-  const changed: Rewritten[] = []
+async function stripTypedText(store: Store, classId: string): Promise<RecordRewrite[]> {
+  const changed: RecordRewrite[] = []
   const strip = createAnonymiser()
-  for await (const records of readInParts(part => store.read(classId, part))) {
+  for await (const records of readInBatches(part => store.read(classId, part))) {
     for (const { seq, body } of records) {
       // The cast is safe because this program wrote the record.
       const entry = body as Entry

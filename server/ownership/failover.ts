@@ -1,4 +1,4 @@
-import type { Classes } from './classes.ts'
+import type { ClassRegistry } from './classes.ts'
 import { logger } from '../infra/journal.ts'
 import type { Lease } from './lease.ts'
 import { StoreError } from '../store/types.ts'
@@ -8,59 +8,70 @@ import type { Store } from '../store/types.ts'
  * How long after its lease expires a server that cannot reach the database disconnects its browsers. They would
  * otherwise stay attached to classes that another server may have taken over.
  */
-const CUT_OFF_MS = 10_000
+const DISCONNECT_AFTER_MS = 10_000
 /**
  * How long a server whose own lease has lapsed waits before it takes over other classes. A database outage expires all
  * leases at once, and the other servers need time to renew theirs.
  */
-const PATIENCE_MS = 5_000
+const TAKEOVER_DELAY_MS = 5_000
 
 /**
  * Joins the servers that share a database. Acquires this server's lease, and after each renewal drops the classes that
  * it has lost and restores those that no server holds. `address` is where other servers reach this one. Resolves once
  * the classes that are free now are restored. Rejects if the database does not answer.
  */
-export async function shareClasses(classes: Classes, store: Store, lease: Lease, address: string): Promise<void> {
-  const now: { looking: Promise<void> | null; patientUntilMs: number } = { looking: null, patientUntilMs: 0 }
+export async function startFailover(
+  classes: ClassRegistry,
+  store: Store,
+  lease: Lease,
+  address: string,
+): Promise<void> {
+  const state: { restoring: Promise<void> | null; takeoverAllowedAtMs: number } = {
+    restoring: null,
+    takeoverAllowedAtMs: 0,
+  }
 
   /** Restores free classes, and owned classes whose restore was interrupted by a database failure. */
-  const look = async (owned: readonly string[]): Promise<void> => {
+  const restoreAvailable = async (owned: readonly string[]): Promise<void> => {
     try {
-      await classes.bringBack([...owned, ...(performance.now() < now.patientUntilMs ? [] : await store.freeClasses())])
+      await classes.restoreAll([
+        ...owned,
+        ...(performance.now() < state.takeoverAllowedAtMs ? [] : await store.freeClasses()),
+      ])
     } catch (error) {
       if (!(error instanceof StoreError)) throw error
-      complain(error) // retried after the next renewal
+      warnRenewalFailed(error) // retried after the next renewal
     } finally {
-      now.looking = null
+      state.restoring = null
     }
   }
 
-  await lease.begin(address, {
+  await lease.start(address, {
     renewing: () => {
       const before = classes.sessions
-      if (lease.untilMs > 0 && !lease.runs) now.patientUntilMs = performance.now() + PATIENCE_MS
+      if (lease.untilMs > 0 && !lease.isValid) state.takeoverAllowedAtMs = performance.now() + TAKEOVER_DELAY_MS
       return owned => {
         for (const session of before) {
           const hasEnded = session.record.phase === 'closed' || classes.find(session.id) !== session
           if (hasEnded) continue
-          if (owned.get(session.id) === session.ownerEpoch) lease.note(session.id, session.ownerEpoch)
-          else session.lose('Another server serves it, because this one did not renew its lease in time.')
+          if (owned.get(session.id) === session.ownerEpoch) lease.logOwnership(session.id, session.ownerEpoch)
+          else session.stopServing('Another server serves it, because this one did not renew its lease in time.')
         }
         classes.pruneDormant(owned)
-        now.looking ??= look([...owned.keys()])
+        state.restoring ??= restoreAvailable([...owned.keys()])
       }
     },
     failed: error => {
-      complain(error)
-      if (performance.now() > lease.untilMs + CUT_OFF_MS)
+      warnRenewalFailed(error)
+      if (performance.now() > lease.untilMs + DISCONNECT_AFTER_MS)
         for (const session of classes.sessions)
-          session.lose('This server cannot reach the database, and another one may serve it.')
+          session.stopServing('This server cannot reach the database, and another one may serve it.')
     },
   })
-  await now.looking
+  await state.restoring
 }
 
-function complain(error: unknown): void {
+function warnRenewalFailed(error: unknown): void {
   // The message of a `StoreError` is enough; its stack trace adds nothing.
   logger.warn(
     { err: error instanceof StoreError ? error.message : error },

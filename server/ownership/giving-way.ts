@@ -1,7 +1,7 @@
-import { ofHeaviestNetwork } from '../infra/networks.ts'
+import { filterHeaviestNetwork } from '../infra/networks.ts'
 
 /** A class in memory, as the eviction policy of a full server sees it. */
-export interface Occupant {
+export interface EvictionCandidate {
   readonly network: string
   /** Whether the class has no connections and no round in memory. */
   readonly isIdle: boolean
@@ -22,14 +22,14 @@ export interface Occupant {
  * with the most classes. If that network has at most one class more than the requester's, the victim must be idle, or
  * have no students and no rounds played.
  */
-export function whoGivesWay<T extends Occupant>(occupants: readonly T[], network: string): T | null {
-  const minUsedFirst = occupants.toSorted(
-    (one, other) => one.students - other.students || Number(one.hasPlayed) - Number(other.hasPlayed),
+export function chooseClassToEvict<T extends EvictionCandidate>(candidates: readonly T[], network: string): T | null {
+  const minUsedFirst = candidates.toSorted(
+    (candidate, other) => candidate.students - other.students || Number(candidate.hasPlayed) - Number(other.hasPlayed),
   )
   const idle = minUsedFirst.find(({ isIdle, isRecentlyRequested }) => isIdle && !isRecentlyRequested)
   if (idle !== undefined) return idle
-  const largest = ofHeaviestNetwork(minUsedFirst, () => 1)
-  const isUnfair = largest.length > occupants.filter(one => one.network === network).length + 1
+  const largest = filterHeaviestNetwork(minUsedFirst, () => 1)
+  const isUnfair = largest.length > candidates.filter(candidate => candidate.network === network).length + 1
   return (
     largest.find(({ isIdle }) => isIdle) ??
     largest.find(({ hasPlayed, students }) => isUnfair || (!hasPlayed && students === 0)) ??

@@ -39,7 +39,7 @@ export class Lease {
   get untilMs(): number {
     return this.#untilMs
   }
-  get runs(): boolean {
+  get isValid(): boolean {
     return performance.now() < this.#untilMs
   }
 
@@ -47,30 +47,30 @@ export class Lease {
    * Acquires the lease and renews it periodically. `address` is where other servers reach this one. Rejects if the
    * first renewal fails.
    */
-  async begin(address: string, events: LeaseEvents): Promise<void> {
+  async start(address: string, events: LeaseEvents): Promise<void> {
     await this.#renew(address, events)
-    this.#goOn(address, events)
+    this.#scheduleRenewal(address, events)
   }
 
-  #goOn(address: string, events: LeaseEvents): void {
+  #scheduleRenewal(address: string, events: LeaseEvents): void {
     if (this.#ended) return
     this.#timer = setTimeout(() => {
       this.#renewal = this.#renew(address, events)
         .catch(events.failed)
-        .then(() => this.#goOn(address, events))
+        .then(() => this.#scheduleRenewal(address, events))
     }, RENEW_MS)
   }
 
   async #renew(address: string, events: LeaseEvents): Promise<void> {
-    const answered = events.renewing()
+    const onRenewed = events.renewing()
     const sentMs = performance.now()
     const owned = await this.#store.renewLease({ serverId: this.serverId, address }, LEASE_MS)
     this.#untilMs = sentMs + LEASE_MS - MARGIN_MS
-    answered(new Map(owned.map(({ classId, ownerEpoch }) => [classId, ownerEpoch])))
+    onRenewed(new Map(owned.map(({ classId, ownerEpoch }) => [classId, ownerEpoch])))
   }
 
   /** Logs that this server owns a class. The logs of all servers together show whether two ever owned it at once. */
-  note(classId: string, epoch: number): void {
+  logOwnership(classId: string, epoch: number): void {
     logger.debug(
       {
         class: classId,
@@ -93,7 +93,7 @@ export class Lease {
    * Releases the lease, so that other servers can acquire the classes at once. The caller must have stopped serving
    * them.
    */
-  async giveUp(): Promise<void> {
+  async release(): Promise<void> {
     this.#untilMs = 0
     logger.debug({ server: this.serverId }, 'This server gives its classes up.')
     await this.#store.endLease(this.serverId)

@@ -1,12 +1,12 @@
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
 import { ClassSession } from '../class/class-session.ts'
-import type { ClassParts } from '../class/class-session.ts'
+import type { ClassSessionOptions } from '../class/class-session.ts'
 import type { Lease } from './lease.ts'
 import { logger } from '../infra/journal.ts'
-import { restores } from '../infra/metrics.ts'
+import { restoresCounter } from '../infra/metrics.ts'
 import { recordOf } from '../class/record-store.ts'
-import { refusals } from '../store/refusals.ts'
+import { storeErrors } from '../store/refusals.ts'
 import type { Store } from '../store/types.ts'
 
 /**
@@ -15,13 +15,13 @@ import type { Store } from '../store/types.ts'
  */
 export interface Timing {
   now(): number
-  dropMs: number
+  gracePeriodMs: number
   newSeed?: () => Seed
   wallMs?: () => number
 }
 
 /** The dependencies that all classes on a server share. */
-export type ServerParts = Timing & Pick<ClassParts, 'memory' | 'disk'>
+export type SharedOptions = Timing & Pick<ClassSessionOptions, 'memory' | 'disk'>
 
 /**
  * Acquires a class and restores its roster and phase. The log and the round are loaded only when someone joins, so a
@@ -31,16 +31,16 @@ export type ServerParts = Timing & Pick<ClassParts, 'memory' | 'disk'>
 export async function restoreClass(
   store: Store,
   classId: string,
-  parts: ServerParts,
+  options: SharedOptions,
   lease: Lease | null = null,
 ): Promise<{ session: ClassSession; createdAtMs: number } | null> {
   const { ownerEpoch } = await store.claim(classId, lease?.serverId)
-  lease?.note(classId, ownerEpoch)
+  lease?.logOwnership(classId, ownerEpoch)
   let outcome = 'failed'
   try {
     // Read after acquiring the class, because the previous owner can write until then.
     const row = await store.readClass(classId)
-    if (row === null) throw refusals.unknownClass(classId)
+    if (row === null) throw storeErrors.unknownClass(classId)
     // The previous owner crashed partway through closing or deleting the class.
     if (recordOf(row)?.phase === 'closed' || row.body === null) {
       await store.closeClass(classId, ownerEpoch, Date.now())
@@ -55,12 +55,12 @@ export async function restoreClass(
       ownerEpoch,
       instructorSecretHash: row.instructorSecretHash,
       record,
-      ...parts,
+      ...options,
     })
     outcome = 'restored'
     logger.info({ class: classId }, 'A class was brought back.')
     return { session, createdAtMs: row.createdAtMs }
   } finally {
-    restores.inc({ outcome })
+    restoresCounter.inc({ outcome })
   }
 }

@@ -30,28 +30,28 @@ export const workRetentionDays = (retentionDays: number): number =>
  * Extra retention for an open class. Its owner closes it long before this ends, measuring against the same confirmed
  * date (`sureMs`). A class that is still open by then has no server that can restore it.
  */
-const OPEN_LONGER_MS = 3 * DAY_MS
+const OPEN_CLASS_EXTRA_MS = 3 * DAY_MS
 /** Days for which an expired class can be restored from the bin. */
 const BIN_DAYS = 7
 export const BIN_MS = BIN_DAYS * DAY_MS
 /** Assumed upper bound on the clock skew between servers that share a database. */
-const CLOCKS_DIFFER_MS = 3_600_000
+const CLOCK_SKEW_MS_MAX = 3_600_000
 /** How long an expired share link is retained, so that it is reported as expired instead of unknown. */
 const EXPIRED_SHARE_RETENTION_MS = 30 * DAY_MS
 /** Pause between two batches of a deletion, because active classes write to the same disk. */
-const REST_MS = 20
+const BATCH_PAUSE_MS = 20
 
 /**
  * Moves expired classes to the bin, and permanently deletes those that have been there for a week, one at a time. While
  * the date is not trusted, it only finishes deletions that have already begun. Several servers may run this
  * concurrently.
  */
-export async function forgetOldClasses(store: Store, retentionDays: number, clock: WallClock): Promise<void> {
+export async function deleteExpiredClasses(store: Store, retentionDays: number, clock: WallClock): Promise<void> {
   const nowMs = clock.nowMs()
-  const isDoubted = clock.doubt !== null
-  if (!isDoubted) await binOldClasses(store, retentionDays, nowMs, clock.sureMs)
+  const isClockDistrusted = clock.doubt !== null
+  if (!isClockDistrusted) await binOldClasses(store, retentionDays, nowMs, clock.sureMs)
   // The week is measured against the confirmed date, so that a clock that is briefly ahead cannot shorten it.
-  const binned = { nowMs, binnedBeforeMs: isDoubted ? 0 : clock.sureMs - BIN_MS }
+  const binned = { nowMs, binnedBeforeMs: isClockDistrusted ? 0 : clock.sureMs - BIN_MS }
   for (let taken = await store.takeBinned(binned); taken !== null; taken = await store.takeBinned(binned)) {
     // Stop if another caller took the deletion over. Otherwise two servers could take it from each other forever.
     if (!(await deleteInSteps(store, taken.classId, taken.ownerEpoch, nowMs))) return
@@ -63,17 +63,17 @@ async function binOldClasses(store: Store, retentionDays: number, nowMs: number,
   // Dates that an instructor chose (link expiry, retention) are never shortened. A clock that is years behind also
   // becomes trusted after a few days, and clamping to it would lose them permanently. The cost is that a date chosen
   // while the clock was ahead lasts too long, until the instructor changes it.
-  for (const classId of await store.mendDates(nowMs + CLOCKS_DIFFER_MS))
+  for (const classId of await store.mendDates(nowMs + CLOCK_SKEW_MS_MAX))
     logger.info({ class: classId }, 'A class is back that a clock had deleted while it was ahead.')
   const retentionMs = retentionDays * DAY_MS
   const withWorkLongerMs = workRetentionDays(retentionDays) * DAY_MS - retentionMs
-  const unused = {
+  const cutoffs = {
     nowMs,
     closedBeforeMs: nowMs - retentionMs,
-    openBeforeMs: sureMs - retentionMs - OPEN_LONGER_MS,
+    openBeforeMs: sureMs - retentionMs - OPEN_CLASS_EXTRA_MS,
     withWorkLongerMs,
   }
-  for (let id = await store.binUnused(unused); id !== null; id = await store.binUnused(unused))
+  for (let id = await store.binUnused(cutoffs); id !== null; id = await store.binUnused(cutoffs))
     logger.info(
       { class: id },
       `A class was deleted, because nobody used it for ${retentionDays} days. Whoever opened it can bring it back for ${BIN_DAYS} days.`,
@@ -87,7 +87,7 @@ async function binOldClasses(store: Store, retentionDays: number, nowMs: number,
  * The mark has no timeout, because a clock that resets on every boot would never reach it. A sweep may therefore take
  * over a deletion that is still in progress.
  */
-export async function deleteNow(store: Store, classId: string, ownerEpoch: number, nowMs: number): Promise<void> {
+export async function deleteClassNow(store: Store, classId: string, ownerEpoch: number, nowMs: number): Promise<void> {
   await store.updateBody(classId, ownerEpoch, null, 0)
   await deleteInSteps(store, classId, ownerEpoch, nowMs)
 }
@@ -97,8 +97,8 @@ async function deleteInSteps(store: Store, classId: string, ownerEpoch: number, 
   try {
     await store.closeClass(classId, ownerEpoch, nowMs)
     while (await store.trimClass(classId, ownerEpoch))
-      await new Promise(wake => {
-        setTimeout(wake, REST_MS)
+      await new Promise(resolve => {
+        setTimeout(resolve, BATCH_PAUSE_MS)
       })
     await store.deleteClass(classId, ownerEpoch)
     return true
@@ -122,10 +122,10 @@ export async function linksEndMs(store: Store, classId: string): Promise<number 
  * start on the last day.
  */
 export function homeworkEndMs(record: ClassRecord | null, nowMs: number): number | null {
-  const days = record?.exercises?.map(({ dueAtMs }) => dueAtMs) ?? []
-  return days.length === 0
+  const dueDatesMs = record?.exercises?.map(({ dueAtMs }) => dueAtMs) ?? []
+  return dueDatesMs.length === 0
     ? null
-    : Math.min(Math.max(...days) + LATE_DAYS * DAY_MS, nowMs + EXTENDED_RETENTION_DAYS * DAY_MS)
+    : Math.min(Math.max(...dueDatesMs) + LATE_DAYS * DAY_MS, nowMs + EXTENDED_RETENTION_DAYS * DAY_MS)
 }
 
 /** Extends the retention of a class to at least `untilMs` (Unix ms). */
@@ -134,6 +134,6 @@ export async function extendRetention(store: Store, classId: string, untilMs: nu
 }
 
 /** Deletes share links that expired long ago. */
-export async function forgetOldShares(store: Store, wallMs: number): Promise<void> {
+export async function deleteExpiredShares(store: Store, wallMs: number): Promise<void> {
   await store.removeSharesBefore(wallMs - EXPIRED_SHARE_RETENTION_MS)
 }

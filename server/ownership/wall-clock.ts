@@ -15,18 +15,19 @@
 // wrong clock never becomes trusted.
 
 import { logger } from '../infra/journal.ts'
-import type { SeenDates, Store } from '../store/types.ts'
+import type { ClockHistory, Store } from '../store/types.ts'
 
 export const DAY_MS = 86_400_000
 /** The largest forward jump that is trusted at once. Two weeks without a lesson are normal. */
 const AHEAD_MS_MAX = 15 * DAY_MS
-const BELIEVED_DAYS = 3
+const DAYS_UNTIL_TRUSTED = 3
 
 /**
  * Returns whether `nowMs` is a plausible reading after `thenMs`. It may be up to a day earlier, because the clocks of
  * different servers differ.
  */
-const follows = (thenMs: number, nowMs: number): boolean => nowMs >= thenMs - DAY_MS && nowMs <= thenMs + AHEAD_MS_MAX
+const isPlausibleAfter = (thenMs: number, nowMs: number): boolean =>
+  nowMs >= thenMs - DAY_MS && nowMs <= thenMs + AHEAD_MS_MAX
 
 /**
  * Returns the clock history after a reading of `nowMs`. `before` is null for a new store.
@@ -36,45 +37,45 @@ const follows = (thenMs: number, nowMs: number): boolean => nowMs >= thenMs - DA
  * - `dayMs`: when the latest counted day began, whether trusted or not.
  * - `doubtedDays`: on how many days the date has been distrusted, or 0 if it is trusted.
  */
-export function seen(before: SeenDates | null, nowMs: number): SeenDates {
+export function updateClockHistory(before: ClockHistory | null, nowMs: number): ClockHistory {
   if (before === null) return { ranMs: nowMs, sureMs: nowMs, dayMs: nowMs, doubtedDays: 0 }
   const { ranMs, sureMs, dayMs, doubtedDays } = before
   const isLaterDay = nowMs >= dayMs + DAY_MS
   const wentBack = nowMs < dayMs - DAY_MS
   // The second test covers a clock that was a few days ahead, too little to be distrusted, and was corrected on the
   // same day.
-  if (follows(ranMs, nowMs) || follows(sureMs, nowMs)) {
+  if (isPlausibleAfter(ranMs, nowMs) || isPlausibleAfter(sureMs, nowMs)) {
     if (doubtedDays === 0 && !isLaterDay && !wentBack) return { ...before, ranMs: nowMs }
     return {
       ranMs: nowMs,
-      sureMs: follows(ranMs, nowMs) ? Math.min(ranMs, nowMs) : sureMs,
+      sureMs: isPlausibleAfter(ranMs, nowMs) ? Math.min(ranMs, nowMs) : sureMs,
       dayMs: nowMs,
       doubtedDays: 0,
     }
   }
   if (doubtedDays === 0 || wentBack) return { ...before, dayMs: nowMs, doubtedDays: 1 }
   if (!isLaterDay) return before
-  if (doubtedDays + 1 < BELIEVED_DAYS) return { ...before, dayMs: nowMs, doubtedDays: doubtedDays + 1 }
+  if (doubtedDays + 1 < DAYS_UNTIL_TRUSTED) return { ...before, dayMs: nowMs, doubtedDays: doubtedDays + 1 }
   return { ranMs: nowMs, sureMs: Math.min(ranMs, nowMs), dayMs: nowMs, doubtedDays: 0 }
 }
 
 /** A distrusted clock reading, and the time when a server last ran, in Unix ms. */
-export interface Doubt {
+export interface ClockDoubt {
   readonly clockMs: number
   readonly lastRunMs: number
 }
 
-const dayOf = (ms: number): string => new Date(ms).toISOString().slice(0, 10)
+const formatDate = (ms: number): string => new Date(ms).toISOString().slice(0, 10)
 
 /** Formats the warning for the operator. */
-export const sentenceOf = ({ clockMs: saysMs, lastRunMs: ranMs }: Doubt): string =>
-  `The clock of this machine says ${dayOf(saysMs)}, but Netsplit last ran on ${dayOf(ranMs)}: nothing is deleted by date until the clock is right, or has said so on ${BELIEVED_DAYS} days.`
+export const formatClockWarning = ({ clockMs, lastRunMs }: ClockDoubt): string =>
+  `The clock of this machine says ${formatDate(clockMs)}, but Netsplit last ran on ${formatDate(lastRunMs)}: nothing is deleted by date until the clock is right, or has said so on ${DAYS_UNTIL_TRUSTED} days.`
 
 /** The wall clock for the retention of classes and share links, with a check of whether its date can be trusted. */
 export class WallClock {
   readonly #store: Store
   readonly #wallMs: () => number
-  #seen: SeenDates | null = null
+  #history: ClockHistory | null = null
 
   /** `wallMs` reads the system clock, in Unix ms. */
   constructor(store: Store, wallMs: () => number = Date.now) {
@@ -83,20 +84,20 @@ export class WallClock {
   }
 
   /** Checks the date against the stored history, and records that a server is running now. Call it periodically. */
-  async look(): Promise<void> {
-    const wasDoubted = (this.#seen?.doubtedDays ?? 0) > 0
-    this.#seen = seen(await this.#store.readDates(), this.#wallMs())
-    await this.#store.noteDates(this.#seen)
+  async check(): Promise<void> {
+    const wasDistrusted = (this.#history?.doubtedDays ?? 0) > 0
+    this.#history = updateClockHistory(await this.#store.readDates(), this.#wallMs())
+    await this.#store.noteDates(this.#history)
     const { doubt } = this
-    if (doubt !== null && !wasDoubted) logger.warn({}, sentenceOf(doubt))
-    if (doubt === null && wasDoubted) logger.warn({}, `The date ${dayOf(this.#wallMs())} is believed.`)
+    if (doubt !== null && !wasDistrusted) logger.warn({}, formatClockWarning(doubt))
+    if (doubt === null && wasDistrusted) logger.warn({}, `The date ${formatDate(this.#wallMs())} is believed.`)
   }
 
   /** Null while the date is trusted. Reads the clock afresh, so it detects a jump before the next `check`. */
-  get doubt(): Doubt | null {
-    const saysMs = this.#wallMs()
-    const now = this.#seen === null ? null : seen(this.#seen, saysMs)
-    return now === null || now.doubtedDays === 0 ? null : { clockMs: saysMs, lastRunMs: now.ranMs }
+  get doubt(): ClockDoubt | null {
+    const readingMs = this.#wallMs()
+    const now = this.#history === null ? null : updateClockHistory(this.#history, readingMs)
+    return now === null || now.doubtedDays === 0 ? null : { clockMs: readingMs, lastRunMs: now.ranMs }
   }
 
   /**
@@ -111,6 +112,6 @@ export class WallClock {
 
   /** The confirmed date: the last run on an earlier day, which a single wrong reading cannot move forward. */
   get sureMs(): number {
-    return this.#seen?.sureMs ?? 0
+    return this.#history?.sureMs ?? 0
   }
 }

@@ -17,7 +17,7 @@ export interface LogEvents {
   admit?(records: readonly NewRecord[]): string | null
 }
 
-interface Waiting {
+interface PendingAppend {
   readonly records: readonly NewRecord[]
   resolve(): void
   reject(error: NotStored): void
@@ -28,7 +28,7 @@ const reasonOf = (error: unknown): string => (error instanceof Error ? error.mes
 /** Interval between polls of the store after a failure. */
 const RETRY_MS = 500
 /** Maximum number of queued appends per class. Further appends are rejected immediately. */
-const WAITING_MAX = 1_024
+const PENDING_MAX = 1_024
 
 /**
  * The ordered log of one class. One write is in flight at a time, and the appends that arrive meanwhile form the next
@@ -41,9 +41,9 @@ export class ClassLog {
   readonly #ownerEpoch: number
   readonly #events: LogEvents
   /** The stored and in-flight inputs by author and sequence number, for deduplication. */
-  readonly #sent = new Map<string, Map<number, Promise<void>>>()
+  readonly #priorAppend = new Map<string, Map<number, Promise<void>>>()
   #lastSeq = 0
-  #waiting: Waiting[] = []
+  #pending: PendingAppend[] = []
   #writing: Promise<void> | null = null
   #closed = false
 
@@ -60,21 +60,21 @@ export class ClassLog {
   }
 
   /** Loads the next batch of previously stored records. All batches must be loaded before the first append. */
-  recall(stored: readonly StoredRecord[]): void {
+  load(stored: readonly StoredRecord[]): void {
     const done = Promise.resolve()
     this.#lastSeq = stored.at(-1)?.seq ?? this.#lastSeq
-    for (const record of stored) this.#note(record, done)
+    for (const record of stored) this.#trackInput(record, done)
   }
 
   /** Returns the promise of the earlier append of an author's input `seq`, or undefined if there was none. */
-  sent(author: string, seq: number): Promise<void> | undefined {
-    return this.#sent.get(author)?.get(seq)
+  priorAppend(author: string, seq: number): Promise<void> | undefined {
+    return this.#priorAppend.get(author)?.get(seq)
   }
 
   /** Returns the author's highest sequence number plus one. */
   nextSeq(author: string): number {
     let last = 0
-    for (const seq of this.#sent.get(author)?.keys() ?? []) if (seq > last) last = seq
+    for (const seq of this.#priorAppend.get(author)?.keys() ?? []) if (seq > last) last = seq
     return last + 1
   }
 
@@ -83,18 +83,18 @@ export class ClassLog {
    */
   append(records: readonly NewRecord[]): Promise<void> {
     if (this.#closed) return Promise.reject(new NotStored('This class is not served here any more.'))
-    if (this.#waiting.length >= WAITING_MAX)
+    if (this.#pending.length >= PENDING_MAX)
       return Promise.reject(new NotStored('Too much is waiting for the disk. Try again in a moment.'))
     const refusal = this.#events.admit?.(records) ?? null
     if (refusal !== null) return Promise.reject(new NotStored(refusal))
     const done = new Promise<void>((resolve, reject) => {
-      this.#waiting.push({ records, resolve, reject })
+      this.#pending.push({ records, resolve, reject })
     })
-    for (const record of records) this.#note(record, done)
+    for (const record of records) this.#trackInput(record, done)
     // Forgets failed inputs so that they can be resent. The handler also prevents an unhandled rejection if the caller
     // awaits the promise later.
     done.catch(() => {
-      for (const record of records) this.#forget(record)
+      for (const record of records) this.#untrackInput(record)
     })
     this.#writing ??= this.#write()
     return done
@@ -111,29 +111,29 @@ export class ClassLog {
     await this.#writing
   }
 
-  #note({ author, clientSeq }: NewRecord, done: Promise<void>): void {
+  #trackInput({ author, clientSeq }: NewRecord, done: Promise<void>): void {
     if (author === null || clientSeq === null) return
-    const known = this.#sent.get(author) ?? new Map<number, Promise<void>>()
+    const known = this.#priorAppend.get(author) ?? new Map<number, Promise<void>>()
     known.set(clientSeq, done)
-    this.#sent.set(author, known)
+    this.#priorAppend.set(author, known)
   }
 
-  #forget({ author, clientSeq }: NewRecord): void {
-    if (author !== null && clientSeq !== null) this.#sent.get(author)?.delete(clientSeq)
+  #untrackInput({ author, clientSeq }: NewRecord): void {
+    if (author !== null && clientSeq !== null) this.#priorAppend.get(author)?.delete(clientSeq)
   }
 
   async #write(): Promise<void> {
     // Yield once, so that appends made in the same synchronous run are batched into one write.
     await Promise.resolve()
-    while (this.#waiting.length > 0) {
-      const group = this.#waiting
-      this.#waiting = []
-      const records = group.flatMap(one => one.records)
+    while (this.#pending.length > 0) {
+      const group = this.#pending
+      this.#pending = []
+      const records = group.flatMap(append => append.records)
       const refusal = await this.#storeAll(records)
       if (refusal === null) {
         this.#lastSeq += records.length
-        for (const one of group) one.resolve()
-      } else for (const one of group) one.reject(new NotStored(refusal))
+        for (const append of group) append.resolve()
+      } else for (const append of group) append.reject(new NotStored(refusal))
     }
     this.#writing = null
   }
@@ -145,20 +145,22 @@ export class ClassLog {
       await this.#store.append(this.#classId, this.#ownerEpoch, this.#lastSeq + 1, records)
       return null
     } catch (error) {
-      if (!(error instanceof StoreError)) return this.#lose(reasonOf(error))
+      if (!(error instanceof StoreError)) return this.#reportLost(reasonOf(error))
       if (error.code === 'overloaded') return 'The server has too much to write. Try again in a moment.'
-      return error.hasFailed ? this.#settle(records.length, error) : this.#lose(error.message)
+      return error.isStorageFailure
+        ? this.#resolveUnknownOutcome(records.length, error)
+        : this.#reportLost(error.message)
     }
   }
 
-  #lose(why: string): string {
+  #reportLost(why: string): string {
     this.#closed = true
     this.#events.lost(why)
     return 'This class is not served here any more.'
   }
 
   /** After a storage failure, polls the store until it learns whether the write of `count` records was stored. */
-  async #settle(count: number, failure: StoreError): Promise<string | null> {
+  async #resolveUnknownOutcome(count: number, failure: StoreError): Promise<string | null> {
     this.#events.failed(failure.message)
     for (;;) {
       try {
@@ -168,10 +170,11 @@ export class ClassLog {
           ? null
           : 'The server could not write this down, so it was not done. Try again.'
       } catch (error) {
-        if (!(error instanceof StoreError && error.isPassing) || this.#closed) return this.#lose(reasonOf(error))
+        if (!(error instanceof StoreError && error.isTransient) || this.#closed)
+          return this.#reportLost(reasonOf(error))
       }
-      await new Promise(wake => {
-        setTimeout(wake, RETRY_MS)
+      await new Promise(resolve => {
+        setTimeout(resolve, RETRY_MS)
       })
     }
   }

@@ -9,13 +9,13 @@ export interface PumpEvents {
   /** Returns the monotonic wall time in ms. */
   now(): number
   /** Returns whether clusters may advance, which is false once the round has failed or been disposed of. */
-  mayMove(): boolean
+  mayAdvance(): boolean
   /** Called after a cluster has advanced as far as it may and its students have been updated. */
-  ran(cluster: Cluster): void
+  advanced(cluster: Cluster): void
   /** Called on every run of a cluster that has ended, so possibly more than once. */
   ended(cluster: Cluster): void
   /** Called on an internal error in a cluster. */
-  broke(cluster: Cluster, error: unknown): void
+  failed(cluster: Cluster, error: unknown): void
 }
 
 /** Advances each cluster when an event is due, using one timer per cluster, and updates its students immediately. */
@@ -26,7 +26,7 @@ export class ClusterPump {
   /**
    * The target time of each unfinished single step. A step can be held up midway while a planned input is persisted.
    */
-  readonly #leaping = new Map<Cluster, SimMs>()
+  readonly #stepTargets = new Map<Cluster, SimMs>()
 
   constructor(seats: SeatPages, events: PumpEvents) {
     this.#seats = seats
@@ -36,26 +36,26 @@ export class ClusterPump {
   /** Advances a cluster as far as it may, sends the updates, and sets the timer for its next event. */
   run(cluster: Cluster): void {
     const events = this.#events
-    if (!events.mayMove()) return
+    if (!events.mayAdvance()) return
     try {
       cluster.advance(events.now())
       this.#seats.flush(cluster.index)
-      cluster.shown(events.now())
-      events.ran(cluster)
-      this.#endLeap(cluster)
+      cluster.markDisplayed(events.now())
+      events.advanced(cluster)
+      this.#finishStep(cluster)
       const wallMs = cluster.nextWallMs()
       if (wallMs === Infinity) this.#stop(cluster)
-      else this.runIn(cluster, Math.min(TIMER_MS_MAX, Math.max(0, Math.ceil(wallMs - events.now()))))
+      else this.schedule(cluster, Math.min(TIMER_MS_MAX, Math.max(0, Math.ceil(wallMs - events.now()))))
     } catch (error) {
-      events.broke(cluster, error)
+      events.failed(cluster, error)
     }
     if (cluster.ended) events.ended(cluster)
   }
 
   /** Schedules the next run of a cluster in `ms` of wall time, replacing its current timer. */
-  runIn(cluster: Cluster, ms: number): void {
+  schedule(cluster: Cluster, ms: number): void {
     this.#stop(cluster)
-    if (this.#events.mayMove())
+    if (this.#events.mayAdvance())
       this.#timers.set(
         cluster,
         setTimeout(() => this.run(cluster), ms),
@@ -63,15 +63,15 @@ export class ClusterPump {
   }
 
   /** Advances a cluster to `toMs` for a single step. Once it gets there, notifies its students of the time jump. */
-  leap(cluster: Cluster, toMs: SimMs): void {
-    this.#leaping.set(cluster, toMs)
+  stepTo(cluster: Cluster, toMs: SimMs): void {
+    this.#stepTargets.set(cluster, toMs)
     this.run(cluster)
   }
 
-  #endLeap(cluster: Cluster): void {
-    if (cluster.nowMs < (this.#leaping.get(cluster) ?? Infinity)) return
-    this.#leaping.delete(cluster)
-    this.#seats.leapt(cluster.index)
+  #finishStep(cluster: Cluster): void {
+    if (cluster.nowMs < (this.#stepTargets.get(cluster) ?? Infinity)) return
+    this.#stepTargets.delete(cluster)
+    this.#seats.notifyTimeJump(cluster.index)
   }
 
   #stop(cluster: Cluster): void {

@@ -17,22 +17,22 @@ const FACTS_PER_MESSAGE = 400
  * Minimum interval between two full snapshots to the same page. A page requests one when it has missed an update, and
  * snapshots are expensive in a large class.
  */
-const SHOW_EVERY_MS = 5_000
+const SNAPSHOT_INTERVAL_MS = 5_000
 
 /** The round's number, mission and help level. */
-type Named = Omit<ToClient['cockpit'], 'clusters'>
+type RoundInfo = Omit<ToClient['cockpit'], 'clusters'>
 
 /** An instructor's page, and what it has been sent so far for each cluster. */
 interface Subscription {
   readonly page: Page
-  readonly shownAtMs: number
+  readonly snapshotAtMs: number
   again: NodeJS.Timeout | null
   readonly packers: readonly FactPacker[]
   next: number[]
   plans: (readonly ActivePlan[])[]
-  marks: (readonly SimMs[])[]
+  bookmarks: (readonly SimMs[])[]
 }
-const packed = (facts: readonly Fact[], packer: FactPacker): PackedFact[] =>
+const packFacts = (facts: readonly Fact[], packer: FactPacker): PackedFact[] =>
   facts.map(fact => packer.pack(visibleTo(fact, { kind: 'all' })))
 
 /**
@@ -41,34 +41,34 @@ const packed = (facts: readonly Fact[], packer: FactPacker): PackedFact[] =>
  */
 export class InstructorFeed {
   readonly #clusters: readonly Cluster[]
-  readonly #round: Named
+  readonly #round: RoundInfo
   readonly #subscriptions = new Map<Page, Subscription>()
   readonly #due = new Set<Cluster>()
 
-  constructor(clusters: readonly Cluster[], round: Named) {
+  constructor(clusters: readonly Cluster[], round: RoundInfo) {
     this.#clusters = clusters
     this.#round = round
   }
 
   /** Sends a full snapshot to a page that has connected or requested one. A repeat that comes too soon is deferred. */
-  show(page: Page, wallMs: number): void {
+  sendSnapshot(page: Page, wallMs: number): void {
     const before = this.#subscriptions.get(page)
-    const restMs = before === undefined ? 0 : before.shownAtMs + SHOW_EVERY_MS - wallMs
-    if (before !== undefined && restMs > 0) {
+    const remainingMs = before === undefined ? 0 : before.snapshotAtMs + SNAPSHOT_INTERVAL_MS - wallMs
+    if (before !== undefined && remainingMs > 0) {
       before.again ??= setTimeout(() => {
-        if (this.#subscriptions.get(page) === before) this.show(page, wallMs + restMs)
-      }, restMs).unref()
+        if (this.#subscriptions.get(page) === before) this.sendSnapshot(page, wallMs + remainingMs)
+      }, remainingMs).unref()
       return
     }
     const packers = this.#clusters.map(() => new FactPacker())
     const subscription: Subscription = {
       page,
-      shownAtMs: wallMs,
+      snapshotAtMs: wallMs,
       again: null,
       packers,
       next: this.#clusters.map(cluster => Math.min(cluster.facts.length, FACTS_PER_MESSAGE)),
       plans: this.#clusters.map(({ plans }) => plans),
-      marks: this.#clusters.map(({ marks }) => marks),
+      bookmarks: this.#clusters.map(({ bookmarks }) => bookmarks),
     }
     this.#subscriptions.set(page, subscription)
     page.send('cockpit', {
@@ -76,7 +76,7 @@ export class InstructorFeed {
       clusters: this.#clusters.map((cluster, index) =>
         this.#cluster(
           cluster,
-          packed(cluster.facts.slice(0, subscription.next[index]), packers[index] as FactPacker),
+          packFacts(cluster.facts.slice(0, subscription.next[index]), packers[index] as FactPacker),
           wallMs,
         ),
       ),
@@ -85,7 +85,7 @@ export class InstructorFeed {
   }
 
   /** Stops sending to a page. */
-  forget(page: Page): void {
+  unsubscribe(page: Page): void {
     this.#subscriptions.delete(page)
   }
 
@@ -97,11 +97,11 @@ export class InstructorFeed {
       seed: cluster.header.seed,
       clockOffsetsMs: [...cluster.header.settings.clockOffsetsMs],
       clusterParams: cluster.header.settings.chosen ?? {},
-      nowMs: cluster.shownMs(wallMs),
+      nowMs: cluster.displayMs(wallMs),
       facts,
       badges: cluster.header.nodes.map((_, seat) => badgeOf(cluster, seat)),
       plans: cluster.plans,
-      bookmarks: cluster.marks,
+      bookmarks: cluster.bookmarks,
     }
   }
 
@@ -119,19 +119,20 @@ export class InstructorFeed {
   #flushDue(): void {
     const due = [...this.#due]
     this.#due.clear()
-    for (const one of due) for (const subscription of this.#subscriptions.values()) this.#flush(one, subscription)
+    for (const cluster of due)
+      for (const subscription of this.#subscriptions.values()) this.#flush(cluster, subscription)
   }
 
   /** Sends a cluster's updates to one page. If they exceed one message, schedules the rest. */
   #flush(cluster: Cluster, subscription: Subscription): void {
-    const { page, next, plans, marks } = subscription
+    const { page, next, plans, bookmarks } = subscription
     if (plans[cluster.index] !== cluster.plans) {
       plans[cluster.index] = cluster.plans
       page.send('plans', { cluster: cluster.index, plans: cluster.plans })
     }
-    if (marks[cluster.index] !== cluster.marks) {
-      marks[cluster.index] = cluster.marks
-      page.send('marks', { cluster: cluster.index, marks: cluster.marks })
+    if (bookmarks[cluster.index] !== cluster.bookmarks) {
+      bookmarks[cluster.index] = cluster.bookmarks
+      page.send('marks', { cluster: cluster.index, marks: cluster.bookmarks })
     }
     const from = next[cluster.index] ?? 0
     const facts = cluster.facts.slice(from, from + FACTS_PER_MESSAGE)
@@ -146,7 +147,7 @@ export class InstructorFeed {
     page.send('facts', {
       cluster: cluster.index,
       nowMs: isLast ? cluster.nowMs : last.atMs,
-      facts: packed(facts, subscription.packers[cluster.index] as FactPacker),
+      facts: packFacts(facts, subscription.packers[cluster.index] as FactPacker),
       badges: Object.fromEntries(badges),
     })
     if (!isLast) this.flushSoon(cluster)
@@ -155,7 +156,7 @@ export class InstructorFeed {
   /** Sends the pending updates and the current time of every cluster. */
   tick(wallMs: number): void {
     this.#flushDue()
-    const nowMs = this.#clusters.map(cluster => cluster.shownMs(wallMs))
+    const nowMs = this.#clusters.map(cluster => cluster.displayMs(wallMs))
     for (const page of this.#subscriptions.keys()) page.send('times', { nowMs })
   }
 }

@@ -13,7 +13,7 @@ import { StoreError } from '../store/types.ts'
 import type { Store } from '../store/types.ts'
 import type { Cluster } from './cluster/cluster.ts'
 
-const pack = promisify(gzip)
+const compress = promisify(gzip)
 
 /** A class that this server owns: its class code, its store, and the fencing epoch for writes. */
 export interface OwnedClass {
@@ -52,10 +52,10 @@ export async function createRecordings(
 ): Promise<void> {
   if (playing === null) return
   try {
-    const there = new Set((await store.listRecordings(id)).map(one => one.recordingId))
+    const existingIds = new Set((await store.listRecordings(id)).map(recording => recording.recordingId))
     for (const [cluster, header] of headersOf(playing).entries()) {
       const { recordingId } = playing.clusters[cluster] as RoundRecord['clusters'][number]
-      if (there.has(recordingId)) continue
+      if (existingIds.has(recordingId)) continue
       await store.createRecording({ recordingId, classId: id, round: playing.round, cluster, header }, ownerEpoch)
     }
   } catch (error) {
@@ -78,7 +78,7 @@ export async function cacheFacts(
     const recordingId = playing?.clusters[index]?.recordingId
     if (recordingId === undefined) continue
     try {
-      await store.saveFacts(recordingId, await pack(JSON.stringify(packFacts(cluster.facts))))
+      await store.saveFacts(recordingId, await compress(JSON.stringify(packFacts(cluster.facts))))
     } catch (error) {
       if (!(error instanceof StoreError)) throw error
       logger.warn({ err: error }, 'The facts of a round were not kept.')

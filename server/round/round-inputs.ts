@@ -10,7 +10,7 @@ import type { IdempotencyKey, RoundLog } from './round-log.ts'
 const RETRY_WALL_MS = 250
 
 /** Builds the input for one cluster, with the timestamp `atMs`. */
-export type Make = (atMs: SimMs, cluster: Cluster) => Input
+export type InputFactory = (atMs: SimMs, cluster: Cluster) => Input
 
 /** Submits inputs to clusters. Each input is queued in order, then persisted, and only then applied. */
 export class RoundInputs {
@@ -26,12 +26,17 @@ export class RoundInputs {
    * Atomically submits one input to each of the clusters that has not ended. Resolves once the inputs are durable.
    * Rejects with `NotStored`.
    */
-  async enter(clusters: readonly Cluster[], make: Make, requestId: IdempotencyKey, wallMs: number): Promise<void> {
+  async submit(
+    clusters: readonly Cluster[],
+    createInput: InputFactory,
+    requestId: IdempotencyKey,
+    wallMs: number,
+  ): Promise<void> {
     const prepared = clusters
       .filter(cluster => !cluster.ended)
       .map(cluster => {
-        const input = make(cluster.stamp(wallMs), cluster)
-        return { cluster, input, place: cluster.prepare(input) }
+        const input = createInput(cluster.nextTimestamp(wallMs), cluster)
+        return { cluster, input, slot: cluster.enqueue(input) }
       })
     if (prepared.length === 0) throw new NotStored('The round is over.')
     let durable = false
@@ -42,7 +47,7 @@ export class RoundInputs {
       )
       durable = true
     } finally {
-      for (const { place } of prepared) place.settle(durable)
+      for (const { slot } of prepared) slot.settle(durable)
       for (const { cluster } of prepared) this.#pump.run(cluster)
     }
   }
@@ -50,19 +55,19 @@ export class RoundInputs {
   /**
    * Submits an input that the server generated. If the write fails it schedules a retry, since no user will resend it.
    */
-  async enterPlanned(cluster: Cluster, input: Input): Promise<void> {
-    const place = cluster.prepare(input)
+  async submitPlanned(cluster: Cluster, input: Input): Promise<void> {
+    const slot = cluster.enqueue(input)
     try {
       await this.#log.append([{ cluster: cluster.index, entry: { t: 'input', input } }])
     } catch (error) {
-      place.settle(false)
-      cluster.replan(input)
+      slot.settle(false)
+      cluster.requeuePlanned(input)
       ignoreNotStored(error)
       // Retry after a delay. A full log rejects immediately, so an immediate retry would starve the event loop.
-      this.#pump.runIn(cluster, RETRY_WALL_MS)
+      this.#pump.schedule(cluster, RETRY_WALL_MS)
       return
     }
-    place.settle(true)
+    slot.settle(true)
     this.#pump.run(cluster)
   }
 }

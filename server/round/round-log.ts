@@ -3,7 +3,7 @@ import { NotStored } from './class-log.ts'
 import type { ClassLog } from './class-log.ts'
 
 /** The header and the log entries of one cluster. */
-export interface Logged {
+export interface ClusterLog {
   header: Header
   entries: readonly Entry[]
 }
@@ -30,14 +30,14 @@ export class RoundLog {
     return this.#log.append(
       entries.map(({ cluster, entry }, index) => {
         // Only the first record carries the idempotency key. That suffices because the append is atomic.
-        const by = index === 0 ? requestId : null
-        return { round: this.#round, cluster, author: by?.author ?? null, clientSeq: by?.seq ?? null, body: entry }
+        const key = index === 0 ? requestId : null
+        return { round: this.#round, cluster, author: key?.author ?? null, clientSeq: key?.seq ?? null, body: entry }
       }),
     )
   }
 
   /** Appends an entry that can be recomputed, without waiting for it. A failed write is ignored. */
-  jot(cluster: number, entry: Entry): void {
+  appendBestEffort(cluster: number, entry: Entry): void {
     this.append([{ cluster, entry }]).catch(ignoreNotStored)
   }
 }

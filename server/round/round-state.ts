@@ -16,13 +16,13 @@ export type RoundState =
 export const paused = (): RoundState => ({ is: 'still', why: '' })
 
 /** Resumes a round. Throws unless it is paused. */
-export function running(standstill: RoundState): RoundState {
-  assert(standstill.is === 'still', `a round that is ${standstill.is} cannot begin to run`)
+export function running(pausedState: RoundState): RoundState {
+  assert(pausedState.is === 'still', `a round that is ${pausedState.is} cannot begin to run`)
   return { is: 'running' }
 }
 
 /** Pauses a round with the reason `why`. A failed or disposed round stays failed or disposed. */
-export function still(state: RoundState, why: string): RoundState {
+export function pauseWithReason(state: RoundState, why: string): RoundState {
   if (state.is === 'disposed') return state
   return { is: state.is === 'broken' ? 'broken' : 'still', why }
 }

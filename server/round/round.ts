@@ -6,14 +6,14 @@ import { NotStored } from './class-log.ts'
 import type { ClassLog } from './class-log.ts'
 import { Cluster } from './cluster/cluster.ts'
 import type { Replayer } from './cluster/cluster.ts'
-import type { OwnPlan } from './cluster/cluster-plans.ts'
+import type { InitialPlan } from './cluster/cluster-plans.ts'
 import { ClusterPump } from './cluster-pump.ts'
 import { InstructorFeed } from './cockpit-view.ts'
 import type { Page } from './page.ts'
 import { RoundInputs } from './round-inputs.ts'
-import type { Make } from './round-inputs.ts'
+import type { InputFactory } from './round-inputs.ts'
 import { ignoreNotStored, RoundLog } from './round-log.ts'
-import type { IdempotencyKey, Logged } from './round-log.ts'
+import type { IdempotencyKey, ClusterLog } from './round-log.ts'
 import * as state from './round-state.ts'
 import type { RoundState } from './round-state.ts'
 import { SeatPages } from './seat-pages.ts'
@@ -34,13 +34,13 @@ export interface RoundPorts {
   /** Called when something that the lobby shows has changed. */
   changed(): void
   /** Called when only the elapsed time has changed. */
-  passed(): void
+  timeAdvanced(): void
   /** Called once the change of a seat's player is durable. */
-  handed(cluster: number, seat: number, to: PlayedBy): void
+  playerChanged(cluster: number, seat: number, to: PlayedBy): void
   /** Called once every cluster has ended and the writes that record this have finished. */
   over(): void
   /** Called on an internal error in a cluster. The round is stopped permanently. */
-  broke(cluster: string, error: unknown): void
+  failed(cluster: string, error: unknown): void
 }
 
 /** A round in progress. Owns its clusters, submits inputs to them and controls the passing of simulated time. */
@@ -60,15 +60,15 @@ export class Round {
   readonly #closing = new Set<Cluster>()
   #closed = 0
   /** Unsubscribes from the shared tick, on which a running round checks whether watermarks are due. */
-  #endTicks: (() => void) | null = null
+  #stopTicks: (() => void) | null = null
   #lastTimesMs = 0
   #lastLobbyMs = 0
   /** Whether a seat has changed its player since the lobby was last notified. */
-  #reseated = false
+  #hasSeatChanged = false
   #speed: number
 
   /** Restores a round from its log, in the paused state. For a new round, the entries are empty. */
-  constructor(logged: readonly Logged[], speed: number, plan: OwnPlan, ports: RoundPorts, replayer?: Replayer) {
+  constructor(logged: readonly ClusterLog[], speed: number, plan: InitialPlan, ports: RoundPorts, replayer?: Replayer) {
     this.#ports = ports
     assert(logged[0] !== undefined, 'a round has a cluster')
     const { round, scenario: mission, settings } = logged[0].header
@@ -76,7 +76,7 @@ export class Round {
     this.#log = new RoundLog(ports.log, this.number)
     this.seatPages = new SeatPages((cluster, seat) => ports.pageAt(cluster, seat))
     this.clusters = logged.map(({ header, entries }, index) => {
-      const made: Cluster = new Cluster(
+      const newCluster: Cluster = new Cluster(
         index,
         header,
         entries,
@@ -84,30 +84,30 @@ export class Round {
         plan,
         {
           fact: (fact, cluster) => {
-            if (fact.kind === 'seat-changed') this.#reseated = true
+            if (fact.kind === 'seat-changed') this.#hasSeatChanged = true
             this.seatPages.take(fact, cluster)
           },
-          entry: entry => this.#log.jot(index, entry),
+          entry: entry => this.#log.appendBestEffort(index, entry),
           due: input => {
-            this.#inputs.enterPlanned(made, input).catch((error: unknown) => this.#break(made, error))
+            this.#inputs.submitPlanned(newCluster, input).catch((error: unknown) => this.#fail(newCluster, error))
           },
         },
         replayer,
       )
-      this.seatPages.open(made)
-      return made
+      this.seatPages.open(newCluster)
+      return newCluster
     })
     this.#speed = this.clusters[0]?.pace.speed ?? speed
     this.#instructorFeed = new InstructorFeed(this.clusters, { round, mission, level: settings.level })
     this.#pump = new ClusterPump(this.seatPages, {
       now: () => ports.now(),
-      mayMove: () => this.#state.is === 'running' || this.#state.is === 'still',
-      ran: cluster => {
+      mayAdvance: () => this.#state.is === 'running' || this.#state.is === 'still',
+      advanced: cluster => {
         this.#notifySeatChange()
         this.#instructorFeed.flushSoon(cluster)
       },
       ended: cluster => this.#close(cluster),
-      broke: (cluster, error) => this.#break(cluster, error),
+      failed: (cluster, error) => this.#fail(cluster, error),
     })
     this.#inputs = new RoundInputs(this.#log, this.#pump)
     this.#watermarks = new Watermarks(
@@ -127,7 +127,7 @@ export class Round {
     return this.#state.is === 'running' && !this.over
   }
   /** A message that explains why the server stopped the round, or '' if it is running or was paused by a user. */
-  get why(): string {
+  get pauseReason(): string {
     return 'why' in this.#state ? this.#state.why : ''
   }
   get speed(): number {
@@ -138,7 +138,7 @@ export class Round {
   }
   /** The round's elapsed time: that of the cluster that is furthest ahead. */
   get elapsedMs(): SimMs {
-    return Math.max(0, ...this.clusters.map(cluster => cluster.shownMs(this.#ports.now())))
+    return Math.max(0, ...this.clusters.map(cluster => cluster.displayMs(this.#ports.now())))
   }
   /** An estimate of the round's memory use. */
   get heapBytes(): number {
@@ -155,18 +155,18 @@ export class Round {
   // Instructor view.
 
   subscribeInstructor(page: Page): void {
-    this.#instructorFeed.show(page, this.#ports.now())
+    this.#instructorFeed.sendSnapshot(page, this.#ports.now())
   }
 
   unsubscribeInstructor(page: Page): void {
-    this.#instructorFeed.forget(page)
+    this.#instructorFeed.unsubscribe(page)
   }
 
   // Inputs.
 
   /** Atomically submits one input to each cluster. Resolves once they are durable, or rejects with `NotStored`. */
-  async enter(clusters: readonly Cluster[], make: Make, requestId: IdempotencyKey): Promise<void> {
-    await this.#inputs.enter(clusters, make, requestId, this.#ports.now())
+  async submit(clusters: readonly Cluster[], createInput: InputFactory, requestId: IdempotencyKey): Promise<void> {
+    await this.#inputs.submit(clusters, createInput, requestId, this.#ports.now())
   }
 
   /**
@@ -179,81 +179,81 @@ export class Round {
     action: SentAction,
     requestId: IdempotencyKey,
   ): Promise<string | Rejection | null> {
-    const one = this.clusters[cluster]
-    if (one === undefined || one.ended) return 'The round is over.'
-    if (one.isFullFor(seat))
+    const target = this.clusters[cluster]
+    if (target === undefined || target.ended) return 'The round is over.'
+    if (target.isOverBudget(seat))
       return 'The replay is nearly full, and you have made very many moves. Wait a while: the round goes on.'
-    const read = parseAction(one, seat, action)
-    if (!read.ok) return read.refusal
-    await this.enter([one], atMs => ({ kind: 'act', atMs, seat, action: read.action }), requestId)
+    const parsed = parseAction(target, seat, action)
+    if (!parsed.ok) return parsed.refusal
+    await this.submit([target], atMs => ({ kind: 'act', atMs, seat, action: parsed.action }), requestId)
     return null
   }
 
   /**
    * Hands a seat to a student or a bot. Has no effect on the simulation if the seat already has that kind of player.
    */
-  async hand(cluster: number, seat: number, playedBy: PlayedBy, reason?: SeatReason): Promise<void> {
-    const one = this.clusters[cluster]
-    if (one !== undefined && !one.ended) {
-      await this.enter(
-        [one],
+  async setPlayer(cluster: number, seat: number, playedBy: PlayedBy, reason?: SeatReason): Promise<void> {
+    const target = this.clusters[cluster]
+    if (target !== undefined && !target.ended) {
+      await this.submit(
+        [target],
         atMs => ({ kind: 'seat', atMs, seat, playedBy, ...(reason === undefined ? {} : { reason }) }),
         null,
       )
-      this.#ports.handed(cluster, seat, playedBy)
+      this.#ports.playerChanged(cluster, seat, playedBy)
     }
   }
 
   async halt(clusters: readonly Cluster[], requestId: IdempotencyKey): Promise<void> {
-    await this.enter(clusters, atMs => ({ kind: 'halt', atMs }), requestId)
+    await this.submit(clusters, atMs => ({ kind: 'halt', atMs }), requestId)
   }
 
   /** Ends the round now. `RoundPorts.over` is called afterwards. */
   async end(requestId: IdempotencyKey): Promise<void> {
-    await this.enter(this.clusters, atMs => ({ kind: 'end', atMs }), requestId)
+    await this.submit(this.clusters, atMs => ({ kind: 'end', atMs }), requestId)
     if (this.#state.is === 'broken') this.#ports.over()
   }
 
   // Time.
 
   async run(requestId: IdempotencyKey): Promise<void> {
-    const standstill = this.#state
-    if (standstill.is === 'broken')
+    const pausedState = this.#state
+    if (pausedState.is === 'broken')
       throw new NotStored('A cluster of this round has failed. End the round and start another one.')
-    await this.enter(this.clusters, atMs => ({ kind: 'phase', atMs, phase: 'running' }), requestId)
+    await this.submit(this.clusters, atMs => ({ kind: 'phase', atMs, phase: 'running' }), requestId)
     // A pause that was requested during the write is newer and takes precedence.
-    if (standstill !== this.#state || standstill.is !== 'still') return
-    this.#state = state.running(standstill)
+    if (pausedState !== this.#state || pausedState.is !== 'still') return
+    this.#state = state.running(pausedState)
     for (const cluster of this.clusters) cluster.pace.run(this.#ports.now())
-    this.#watch()
+    this.#reschedule()
   }
 
   /** Pauses immediately, even if the pause cannot be persisted. */
   async pause(requestId: IdempotencyKey): Promise<void> {
     this.freeze('')
-    await this.enter(this.clusters, atMs => ({ kind: 'phase', atMs, phase: 'paused' }), requestId)
+    await this.submit(this.clusters, atMs => ({ kind: 'phase', atMs, phase: 'paused' }), requestId)
   }
 
   /**
    * Pauses immediately without writing to the log, so it also works when the log is failing. `pauseReason` is a message
    * for users, or '' if a user paused the round.
    */
-  freeze(why: string): void {
-    this.#state = state.still(this.#state, why)
-    for (const cluster of this.clusters) cluster.standStill(this.#ports.now())
-    this.#watch()
+  freeze(pauseReason: string): void {
+    this.#state = state.pauseWithReason(this.#state, pauseReason)
+    for (const cluster of this.clusters) cluster.pause(this.#ports.now())
+    this.#reschedule()
   }
 
   /** Replaces the message that explains why the round is stopped. */
-  explain(why: string): void {
-    state.explain(this.#state, why)
+  explain(pauseReason: string): void {
+    state.explain(this.#state, pauseReason)
   }
 
   async changeSpeed(speed: number, requestId: IdempotencyKey): Promise<void> {
-    await this.enter(this.clusters, atMs => ({ kind: 'speed', atMs, speed }), requestId)
+    await this.submit(this.clusters, atMs => ({ kind: 'speed', atMs, speed }), requestId)
     this.#speed = speed
     for (const cluster of this.clusters) cluster.pace.setSpeed(speed, this.#ports.now())
-    this.#watch()
+    this.#reschedule()
   }
 
   /**
@@ -267,7 +267,7 @@ export class Round {
     const wallMs = this.#ports.now()
     const steps = this.clusters
       .filter(({ ended }) => !ended)
-      .map(cluster => ({ cluster, toMs: Math.max(firstMs, cluster.shownMs(wallMs)) }))
+      .map(cluster => ({ cluster, toMs: Math.max(firstMs, cluster.displayMs(wallMs)) }))
     await this.#log.append(
       steps.map(({ cluster, toMs }) => ({ cluster: cluster.index, entry: { t: 'watermark', toMs } })),
       requestId,
@@ -275,7 +275,7 @@ export class Round {
     for (const { cluster, toMs } of steps) {
       cluster.durableMs = Math.max(cluster.durableMs, toMs)
       cluster.pace.set(Math.max(toMs, cluster.nowMs), this.#ports.now())
-      this.#pump.leap(cluster, toMs)
+      this.#pump.stepTo(cluster, toMs)
     }
     this.#instructorFeed.tick(this.#ports.now())
     this.#ports.changed()
@@ -284,10 +284,10 @@ export class Round {
   /** Cancels all timers. Writes that complete later no longer advance the simulation. */
   dispose(): void {
     this.#state = { is: 'disposed' }
-    for (const cluster of this.clusters) cluster.standStill(this.#ports.now())
+    for (const cluster of this.clusters) cluster.pause(this.#ports.now())
     this.#pump.dispose()
-    this.#endTicks?.()
-    this.#endTicks = null
+    this.#stopTicks?.()
+    this.#stopTicks = null
   }
 
   /** Call after a restore. Logs the end of clusters that had already ended, and reports if the round is over. */
@@ -301,35 +301,35 @@ export class Round {
   /**
    * Runs all clusters after a change of state or speed, and starts or stops the tick for watermarks and time updates.
    */
-  #watch(): void {
+  #reschedule(): void {
     for (const cluster of this.clusters) this.#pump.run(cluster)
     this.#ports.changed()
     if (!this.running) {
-      this.#endTicks?.()
-      this.#endTicks = null
+      this.#stopTicks?.()
+      this.#stopTicks = null
       this.#instructorFeed.tick(this.#ports.now())
       return
     }
     this.#watermarks.writeAhead(this.#ports.now())
-    this.#endTicks ??= onTick(() => this.#tick())
+    this.#stopTicks ??= onTick(() => this.#tick())
   }
 
   #tick(): void {
-    if (!this.running) return this.#watch()
+    if (!this.running) return this.#reschedule()
     const wallMs = this.#ports.now()
     this.#watermarks.writeAhead(wallMs)
     if (wallMs - this.#lastTimesMs < TIME_UPDATE_INTERVAL_MS) return
     this.#lastTimesMs = wallMs
     this.#instructorFeed.tick(wallMs)
-    if (wallMs - this.#lastLobbyMs < LOBBY_REFRESH_INTERVAL_MS) return this.#ports.passed()
+    if (wallMs - this.#lastLobbyMs < LOBBY_REFRESH_INTERVAL_MS) return this.#ports.timeAdvanced()
     this.#lastLobbyMs = wallMs
     this.#ports.changed()
   }
 
   /** Notifies the lobby of seat changes. In a running round, an input is applied slightly after it is persisted. */
   #notifySeatChange(): void {
-    if (!this.#reseated) return
-    this.#reseated = false
+    if (!this.#hasSeatChanged) return
+    this.#hasSeatChanged = false
     this.#ports.changed()
   }
 
@@ -344,13 +344,13 @@ export class Round {
       .finally(() => {
         if (++this.#closed === this.clusters.length) this.#ports.over()
       })
-      .catch((error: unknown) => this.#break(cluster, error))
+      .catch((error: unknown) => this.#fail(cluster, error))
   }
 
-  #break(cluster: Cluster, error: unknown): void {
+  #fail(cluster: Cluster, error: unknown): void {
     if (this.#state.is === 'broken') return
     this.#state = state.broken(this.#state)
     this.freeze('')
-    this.#ports.broke(cluster.header.cluster, error)
+    this.#ports.failed(cluster.header.cluster, error)
   }
 }

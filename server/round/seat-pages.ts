@@ -35,12 +35,12 @@ export class SeatPages {
   }
 
   /** Notifies the students of a cluster that time has jumped. */
-  leapt(cluster: number): void {
+  notifyTimeJump(cluster: number): void {
     for (const [seat, view] of (this.#views[cluster] ?? []).entries()) view.resyncClock(this.#pageAt(cluster, seat))
   }
 
   /** Sends a page the full state of its node. */
-  show(cluster: number, seat: number, page: Page): void {
+  sendSnapshot(cluster: number, seat: number, page: Page): void {
     this.#views[cluster]?.[seat]?.sendSnapshot(page)
   }
 
@@ -50,7 +50,7 @@ export class SeatPages {
   }
 
   /** Returns the snapshot that a student who took this seat now would receive, or null if there is no such seat. */
-  lookAt(cluster: number, seat: number): SelfSnapshot | null {
+  snapshotOf(cluster: number, seat: number): SelfSnapshot | null {
     return this.#views[cluster]?.[seat]?.snapshot() ?? null
   }
 

@@ -6,13 +6,13 @@ const TICK_WALL_MS = 100
 let timer: NodeJS.Timeout | null = null
 
 /** Calls `listener` about every 100 ms. Returns a function that unsubscribes it. */
-export function onTick(hear: () => void): () => void {
-  listeners.add(hear)
+export function onTick(listener: () => void): () => void {
+  listeners.add(listener)
   timer ??= setInterval(() => {
-    for (const one of [...listeners]) one()
+    for (const callback of [...listeners]) callback()
   }, TICK_WALL_MS)
   return () => {
-    listeners.delete(hear)
+    listeners.delete(listener)
     if (listeners.size > 0 || timer === null) return
     clearInterval(timer)
     timer = null

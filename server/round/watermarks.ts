@@ -38,14 +38,14 @@ export class Watermarks {
   /** Writes the watermarks that are due. Call it at intervals of less than 200 ms while a cluster runs. */
   writeAhead(wallMs: number): void {
     const due = this.#clusters.flatMap(cluster => {
-      const toMs = this.#wanted(cluster, wallMs)
+      const toMs = this.#nextWatermarkMs(cluster, wallMs)
       return toMs === null ? [] : [{ cluster, toMs }]
     })
     const first = due[0]
     if (first === undefined) return
     for (const { cluster } of due) this.#inFlight.add(cluster)
-    const inStep = due.length === this.#clusters.length && due.every(({ toMs }) => toMs === first.toMs)
-    const watermarks = inStep
+    const isLockstep = due.length === this.#clusters.length && due.every(({ toMs }) => toMs === first.toMs)
+    const watermarks = isLockstep
       ? [{ cluster: null, toMs: first.toMs }]
       : due.map(({ cluster, toMs }) => ({ cluster: cluster.index, toMs }))
     this.#append(watermarks).then(
@@ -64,7 +64,7 @@ export class Watermarks {
   }
 
   /** Returns the time of a cluster's next watermark, or null if none is needed now. */
-  #wanted(cluster: Cluster, wallMs: number): SimMs | null {
+  #nextWatermarkMs(cluster: Cluster, wallMs: number): SimMs | null {
     if (!cluster.pace.running || cluster.ended || this.#inFlight.has(cluster)) return null
     const { durableMs, durationMs, pace } = cluster
     const now = cluster.dueMs(wallMs)

@@ -7,16 +7,16 @@ import type { ToClient } from '#shared/wire/messages.ts'
 import { Lobby } from '#shared/wire/lobby.ts'
 import { parseJoin, parseMessage, extractSeq } from '#shared/wire/parse.ts'
 import type { ClassSession } from '../class/class-session.ts'
-import { noteCut } from './disconnects.ts'
-import type { CutFor } from './disconnects.ts'
+import { recordDisconnect } from './disconnects.ts'
+import type { DisconnectReason } from './disconnects.ts'
 import { JoinRefused } from '../class/attendance/admission.ts'
-import type { Who } from '../class/attendance/admission.ts'
-import { forbidden } from '../class/attendance/permissions.ts'
-import { isPageFrame, messageIn } from './upgrade-guard.ts'
+import type { Identity } from '../class/attendance/admission.ts'
+import { checkPermission } from '../class/attendance/permissions.ts'
+import { isPageFrame, decodeMessage } from './upgrade-guard.ts'
 import { writeLobby } from '../class/lobby.ts'
-import { inputs } from '../infra/metrics.ts'
+import { inputsCounter } from '../infra/metrics.ts'
 import type { Page } from '../round/page.ts'
-import { networkOfLine } from './transport.ts'
+import { networkOfSocket } from './transport.ts'
 
 /** The number of messages over the rate limit that is tolerated before the connection is closed. */
 const EXCESS_MAX = 200
@@ -26,14 +26,14 @@ const EXCESS_MAX = 200
  */
 const UNREAD_BYTES_MAX = { host: 16 * 1024 * 1024, student: 1024 * 1024 } as const
 /** Time limit for a browser to acknowledge the join. Until it does, Colyseus buffers all messages to it. */
-const GREETING_MS_MAX = 10_000
+const JOIN_ACK_TIMEOUT_MS = 10_000
 /** WebSocket close code that tells the browser to reconnect. */
-const CODE_COME_BACK = 4010
+const RECONNECT_CODE = 4010
 const TOO_SLOW = 'Your network is too slow for this page.'
 
-interface Joined {
+interface Member {
   page: Page
-  who: Who
+  who: Identity
   excess: number
 }
 
@@ -50,7 +50,7 @@ export class ClassRoom extends Room<{ state: Lobby }> {
    */
   override patchRate = 86_400_000
   #session: ClassSession | null = null
-  readonly #joined = new Map<string, Joined>()
+  readonly #joined = new Map<string, Member>()
 
   constructor() {
     super()
@@ -61,11 +61,11 @@ export class ClassRoom extends Room<{ state: Lobby }> {
       // Ignore frames that arrive while the connection is closing.
       if (socketOf(client).readyState !== WebSocket.OPEN) return
       // The join acknowledgement must be the first frame, and must not be repeated.
-      const isOurs = isPageFrame(bytes) && (bytes[0] === Protocol.JOIN_ROOM) === (client.state === ClientState.JOINING)
-      if (isOurs && bytes[0] !== Protocol.ROOM_DATA) return read(client, bytes)
-      const message = isOurs ? messageIn(bytes) : null
+      const isValid = isPageFrame(bytes) && (bytes[0] === Protocol.JOIN_ROOM) === (client.state === ClientState.JOINING)
+      if (isValid && bytes[0] !== Protocol.ROOM_DATA) return read(client, bytes)
+      const message = isValid ? decodeMessage(bytes) : null
       if (message === null)
-        this.#cut(
+        this.#closeConnection(
           client,
           'malformed',
           CLOSE_CODES.flood,
@@ -88,7 +88,7 @@ export class ClassRoom extends Room<{ state: Lobby }> {
         }),
       // If the class has ended, its connections are already closed. Any others reconnect, possibly to another server.
       gone: () => {
-        this.disconnect(CODE_COME_BACK).catch((error: unknown) => session.failures.mistake('The room', error))
+        this.disconnect(RECONNECT_CODE).catch((error: unknown) => session.failures.reportBug('The room', error))
       },
     }
     writeLobby(this.state, session)
@@ -99,10 +99,10 @@ export class ClassRoom extends Room<{ state: Lobby }> {
     const join = parseJoin(options)
     if (!join.ok) throw new ServerError(JOIN_ERROR_CODES.malformed, join.reason)
     if (session === null) throw new ServerError(JOIN_ERROR_CODES.noClass, 'This code has no class.')
-    const page = pageOf(
+    const page = createPage(
       client,
       UNREAD_BYTES_MAX[join.value.role],
-      () => this.#cut(client, 'unread', CODE_COME_BACK, TOO_SLOW),
+      () => this.#closeConnection(client, 'unread', RECONNECT_CODE, TOO_SLOW),
       join.value.role === 'student' ? join.value.pageLoadId : undefined,
     )
     try {
@@ -113,8 +113,8 @@ export class ClassRoom extends Room<{ state: Lobby }> {
       const who = await session.join(join.value, page)
       this.#joined.set(client.sessionId, { page, who, excess: 0 })
       setTimeout(() => {
-        if (client.state === ClientState.JOINING) this.#cut(client, 'no-greeting', CODE_COME_BACK, TOO_SLOW)
-      }, GREETING_MS_MAX).unref()
+        if (client.state === ClientState.JOINING) this.#closeConnection(client, 'no-greeting', RECONNECT_CODE, TOO_SLOW)
+      }, JOIN_ACK_TIMEOUT_MS).unref()
     } catch (error) {
       throw error instanceof JoinRefused ? new ServerError(error.code, error.message) : error
     }
@@ -136,7 +136,7 @@ export class ClassRoom extends Room<{ state: Lobby }> {
 
   /** Without this handler, an exception in one room would terminate the process and every class in it. */
   override onUncaughtException(error: Error, method: string): void {
-    if (!(error.cause instanceof ServerError)) this.#session?.failures.mistake(method, error)
+    if (!(error.cause instanceof ServerError)) this.#session?.failures.reportBug(method, error)
   }
 
   #receive(client: Client, type: unknown, body: unknown): void {
@@ -144,31 +144,36 @@ export class ClassRoom extends Room<{ state: Lobby }> {
     const session = this.#session
     if (joined === undefined || session === null) return
     const { page, who } = joined
-    if (!session.allowances.takeMessage(who, performance.now())) {
+    if (!session.rateLimits.takeMessage(who, performance.now())) {
       joined.excess++
-      inputs.inc({ outcome: 'refused' })
+      inputsCounter.inc({ outcome: 'refused' })
       if (joined.excess > EXCESS_MAX)
-        this.#cut(client, 'flood', CLOSE_CODES.flood, 'Your page sent too many messages. Reload it to go on.')
+        this.#closeConnection(
+          client,
+          'flood',
+          CLOSE_CODES.flood,
+          'Your page sent too many messages. Reload it to go on.',
+        )
       else page.send('nack', { seq: extractSeq(body), reason: 'Too many messages at once. Slow down.' })
       return
     }
-    const reason = forbidden(who, type)
+    const reason = checkPermission(who, type)
     const message = reason === null ? parseMessage(type, body) : ({ ok: false, reason } as const)
     if (!message.ok) {
-      inputs.inc({ outcome: 'refused' })
+      inputsCounter.inc({ outcome: 'refused' })
       return page.send('nack', { seq: extractSeq(body), reason: message.reason })
     }
-    session.receive(who, page, message.value).catch((error: unknown) => session.failures.mistake('A message', error))
+    session.receive(who, page, message.value).catch((error: unknown) => session.failures.reportBug('A message', error))
   }
 
   /** Closes a misbehaving connection and records why. `reason` is a message for the user. */
-  #cut(client: Client, why: CutFor, code: number, reason: string): void {
+  #closeConnection(client: Client, why: DisconnectReason, code: number, reason: string): void {
     // Skip a connection that is already closing, so that it is counted only once.
     if (socketOf(client).readyState !== WebSocket.OPEN) return
     const who = this.#joined.get(client.sessionId)?.who
     const session = this.#session
-    const at = who?.role === 'student' && session !== null ? seatOf(session.record, who.id) : null
-    noteCut(why, { class: this.roomId, ...at })
+    const place = who?.role === 'student' && session !== null ? seatOf(session.record, who.id) : null
+    recordDisconnect(why, { class: this.roomId, ...place })
     client.leave(code, reason)
   }
 
@@ -176,7 +181,7 @@ export class ClassRoom extends Room<{ state: Lobby }> {
     try {
       work()
     } catch (error) {
-      this.#session?.failures.mistake(what, error)
+      this.#session?.failures.reportBug(what, error)
     }
   }
 }
@@ -184,12 +189,12 @@ export class ClassRoom extends Room<{ state: Lobby }> {
 /** Returns a connection's `ws` socket. Colyseus types `ref` only as an event emitter. */
 const socketOf = ({ ref }: Client): Socket => ref as Socket
 
-function pageOf(client: Client, unreadBytesMax: number, tooSlow: () => void, load: string | undefined): Page {
+function createPage(client: Client, unreadBytesMax: number, onTooSlow: () => void, load: string | undefined): Page {
   return {
-    network: networkOfLine(socketOf(client)),
+    network: networkOfSocket(socketOf(client)),
     load,
     send<K extends keyof ToClient>(type: K, body: ToClient[K]): void {
-      if (socketOf(client).bufferedAmount > unreadBytesMax) tooSlow()
+      if (socketOf(client).bufferedAmount > unreadBytesMax) onTooSlow()
       else client.send(type, body)
     },
     close: (code, reason) => client.leave(code, reason),

@@ -1,7 +1,7 @@
 import { TokenBucket } from '../infra/rate-limits.ts'
 import { logger } from '../infra/journal.ts'
-import type { About } from '../infra/journal.ts'
-import { linesCut } from '../infra/metrics.ts'
+import type { LogFields } from '../infra/journal.ts'
+import { disconnectsCounter } from '../infra/metrics.ts'
 
 /** The reasons for which the server closes a connection. Each key is a metric label, and its value is the log text. */
 const REASONS = {
@@ -12,7 +12,7 @@ const REASONS = {
   unread: 'it did not read what it was sent',
   'no-greeting': 'it never said that it was there',
 } as const
-export type CutFor = keyof typeof REASONS
+export type DisconnectReason = keyof typeof REASONS
 
 /** Burst size and rate for logging these disconnects, so that an attacker cannot fill the disk with log lines. */
 const LOG_BURST = 20
@@ -20,7 +20,7 @@ const LOGS_PER_SECOND = 0.2
 const logLimiter = new TokenBucket(LOG_BURST, LOGS_PER_SECOND, performance.now())
 
 /** Counts a connection that the server closed, and logs it subject to the rate limit. */
-export function noteCut(why: CutFor, about: About = {}): void {
-  linesCut.inc({ why })
-  if (logLimiter.take(performance.now())) logger.info(about, `A line was ended: ${REASONS[why]}.`)
+export function recordDisconnect(why: DisconnectReason, fields: LogFields = {}): void {
+  disconnectsCounter.inc({ why })
+  if (logLimiter.take(performance.now())) logger.info(fields, `A line was ended: ${REASONS[why]}.`)
 }

@@ -2,7 +2,7 @@
 const LINES_PER_MINUTE = 20
 const LINE_LENGTH_MAX = 300
 
-export interface Logger {
+export interface ColyseusLogger {
   debug(...parts: unknown[]): void
   trace(...parts: unknown[]): void
   info(...parts: unknown[]): void
@@ -14,7 +14,7 @@ export interface Logger {
  * Returns a logger for Colyseus that forwards only warnings and errors to `write`, rate-limited and truncated to one
  * line each. `now` returns the wall time in ms.
  */
-export function quietLogger(write: (sentence: string) => void, now: () => number): Logger {
+export function quietLogger(write: (sentence: string) => void, now: () => number): ColyseusLogger {
   let fromMs = -Infinity
   let lines = 0
   const log = (...parts: unknown[]): void => {
@@ -28,6 +28,6 @@ export function quietLogger(write: (sentence: string) => void, now: () => number
     const first = parts.map(String).join(' ').split('\n')[0] ?? ''
     write(first.slice(0, LINE_LENGTH_MAX))
   }
-  const nothing = (): void => {}
-  return { debug: nothing, trace: nothing, info: nothing, warn: log, error: log }
+  const ignore = (): void => {}
+  return { debug: ignore, trace: ignore, info: ignore, warn: log, error: log }
 }

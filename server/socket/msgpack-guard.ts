@@ -1,5 +1,5 @@
 /** The fixed-size MessagePack types: the number of payload bytes, by type byte. */
-const FOLLOWING: { readonly [first: number]: number } = {
+const PAYLOAD_BYTES: { readonly [first: number]: number } = {
   0xc0: 0,
   0xc2: 0,
   0xc3: 0,
@@ -27,53 +27,53 @@ const VALUES_MAX = 2_048
  * The decoder also supports regular expressions, errors, sets and shared references. With references, a 6 KB message
  * can expand to 10^12 values and block the server for hours when it is traversed.
  */
-export function isPlain(bytes: Uint8Array): boolean {
+export function isPlainMsgpack(bytes: Uint8Array): boolean {
   /** The number of fields of each record definition, by the byte that identifies it. */
   const fields = new Map<number, number>()
-  const short = (at: number): number => ((bytes[at] ?? 0) << 8) | (bytes[at + 1] ?? 0)
+  const readUint16 = (offset: number): number => ((bytes[offset] ?? 0) << 8) | (bytes[offset + 1] ?? 0)
   /** Returns the encoded length of the string at `offset`, including its header, or 0 if no string starts there. */
-  const textAt = (at: number): number => {
-    const first = bytes[at] ?? 0
+  const stringLengthAt = (offset: number): number => {
+    const first = bytes[offset] ?? 0
     return first >= 0xa0 && first <= 0xbf
       ? 1 + first - 0xa0
       : first === 0xd9
-        ? 2 + (bytes[at + 1] ?? 0)
+        ? 2 + (bytes[offset + 1] ?? 0)
         : first === 0xda
-          ? 3 + short(at + 1)
+          ? 3 + readUint16(offset + 1)
           : 0
   }
-  let at = 0
-  for (let due = 1, read = 0; due > 0; due--, read++) {
-    const first = bytes[at]
-    const text = textAt(at)
-    const following = first === undefined ? undefined : FOLLOWING[first]
-    if (first === undefined || read + due > VALUES_MAX) return false
-    if (text > 0) at += text
-    else if (following !== undefined) at += 1 + following
+  let offset = 0
+  for (let remaining = 1, read = 0; remaining > 0; remaining--, read++) {
+    const first = bytes[offset]
+    const stringLength = stringLengthAt(offset)
+    const payloadBytes = first === undefined ? undefined : PAYLOAD_BYTES[first]
+    if (first === undefined || read + remaining > VALUES_MAX) return false
+    if (stringLength > 0) offset += stringLength
+    else if (payloadBytes !== undefined) offset += 1 + payloadBytes
     else if (first === 0xdc || first === 0xde) {
-      due += short(at + 1) * (first === 0xde ? 2 : 1)
-      at += 3
-    } else if (first === 0xd4 && bytes[at + 1] === UNDEFINED) at += 3
-    else if (first === 0xd4 && bytes[at + 1] === RECORD) {
-      const kind = 0x40 | ((bytes[at + 2] ?? 0) & 0x3f)
-      const names = bytes[at + 3] ?? 0
+      remaining += readUint16(offset + 1) * (first === 0xde ? 2 : 1)
+      offset += 3
+    } else if (first === 0xd4 && bytes[offset + 1] === UNDEFINED) offset += 3
+    else if (first === 0xd4 && bytes[offset + 1] === RECORD) {
+      const kind = 0x40 | ((bytes[offset + 2] ?? 0) & 0x3f)
+      const names = bytes[offset + 3] ?? 0
       const isLong = names === 0xdc
-      const count = isLong ? short(at + 4) : names - 0x90
+      const count = isLong ? readUint16(offset + 4) : names - 0x90
       if (count < 0 || (!isLong && count > 15)) return false
-      at += isLong ? 6 : 4
+      offset += isLong ? 6 : 4
       for (let n = 0; n < count; n++) {
-        const name = textAt(at)
+        const name = stringLengthAt(offset)
         if (name === 0) return false
-        at += name
+        offset += name
       }
       fields.set(kind, count)
-      due += count
+      remaining += count
     } else if (first <= 0x9f || first >= 0xe0) {
-      at++
+      offset++
       // A fixint (or a record, if this byte was defined as one), a fixmap or a fixarray.
-      due +=
+      remaining +=
         first < 0x80 ? (fields.get(first) ?? 0) : first < 0x90 ? 2 * (first - 0x80) : first < 0xa0 ? first - 0x90 : 0
     } else return false
   }
-  return at === bytes.length
+  return offset === bytes.length
 }

@@ -11,27 +11,27 @@ import {
 } from '#shared/wire/preflight.ts'
 import { networkOf } from '../infra/networks.ts'
 import { TokenBucket } from '../infra/rate-limits.ts'
-import { askerAddress } from '../infra/proxies.ts'
-import type { Trust } from '../infra/proxies.ts'
-import { playRoom } from './trial-join.ts'
+import { requesterAddress } from '../infra/proxies.ts'
+import type { ProxyTrust } from '../infra/proxies.ts'
+import { imitateRoom } from './trial-join.ts'
 
 /**
  * Maximum numbers of open preflight connections, in total and per network. A whole class may test at once from one
  * address.
  */
-const LINES_MAX = 400
-const LINES_PER_NETWORK_MAX = 200
+const CONNECTIONS_MAX = 400
+const CONNECTIONS_PER_NETWORK_MAX = 200
 /** Time after which a connection that was closed as busy is terminated. */
-const GOODBYE_MS = 1_000
+const BUSY_CLOSE_MS = 1_000
 /** Burst size and rate of probes per connection. The preflight page sends five a second. */
-const QUESTIONS_AT_ONCE = 20
-const QUESTIONS_PER_SECOND = 8
+const PROBE_BURST = 20
+const PROBES_PER_SECOND = 8
 
 /**
  * WebSocket connections for the preflight check, which belong to no class. They echo probes or imitate a room join, so
  * that a browser can test its network.
  */
-export class PreflightLines {
+export class PreflightConnections {
   readonly #server = new WebSocketServer({
     noServer: true,
     maxPayload: PROBE_REQUEST_BYTES,
@@ -39,9 +39,9 @@ export class PreflightLines {
     clientTracking: true,
   })
   readonly #open = new Map<string, number>()
-  readonly #trust: Trust
+  readonly #trust: ProxyTrust
 
-  constructor(trust: Trust) {
+  constructor(trust: ProxyTrust) {
     this.#trust = trust
   }
 
@@ -49,52 +49,52 @@ export class PreflightLines {
    * Handles an upgrade request. Over the limits, it still accepts the connection and closes it with a "busy" code,
    * because a browser cannot distinguish a refused upgrade from a network that blocks WebSockets.
    */
-  take(request: IncomingMessage, socket: Duplex, head: Buffer): void {
+  handleUpgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void {
     // A hard limit that includes the connections being closed as busy. Beyond it, drop the socket without a reply.
-    if (this.#server.clients.size >= LINES_MAX * 2) return void socket.destroy()
-    const network = networkOf(askerAddress(request, this.#trust))
+    if (this.#server.clients.size >= CONNECTIONS_MAX * 2) return void socket.destroy()
+    const network = networkOf(requesterAddress(request, this.#trust))
     const open = this.#open.get(network) ?? 0
-    const isBusy = this.#server.clients.size >= LINES_MAX || open >= LINES_PER_NETWORK_MAX
-    this.#server.handleUpgrade(request, socket, head, line => {
-      line.on('error', () => line.terminate())
+    const isBusy = this.#server.clients.size >= CONNECTIONS_MAX || open >= CONNECTIONS_PER_NETWORK_MAX
+    this.#server.handleUpgrade(request, socket, head, connection => {
+      connection.on('error', () => connection.terminate())
       if (isBusy) {
-        line.close(CLOSE_CODE_BUSY)
-        setTimeout(() => line.terminate(), GOODBYE_MS).unref()
+        connection.close(CLOSE_CODE_BUSY)
+        setTimeout(() => connection.terminate(), BUSY_CLOSE_MS).unref()
         return
       }
       this.#open.set(network, (this.#open.get(network) ?? 0) + 1)
-      line.once('close', () => {
+      connection.once('close', () => {
         const left = (this.#open.get(network) ?? 1) - 1
         if (left > 0) this.#open.set(network, left)
         else this.#open.delete(network)
       })
-      if (request.url === PREFLIGHT_PATH) answer(line)
-      else playRoom(line)
+      if (request.url === PREFLIGHT_PATH) echoProbes(connection)
+      else imitateRoom(connection)
     })
   }
 
   /** Terminates all preflight connections. */
-  end(): void {
-    for (const line of this.#server.clients) line.terminate()
+  terminateAll(): void {
+    for (const connection of this.#server.clients) connection.terminate()
   }
 }
 
-function answer(line: WebSocket): void {
-  const questions = new TokenBucket(QUESTIONS_AT_ONCE, QUESTIONS_PER_SECOND, performance.now())
-  const over = setTimeout(() => line.terminate(), PREFLIGHT_MS_MAX).unref()
-  line.once('close', () => clearTimeout(over))
-  line.on('message', (question: Buffer) => {
+function echoProbes(connection: WebSocket): void {
+  const probeLimiter = new TokenBucket(PROBE_BURST, PROBES_PER_SECOND, performance.now())
+  const timeout = setTimeout(() => connection.terminate(), PREFLIGHT_MS_MAX).unref()
+  connection.once('close', () => clearTimeout(timeout))
+  connection.on('message', (probe: Buffer) => {
     // Terminate on a malformed probe, on too many probes, or if the peer does not read the replies.
     if (
-      question.length !== PROBE_REQUEST_BYTES ||
-      !questions.take(performance.now()) ||
-      line.bufferedAmount > QUESTIONS_AT_ONCE * PROBE_REPLY_BYTES
+      probe.length !== PROBE_REQUEST_BYTES ||
+      !probeLimiter.take(performance.now()) ||
+      connection.bufferedAmount > PROBE_BURST * PROBE_REPLY_BYTES
     )
-      return line.terminate()
+      return connection.terminate()
     const bytes = new Uint8Array(PROBE_REPLY_BYTES)
-    bytes.set(question)
-    line.send(bytes)
+    bytes.set(probe)
+    connection.send(bytes)
   })
   // Browsers never send pings, and `ws` would answer each one.
-  line.on('ping', () => line.terminate())
+  connection.on('ping', () => connection.terminate())
 }

@@ -2,81 +2,81 @@ import { randomUUID } from 'node:crypto'
 import type { IncomingMessage } from 'node:http'
 import { WebSocketTransport } from '@colyseus/ws-transport'
 import type { WebSocket } from 'ws'
-import { noteCut } from './disconnects.ts'
-import type { CutFor } from './disconnects.ts'
+import { recordDisconnect } from './disconnects.ts'
+import type { DisconnectReason } from './disconnects.ts'
 import { networkOf } from '../infra/networks.ts'
 import { TokenBucket } from '../infra/rate-limits.ts'
-import { lines } from '../infra/metrics.ts'
-import { askerAddress } from '../infra/proxies.ts'
-import type { Trust } from '../infra/proxies.ts'
+import { connectionsGauge } from '../infra/metrics.ts'
+import { requesterAddress } from '../infra/proxies.ts'
+import type { ProxyTrust } from '../infra/proxies.ts'
 
 type Options = NonNullable<ConstructorParameters<typeof WebSocketTransport>[0]>
 
 /** Interval between heartbeat pings on each connection. */
 const PING_MS = 3_000
 /** Length of a ping's nonce. A UUID's first eight characters are all random, and Node generates UUIDs in batches. */
-const WORD_LENGTH = 8
+const NONCE_LENGTH = 8
 /** The number of unanswered pings after which a connection is considered dead. */
 const UNANSWERED_MAX = 2
 /** Time limit for the closing handshake. Until it ends, the connection's send buffer stays in memory. */
 const CLOSE_MS = 5_000
 /** Burst size and rate of tolerated pings and unsolicited pongs from a peer. Browsers send neither. */
-const UNASKED_AT_ONCE = 20
-const UNASKED_PER_SECOND = 2
+const UNSOLICITED_BURST = 20
+const UNSOLICITED_PER_SECOND = 2
 /** The fractional part of the golden ratio. Its multiples modulo 1 are spread evenly for any number of them. */
 const GOLDEN = 0.618_033_988_749_895
 
 const networks = new WeakMap<WebSocket, string>()
 /** Returns the network that a connection comes from, in the form of `networkOf`. */
-export const networkOfLine = (line: WebSocket): string => networks.get(line) ?? networkOf(undefined)
+export const networkOfSocket = (socket: WebSocket): string => networks.get(socket) ?? networkOf(undefined)
 
 /**
  * The Colyseus WebSocket transport with staggered heartbeats. Colyseus pings all connections at once, and with 500
  * connections that blocks every cluster for 10 to 20 ms every three seconds.
  */
-export class PulsedTransport extends WebSocketTransport {
-  #lines = 0
+export class HeartbeatTransport extends WebSocketTransport {
+  #connectionCount = 0
 
-  constructor(options: Options, trust: Trust) {
+  constructor(options: Options, trust: ProxyTrust) {
     // Without synchronous events, each connection handles one message per turn of the event loop, so a burst from one
     // browser does not block the others.
     super(Object.assign({}, options, { pingInterval: 0, closeTimeout: CLOSE_MS, allowSynchronousEvents: false }))
     // Runs before Colyseus's listener, because the room needs the connection's network.
-    this.wss.prependListener('connection', (line: WebSocket, request: IncomingMessage) => {
-      networks.set(line, networkOf(askerAddress(request, trust)))
+    this.wss.prependListener('connection', (socket: WebSocket, request: IncomingMessage) => {
+      networks.set(socket, networkOf(requesterAddress(request, trust)))
     })
-    this.wss.on('connection', (line: WebSocket) => this.#watch(line))
+    this.wss.on('connection', (socket: WebSocket) => this.#startHeartbeat(socket))
   }
 
-  #watch(line: WebSocket): void {
+  #startHeartbeat(socket: WebSocket): void {
     // Each ping carries a nonce that the pong must echo, so a peer that reads nothing cannot fake liveness.
     let unanswered: string[] = []
-    const unasked = new TokenBucket(UNASKED_AT_ONCE, UNASKED_PER_SECOND, performance.now())
-    const cut = (why: CutFor): void => {
-      noteCut(why)
-      line.terminate()
+    const unsolicitedLimiter = new TokenBucket(UNSOLICITED_BURST, UNSOLICITED_PER_SECOND, performance.now())
+    const terminate = (why: DisconnectReason): void => {
+      recordDisconnect(why)
+      socket.terminate()
     }
-    const count = (): void => {
-      if (!unasked.take(performance.now())) cut('chatter')
+    const countUnsolicited = (): void => {
+      if (!unsolicitedLimiter.take(performance.now())) terminate('chatter')
     }
-    lines.inc()
-    line.on('ping', count)
-    line.on('pong', (payload: Buffer) => {
+    connectionsGauge.inc()
+    socket.on('ping', countUnsolicited)
+    socket.on('pong', (payload: Buffer) => {
       const answered = unanswered.indexOf(payload.toString('latin1'))
-      if (answered < 0) count()
+      if (answered < 0) countUnsolicited()
       else unanswered = unanswered.slice(answered + 1)
     })
     const sendPing = (): void => {
-      if (unanswered.length >= UNANSWERED_MAX) return cut('silent')
-      const word = randomUUID().slice(0, WORD_LENGTH)
-      unanswered.push(word)
-      line.ping(word)
+      if (unanswered.length >= UNANSWERED_MAX) return terminate('silent')
+      const nonce = randomUUID().slice(0, NONCE_LENGTH)
+      unanswered.push(nonce)
+      socket.ping(nonce)
       timer = setTimeout(sendPing, PING_MS)
     }
     // Stagger the first ping, so that pings are spread out even if all browsers reconnect at once after a restart.
-    let timer = setTimeout(sendPing, PING_MS * ((++this.#lines * GOLDEN) % 1))
-    line.once('close', () => {
-      lines.dec()
+    let timer = setTimeout(sendPing, PING_MS * ((++this.#connectionCount * GOLDEN) % 1))
+    socket.once('close', () => {
+      connectionsGauge.dec()
       clearTimeout(timer)
     })
   }

@@ -6,32 +6,36 @@ import { Protocol } from '@colyseus/core'
 import { unpack } from 'msgpackr/unpack-no-eval'
 import type { Forwarder } from '../http/forward-to-owner.ts'
 import { PREFLIGHT_PATH, PREFLIGHT_RESERVATION } from '#shared/wire/preflight.ts'
-import { isPlain } from './msgpack-guard.ts'
-import { PreflightLines } from './preflight.ts'
-import type { Trust } from '../infra/proxies.ts'
-import { isOurs } from '../http/site/same-origin.ts'
+import { isPlainMsgpack } from './msgpack-guard.ts'
+import { PreflightConnections } from './preflight.ts'
+import type { ProxyTrust } from '../infra/proxies.ts'
+import { isSameOrigin } from '../http/site/same-origin.ts'
 
 /** The URL that the Colyseus SDK requests: `/<process>/<class code>?sessionId=...`. */
 const ROOM_PATH = /^\/[\w-]{1,30}\/([2-9A-Z]{6})\?(?=(?:.*&)?sessionId=[\w-]{9,30}(?:&|$))[\w=&.%-]{1,300}$/
 /** The type byte of an empty MessagePack fixstr (up to 31 bytes). A message's type is encoded as a fixstr. */
-const TEXT_FIRST = 0xa0
-const TEXT_LENGTH_MAX = 31
+const FIXSTR_BASE = 0xa0
+const FIXSTR_LENGTH_MAX = 31
 
 /**
  * Wraps the server's current upgrade listeners. They receive only upgrades to a class that come from this site's pages
  * or from programs other than browsers. Preflight connections are handled here, and `forwardUpgrade` forwards
  * connections to classes on other servers. Returns a function that terminates the preflight connections.
  */
-export function guardUpgrades(http: Server, elsewhere: Forwarder['line'] | null, trust: Trust): () => void {
+export function guardUpgrades(
+  http: Server,
+  forwardUpgrade: Forwarder['forwardUpgrade'] | null,
+  trust: ProxyTrust,
+): () => void {
   const listeners = http.listeners('upgrade')
-  const preflight = new PreflightLines(trust)
+  const preflight = new PreflightConnections(trust)
   http.removeAllListeners('upgrade')
   http.on('upgrade', (request, socket, head) => {
     const code = ROOM_PATH.exec(request.url ?? '')?.[1]
     const refusal =
       request.url !== PREFLIGHT_PATH && code === undefined
         ? '404 Not Found'
-        : !isOurs(request.headers)
+        : !isSameOrigin(request.headers)
           ? '403 Forbidden'
           : null
     if (refusal !== null) {
@@ -40,11 +44,11 @@ export function guardUpgrades(http: Server, elsewhere: Forwarder['line'] | null,
       return
     }
     if (request.url === PREFLIGHT_PATH || code === PREFLIGHT_RESERVATION.roomId)
-      return preflight.take(request, socket, head)
-    if (code !== undefined && elsewhere?.(code, request, socket, head) === true) return
+      return preflight.handleUpgrade(request, socket, head)
+    if (code !== undefined && forwardUpgrade?.(code, request, socket, head) === true) return
     for (const listener of listeners) listener.call(http, request, socket, head)
   })
-  return () => preflight.end()
+  return () => preflight.terminateAll()
 }
 
 /**
@@ -58,11 +62,11 @@ export function isPageFrame(bytes: unknown): bytes is Uint8Array {
     case Protocol.LEAVE_ROOM:
       return true
     case Protocol.ROOM_DATA: {
-      const length = (bytes[1] ?? 0) - TEXT_FIRST
-      if (length < 0 || length > TEXT_LENGTH_MAX || bytes.length < 2 + length) return false
+      const length = (bytes[1] ?? 0) - FIXSTR_BASE
+      if (length < 0 || length > FIXSTR_LENGTH_MAX || bytes.length < 2 + length) return false
       return (
         bytes.subarray(2, 2 + length).every(byte => byte >= 0x20 && byte < 0x7f) &&
-        (bytes.length === 2 + length || isPlain(bytes.subarray(2 + length)))
+        (bytes.length === 2 + length || isPlainMsgpack(bytes.subarray(2 + length)))
       )
     }
     default:
@@ -74,11 +78,11 @@ export function isPageFrame(bytes: unknown): bytes is Uint8Array {
  * Decodes the type and body of a message that passed `isPageFrame`, or returns null if decoding fails. It avoids
  * Colyseus's decoder, which compiles a reader for each record definition, of which one frame can hold hundreds.
  */
-export function messageIn(frame: Uint8Array): { type: string; body: unknown } | null {
-  const bodyAt = 2 + (frame[1] ?? 0) - TEXT_FIRST
-  const type = String.fromCharCode(...frame.subarray(2, bodyAt))
+export function decodeMessage(frame: Uint8Array): { type: string; body: unknown } | null {
+  const bodyOffset = 2 + (frame[1] ?? 0) - FIXSTR_BASE
+  const type = String.fromCharCode(...frame.subarray(2, bodyOffset))
   try {
-    return { type, body: bodyAt === frame.length ? undefined : unpack(frame.subarray(bodyAt)) }
+    return { type, body: bodyOffset === frame.length ? undefined : unpack(frame.subarray(bodyOffset)) }
   } catch {
     return null
   }

@@ -1,5 +1,5 @@
 import type { Call, ClassRowText, PassThroughName, RecordingText, RecordText, ShareRow, StoredText } from './calls.ts'
-import type { Counts, Groups } from './groups.ts'
+import type { CommitCounts, GroupCommitter } from './groups.ts'
 import { sqlCalls } from './sql/all-calls.ts'
 import type { ClassRow, JsonValue, NewRecord, NewRecording, Share, Store, StoredRecord } from './types.ts'
 
@@ -21,7 +21,7 @@ const toText = ({ round, cluster, author, clientSeq, body }: NewRecord): RecordT
  * `sqlCalls` requires an entry for every call. The return type omits the converted calls, so `createStore` does not
  * compile unless it overrides them.
  */
-function passThrough(groups: Groups): Pick<Store, PassThroughName> {
+function passThrough(groups: GroupCommitter): Pick<Store, PassThroughName> {
   const methods = Object.keys(sqlCalls).map(name => [
     name,
     async (...args: unknown[]) => groups.submit({ name, args } as Call),
@@ -33,7 +33,10 @@ function passThrough(groups: Groups): Pick<Store, PassThroughName> {
  * Builds the public `Store` on top of group commit, converting JSON values to and from text. `release` is called after
  * the store has closed, to free resources such as the directory lock.
  */
-export function storeOver(groups: Groups, release: () => void = () => {}): Store & { counts(): Counts } {
+export function createStore(
+  groups: GroupCommitter,
+  release: () => void = () => {},
+): Store & { counts(): CommitCounts } {
   let closing: Promise<void> | null = null
   return {
     ...passThrough(groups),
@@ -59,10 +62,10 @@ export function storeOver(groups: Groups, release: () => void = () => {}): Store
     },
     async rewrite(classId, ownerEpoch, body, records) {
       const text = JSON.stringify(body)
-      const texts = records.map(one => ({ seq: one.seq, body: JSON.stringify(one.body) }))
+      const texts = records.map(record => ({ seq: record.seq, body: JSON.stringify(record.body) }))
       await groups.submit(
         { name: 'rewrite', args: [classId, ownerEpoch, text, texts] },
-        texts.reduce((sum, one) => sum + one.body.length, text.length),
+        texts.reduce((sum, record) => sum + record.body.length, text.length),
       )
     },
     async readBinned(classId) {

@@ -6,7 +6,7 @@ import type {
   NewRecord,
   NewRecording,
   RecordFilter,
-  Rewritten,
+  RecordRewrite,
   Share,
   Store,
   StoreError,
@@ -34,7 +34,7 @@ interface ConvertedCalls {
   openClasses(): ClassRowText[]
   readClass(classId: string): ClassRowText | null
   updateBody(classId: string, ownerEpoch: number, body: string, usedAtMs: number | null): void
-  rewrite(classId: string, ownerEpoch: number, body: string, records: readonly WithText<Rewritten, 'body'>[]): void
+  rewrite(classId: string, ownerEpoch: number, body: string, records: readonly WithText<RecordRewrite, 'body'>[]): void
   readBinned(classId: string): ClassRowText | null
   append(classId: string, ownerEpoch: number, firstSeq: number, records: readonly RecordText[]): { lastSeq: number }
   read(classId: string, filter: RecordFilter): StoredText[]
@@ -71,7 +71,7 @@ export type Outcome =
   | { readonly ok: false; readonly code: StoreErrorCode; readonly message: string; readonly expectedSeq: number | null }
 
 /** Converts a `StoreError` to the outcome of a failed call. */
-export const refused = ({ code, message, expectedSeq }: StoreError): Outcome => ({
+export const toFailedOutcome = ({ code, message, expectedSeq }: StoreError): Outcome => ({
   ok: false,
   code,
   message,

@@ -1,7 +1,7 @@
-import { groupCommits } from '../infra/metrics.ts'
+import { groupCommitSeconds } from '../infra/metrics.ts'
 import type { Call, CallName, Calls, Outcome } from './calls.ts'
 import { PENDING_BYTES_MAX, PENDING_CALLS_MAX } from './limits.ts'
-import { refusals } from './refusals.ts'
+import { storeErrors } from './refusals.ts'
 import { StoreError } from './types.ts'
 
 /** A backend that executes store calls: the SQLite worker thread or a PostgreSQL connection. */
@@ -16,15 +16,15 @@ export interface Engine {
 }
 
 /** The numbers of groups and calls sent to the engine since the store was opened. */
-export interface Counts {
+export interface CommitCounts {
   readonly groups: number
   readonly calls: number
 }
 
-export interface Groups {
+export interface GroupCommitter {
   /** Queues a call and resolves with its result. `bytes` counts towards the limit on pending bytes. */
   submit<K extends CallName>(call: Call & { name: K }, bytes?: number): Promise<ReturnType<Calls[K]>>
-  counts(): Counts
+  counts(): CommitCounts
   /** Finishes the pending calls, then closes the engine. */
   close(): Promise<void>
 }
@@ -41,68 +41,68 @@ interface Pending {
  * so that they share one fsync. If the engine rejects, all in-flight and queued calls reject with 'storage-failed', and
  * callers cannot tell whether they were stored.
  */
-export function groupCommit(engine: Engine): Groups {
-  let out: readonly Pending[] = []
-  let waiting: Pending[] = []
+export function groupCommit(engine: Engine): GroupCommitter {
+  let inFlight: readonly Pending[] = []
+  let queued: Pending[] = []
   let bytesHeld = 0
   let closed = false
   let whenIdle: (() => void) | null = null
-  const counted = { groups: 0, calls: 0 }
+  const totals = { groups: 0, calls: 0 }
 
   function settle(outcomes: readonly Outcome[]): void {
-    const settled = out
-    out = []
+    const settled = inFlight
+    inFlight = []
     for (const [index, { bytes, resolve, reject }] of settled.entries()) {
       bytesHeld -= bytes
       const outcome = outcomes[index]
       if (outcome?.ok === true) resolve(outcome.value)
-      else if (outcome === undefined) reject(refusals.storageFailed('an answer is missing'))
+      else if (outcome === undefined) reject(storeErrors.storageFailed('an answer is missing'))
       else reject(new StoreError(outcome.code, outcome.message, outcome.expectedSeq))
     }
     sendNext()
   }
 
-  function lose(why: unknown): void {
-    const lost = [...out, ...waiting]
-    out = []
-    waiting = []
+  function failAll(why: unknown): void {
+    const lost = [...inFlight, ...queued]
+    inFlight = []
+    queued = []
     bytesHeld = 0
-    for (const { reject } of lost) reject(refusals.storageFailed(why instanceof Error ? why.message : String(why)))
+    for (const { reject } of lost) reject(storeErrors.storageFailed(why instanceof Error ? why.message : String(why)))
     whenIdle?.()
   }
 
   function sendNext(): void {
-    if (out.length > 0) return
-    if (waiting.length === 0) {
+    if (inFlight.length > 0) return
+    if (queued.length === 0) {
       whenIdle?.()
       return
     }
-    out = waiting
-    waiting = []
-    counted.groups += 1
-    counted.calls += out.length
-    const answered = groupCommits.startTimer()
+    inFlight = queued
+    queued = []
+    totals.groups += 1
+    totals.calls += inFlight.length
+    const stopTimer = groupCommitSeconds.startTimer()
     engine
-      .run(out.map(({ call }) => call))
-      .finally(answered)
-      .then(settle, lose)
+      .run(inFlight.map(({ call }) => call))
+      .finally(stopTimer)
+      .then(settle, failAll)
   }
 
   return {
     submit: (call, bytes = 0) =>
       new Promise((resolve, reject) => {
-        if (closed) return reject(refusals.storeClosed())
-        const isFull = out.length + waiting.length >= PENDING_CALLS_MAX || bytesHeld + bytes > PENDING_BYTES_MAX
-        if (isFull) return reject(refusals.overloaded())
+        if (closed) return reject(storeErrors.storeClosed())
+        const isFull = inFlight.length + queued.length >= PENDING_CALLS_MAX || bytesHeld + bytes > PENDING_BYTES_MAX
+        if (isFull) return reject(storeErrors.overloaded())
         bytesHeld += bytes
         // The cast is safe because the engine returns the result type that `Calls` declares for this call name.
-        waiting.push({ call, bytes, resolve: resolve as (value: unknown) => void, reject })
+        queued.push({ call, bytes, resolve: resolve as (value: unknown) => void, reject })
         sendNext()
       }),
-    counts: () => ({ ...counted }),
+    counts: () => ({ ...totals }),
     async close() {
       closed = true
-      if (out.length > 0)
+      if (inFlight.length > 0)
         await new Promise<void>(done => {
           whenIdle = done
         })

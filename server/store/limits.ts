@@ -14,7 +14,7 @@ export const CONNECT_TIMEOUT_MS = 5_000
 export const STATEMENT_TIMEOUT_MS = 10_000
 
 /** Client-side query timeout. It exceeds the statement timeout, so it indicates a dead connection. */
-export const ANSWER_TIMEOUT_MS = 12_000
+export const QUERY_TIMEOUT_MS = 12_000
 
 /**
  * Time after which PostgreSQL aborts an idle transaction, so that a stalled server cannot hold the locks on its
@@ -26,11 +26,11 @@ export const IDLE_TRANSACTION_TIMEOUT_MS = 3_000
  * Batch sizes for deleting a class: first its recordings, then its records. Running rounds share the disk and tolerate
  * a delay of about 300 ms.
  */
-export const RECORDINGS_TRIMMED = 4
-export const RECORDS_TRIMMED = 2_000
+export const RECORDINGS_PER_DELETE = 4
+export const RECORDS_PER_DELETE = 2_000
 
 /** Batch size for reading records: typically 30 KB, or 2 MB if every record has the maximum message size. */
-export const RECORDS_READ = 250
+export const RECORDS_PER_READ = 250
 
 /** The retention date that means "forever": the largest time that a `Date` can represent, in Unix ms. */
-export const WITHOUT_END_MS = 8_640_000_000_000_000
+export const FOREVER_MS = 8_640_000_000_000_000

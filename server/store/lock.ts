@@ -11,7 +11,7 @@ interface Holder {
 const heldHere = new Set<string>()
 
 /** Returns an opaque string for the start time of a process, or null if it is unavailable (outside Linux). */
-function startOf(pid: number): string | null {
+function processStartTime(pid: number): string | null {
   try {
     const bootId = readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim()
     const status = readFileSync(`/proc/${pid}/stat`, 'utf8')
@@ -43,10 +43,10 @@ function readHolder(file: string): Holder | null {
   }
 }
 
-function holds({ pid, startedAt }: Holder, file: string): boolean {
+function isHolding({ pid, startedAt }: Holder, file: string): boolean {
   if (!isAlive(pid)) return false
-  const now = startOf(pid)
-  if (startedAt !== null && now !== null) return startedAt === now
+  const actualStart = processStartTime(pid)
+  if (startedAt !== null && actualStart !== null) return startedAt === actualStart
   return pid !== process.pid || heldHere.has(file)
 }
 
@@ -57,12 +57,12 @@ function holds({ pid, startedAt }: Holder, file: string): boolean {
  */
 export function lockFolder(folder: string): () => void {
   const file = join(folder, 'netsplit.lock')
-  const mine = `${process.pid}\n${startOf(process.pid) ?? ''}\n`
+  const contents = `${process.pid}\n${processStartTime(process.pid) ?? ''}\n`
   const holder = readHolder(file)
-  if (holder !== null && holds(holder, file)) {
+  if (holder !== null && isHolding(holder, file)) {
     throw new StoreError('in-use', `The data folder ${folder} is in use by another Netsplit, process ${holder.pid}.`)
   }
-  writeFileSync(file, mine)
+  writeFileSync(file, contents)
   heldHere.add(file)
   return () => {
     heldHere.delete(file)

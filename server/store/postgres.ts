@@ -8,14 +8,14 @@
 // would not learn until then whether their epoch is stale.
 
 import { Client, DatabaseError } from 'pg'
-import { storeOver } from './as-text.ts'
-import { refused } from './calls.ts'
+import { createStore } from './as-text.ts'
+import { toFailedOutcome } from './calls.ts'
 import type { Call, Outcome } from './calls.ts'
 import { groupCommit } from './groups.ts'
-import type { Counts, Engine } from './groups.ts'
-import { ANSWER_TIMEOUT_MS, CONNECT_TIMEOUT_MS, IDLE_TRANSACTION_TIMEOUT_MS, STATEMENT_TIMEOUT_MS } from './limits.ts'
+import type { CommitCounts, Engine } from './groups.ts'
+import { QUERY_TIMEOUT_MS, CONNECT_TIMEOUT_MS, IDLE_TRANSACTION_TIMEOUT_MS, STATEMENT_TIMEOUT_MS } from './limits.ts'
 import { forPostgres, migrationsFrom, SCHEMA_VERSION } from './migrations.ts'
-import { refusals } from './refusals.ts'
+import { storeErrors } from './refusals.ts'
 import { stepsOf } from './sql/all-calls.ts'
 import type { Steps, Value } from './sql/steps.ts'
 import { StoreError } from './types.ts'
@@ -58,7 +58,7 @@ export interface PostgresOptions {
 }
 
 /** Opens the PostgreSQL store and migrates its schema. Rejects with 'storage-failed' if that is not possible. */
-export async function openPostgresStore({ url }: PostgresOptions): Promise<Store & { counts(): Counts }> {
+export async function openPostgresStore({ url }: PostgresOptions): Promise<Store & { counts(): CommitCounts }> {
   if (!URL_FORM.test(url)) {
     throw new StoreError(
       'storage-failed',
@@ -72,7 +72,7 @@ export async function openPostgresStore({ url }: PostgresOptions): Promise<Store
     await groups.close()
     throw error
   }
-  return storeOver(groups)
+  return createStore(groups)
 }
 
 /**
@@ -82,7 +82,7 @@ export async function openPostgresStore({ url }: PostgresOptions): Promise<Store
 function connectionEngine(url: string): Engine {
   let open: Client | null = null
 
-  async function opened(): Promise<Client> {
+  async function getClient(): Promise<Client> {
     if (open !== null) return open
     const client = await connect(url)
     const forget = (): void => {
@@ -96,14 +96,16 @@ function connectionEngine(url: string): Engine {
   return {
     async run(calls) {
       try {
-        return await runGroup(await opened(), calls)
+        return await runGroup(await getClient(), calls)
       } catch (error) {
         // Closing the connection aborts any open transaction.
         const last = open
         open = null
         last?.end().catch(() => {})
         const code = error instanceof DatabaseError && error.code === DISK_FULL ? 'storage-full' : 'storage-failed'
-        const outcome = refused(new StoreError(code, `The database of DATABASE_URL cannot be used: ${reasonOf(error)}`))
+        const outcome = toFailedOutcome(
+          new StoreError(code, `The database of DATABASE_URL cannot be used: ${reasonOf(error)}`),
+        )
         return calls.map(() => outcome)
       }
     },
@@ -124,7 +126,7 @@ async function connect(url: string): Promise<Client> {
     connectionString: url,
     fallback_application_name: 'netsplit',
     connectionTimeoutMillis: CONNECT_TIMEOUT_MS,
-    query_timeout: ANSWER_TIMEOUT_MS,
+    query_timeout: QUERY_TIMEOUT_MS,
     keepAlive: true,
     pipeline: true,
   })
@@ -158,7 +160,7 @@ async function migrate(client: Client): Promise<void> {
  * reply to a commit was lost. The lock makes it wait for that transaction to end, so that it cannot report a write as
  * missing that is about to commit.
  */
-function classOf(call: Call): string | null {
+function classToLock(call: Call): string | null {
   switch (call.name) {
     case 'claim':
     case 'updateBody':
@@ -181,11 +183,11 @@ function classOf(call: Call): string | null {
 }
 
 async function runGroup(client: Client, calls: readonly Call[]): Promise<readonly Outcome[]> {
-  const classIds = new Set(calls.map(classOf).filter(id => id !== null))
+  const classIds = new Set(calls.map(classToLock).filter(id => id !== null))
   // Pipelined. The locks are taken before the savepoint, because rolling back to it would otherwise release them.
   await Promise.all([
     client.query('BEGIN'),
-    client.query(LOCK, [[...classIds].map(sendable)]),
+    client.query(LOCK, [[...classIds].map(replaceNul)]),
     client.query('SAVEPOINT one_call'),
   ])
   const outcomes: Outcome[] = []
@@ -200,25 +202,25 @@ async function runGroup(client: Client, calls: readonly Call[]): Promise<readonl
 /** Runs one call. Expects a fresh savepoint `one_call`, and leaves one for the next call. */
 async function runOne(client: Client, call: Call): Promise<Outcome> {
   try {
-    const value = await take(client, stepsOf(call))
+    const value = await runSteps(client, stepsOf(call))
     await client.query('RELEASE one_call; SAVEPOINT one_call')
     return { ok: true, value }
   } catch (error) {
-    const ofOneCall =
+    const affectsOneCall =
       error instanceof StoreError ||
       (error instanceof DatabaseError && ONE_CALL_CLASSES.has((error.code ?? '').slice(0, 2)))
-    if (!ofOneCall) throw error
+    if (!affectsOneCall) throw error
     await client.query('ROLLBACK TO one_call')
-    return refused(error instanceof StoreError ? error : refusals.storageFailed(error.message))
+    return toFailedOutcome(error instanceof StoreError ? error : storeErrors.storageFailed(error.message))
   }
 }
 
-async function take<T>(client: Client, steps: Steps<T>): Promise<T> {
+async function runSteps<T>(client: Client, steps: Steps<T>): Promise<T> {
   let step = steps.next()
   while (step.done !== true) {
     let count = 0
     const text = step.value.text.replaceAll('now_ms()', NOW_MS).replace(/\?/g, () => `$${++count}`)
-    const results = await Promise.all(step.value.runs.map(values => client.query<object>(text, values.map(sendable))))
+    const results = await Promise.all(step.value.runs.map(values => client.query<object>(text, values.map(replaceNul))))
     step = steps.next(results.map(({ rows }) => rows))
   }
   return step.value
@@ -228,4 +230,4 @@ async function take<T>(client: Client, steps: Steps<T>): Promise<T> {
  * Replaces NUL, which PostgreSQL rejects in text. No stored id contains NUL, so a lookup of such an id from a request
  * simply finds nothing. Bodies are JSON, which escapes it.
  */
-const sendable = (value: Value): Value => (typeof value === 'string' ? value.replaceAll('\0', '\uFFFD') : value)
+const replaceNul = (value: Value): Value => (typeof value === 'string' ? value.replaceAll('\0', '\uFFFD') : value)

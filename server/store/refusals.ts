@@ -1,17 +1,17 @@
 import { StoreError } from './types.ts'
 
 /** Factories for `StoreError`, so that all backends use the same messages. */
-export const refusals = {
-  staleOwner: (classId: string, given: number, current: number) =>
+export const storeErrors = {
+  staleOwner: (classId: string, actual: number, current: number) =>
     new StoreError(
       'stale-owner',
-      `Class ${classId} belongs to owner ${current} now; owner ${given} may not write to it.`,
+      `Class ${classId} belongs to owner ${current} now; owner ${actual} may not write to it.`,
     ),
   leased: (classId: string) => new StoreError('leased', `Class ${classId} is served by another server.`),
-  sequenceGap: (classId: string, given: number, expected: number) =>
+  sequenceGap: (classId: string, actual: number, expected: number) =>
     new StoreError(
       'sequence-gap',
-      `The next record of class ${classId} is number ${expected}, not ${given}.`,
+      `The next record of class ${classId} is number ${expected}, not ${actual}.`,
       expected,
     ),
   duplicateInput: (classId: string, author: string, clientSeq: number) =>
@@ -37,15 +37,15 @@ export const refusals = {
 }
 
 /** Returns the first record whose (author, clientSeq) pair occurs earlier in the list, or null. */
-export function repeatedInput<T extends { author: string | null; clientSeq: number | null }>(
+export function findDuplicateInput<T extends { author: string | null; clientSeq: number | null }>(
   records: readonly T[],
 ): T | null {
-  const seen = new Set<string>()
+  const keys = new Set<string>()
   for (const record of records) {
     if (record.author === null || record.clientSeq === null) continue
     const input = JSON.stringify([record.author, record.clientSeq])
-    if (seen.has(input)) return record
-    seen.add(input)
+    if (keys.has(input)) return record
+    keys.add(input)
   }
   return null
 }

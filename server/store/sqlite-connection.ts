@@ -1,7 +1,7 @@
 import type { DatabaseSync, StatementSync } from 'node:sqlite'
-import { refused } from './calls.ts'
+import { toFailedOutcome } from './calls.ts'
 import type { Call, CallName, Outcome, WorkerOptions } from './calls.ts'
-import { refusals } from './refusals.ts'
+import { storeErrors } from './refusals.ts'
 import { openDatabase } from './schema.ts'
 import { stepsOf } from './sql/all-calls.ts'
 import type { Steps } from './sql/steps.ts'
@@ -17,7 +17,7 @@ export interface SqliteConnection {
   close(): void
 }
 
-interface Open {
+interface OpenDatabase {
   readonly db: DatabaseSync
   readonly statements: Map<string, StatementSync>
 }
@@ -45,7 +45,7 @@ function concernsOneCall(error: unknown): boolean {
   )
 }
 
-function take<T>({ db, statements }: Open, steps: Steps<T>): T {
+function runSteps<T>({ db, statements }: OpenDatabase, steps: Steps<T>): T {
   let step = steps.next()
   while (step.done !== true) {
     const { text, runs } = step.value
@@ -58,23 +58,23 @@ function take<T>({ db, statements }: Open, steps: Steps<T>): T {
 
 /** Creates a connection that opens its database when the first group arrives. */
 export function sqliteConnection(options: WorkerOptions): SqliteConnection {
-  let open: Open | null = null
+  let open: OpenDatabase | null = null
 
   function failure(error: unknown): Outcome {
-    if (error instanceof StoreError) return refused(error)
+    if (error instanceof StoreError) return toFailedOutcome(error)
     if (sqliteCode(error) === SQLITE_BUSY)
-      return refused(new StoreError('in-use', `The data file ${options.file} is in use by another process.`))
+      return toFailedOutcome(new StoreError('in-use', `The data file ${options.file} is in use by another process.`))
     const why = `${error instanceof Error ? error.message : String(error)} (${options.file})`
-    return refused(refusals.storageFailed(why, sqliteCode(error) === SQLITE_FULL))
+    return toFailedOutcome(storeErrors.storageFailed(why, sqliteCode(error) === SQLITE_FULL))
   }
 
-  function opened(): Open {
+  function getDatabase(): OpenDatabase {
     if (open !== null) return open
     return (open = { db: openDatabase(options.file, options.databaseBytesMax), statements: new Map() })
   }
 
   /** Closes the database. After a failed write SQLite's cache is unreliable, so the next group reopens the file. */
-  function letGo(): void {
+  function closeDatabase(): void {
     const db = open?.db
     open = null
     try {
@@ -84,11 +84,11 @@ export function sqliteConnection(options: WorkerOptions): SqliteConnection {
     }
   }
 
-  function runOne(ready: Open, call: Call): Outcome {
-    const { db } = ready
+  function runOne(database: OpenDatabase, call: Call): Outcome {
+    const { db } = database
     db.exec('SAVEPOINT one_call')
     try {
-      const value = take(ready, stepsOf(call))
+      const value = runSteps(database, stepsOf(call))
       db.exec('RELEASE one_call')
       return { ok: true, value }
     } catch (error) {
@@ -99,27 +99,27 @@ export function sqliteConnection(options: WorkerOptions): SqliteConnection {
   }
 
   /** Truncates the write-ahead log, so that deleted data does not survive in it. */
-  function emptyLog(db: DatabaseSync): void {
+  function truncateWal(db: DatabaseSync): void {
     try {
       db.exec('PRAGMA wal_checkpoint(TRUNCATE)')
     } catch {
-      letGo() // The group is already durable. Closing and reopening the file checkpoints the log.
+      closeDatabase() // The group is already durable. Closing and reopening the file checkpoints the log.
     }
   }
 
   function runGroup(group: readonly Call[]): readonly Outcome[] {
     try {
-      const ready = opened()
-      ready.db.exec('BEGIN IMMEDIATE')
-      const outcomes = group.map(call => runOne(ready, call))
-      ready.db.exec('COMMIT')
-      if (group.some(({ name }) => ERASING.has(name))) emptyLog(ready.db)
+      const database = getDatabase()
+      database.db.exec('BEGIN IMMEDIATE')
+      const outcomes = group.map(call => runOne(database, call))
+      database.db.exec('COMMIT')
+      if (group.some(({ name }) => ERASING.has(name))) truncateWal(database.db)
       return outcomes
     } catch (error) {
-      letGo()
+      closeDatabase()
       return group.map(() => failure(error))
     }
   }
 
-  return { runGroup, close: letGo }
+  return { runGroup, close: closeDatabase }
 }

@@ -13,6 +13,6 @@ parentPort?.on('message', (message: ToWorker) => {
     parentPort?.close()
     return
   }
-  const answer: FromWorker = { outcomes: connection.runGroup(message.calls) }
-  parentPort?.postMessage(answer)
+  const reply: FromWorker = { outcomes: connection.runGroup(message.calls) }
+  parentPort?.postMessage(reply)
 })

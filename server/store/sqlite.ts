@@ -1,10 +1,10 @@
 import { existsSync, mkdirSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { Worker } from 'node:worker_threads'
-import { storeOver } from './as-text.ts'
+import { createStore } from './as-text.ts'
 import type { FromWorker, Outcome, ToWorker, WorkerOptions } from './calls.ts'
 import { groupCommit } from './groups.ts'
-import type { Counts, Engine } from './groups.ts'
+import type { CommitCounts, Engine } from './groups.ts'
 import { lockFolder } from './lock.ts'
 import { StoreError } from './types.ts'
 import type { Store } from './types.ts'
@@ -33,7 +33,7 @@ function makeFolder(path: string): void {
 export async function openSqliteStore({
   folder,
   databaseBytesMax = null,
-}: SqliteOptions): Promise<Store & { counts(): Counts }> {
+}: SqliteOptions): Promise<Store & { counts(): CommitCounts }> {
   const path = resolve(folder)
   let unlock: () => void
   try {
@@ -52,13 +52,13 @@ export async function openSqliteStore({
     unlock()
     throw error
   }
-  return storeOver(groups, unlock)
+  return createStore(groups, unlock)
 }
 
 /** Runs groups in a worker thread. If the worker dies, the current group fails and the next group starts a new one. */
 function workerEngine(options: WorkerOptions): Engine {
   let worker: Worker | null = null
-  let pending: { answer(outcomes: readonly Outcome[]): void; lose(why: Error): void } | null = null
+  let pending: { onOutcomes(outcomes: readonly Outcome[]): void; onFailure(why: Error): void } | null = null
 
   function start(): Worker {
     const started = new Worker(new URL('./sqlite-worker.ts', import.meta.url), { workerData: options, execArgv: [] })
@@ -70,20 +70,20 @@ function workerEngine(options: WorkerOptions): Engine {
       // Under `node --watch`, Node uses this port to report the files that the thread has loaded.
       if (outcomes === undefined) return
       started.unref() // an idle store must not keep the process alive
-      pending?.answer(outcomes)
+      pending?.onOutcomes(outcomes)
     })
     started.on('exit', () => {
       if (worker !== started) return
       worker = null
-      pending?.lose(why)
+      pending?.onFailure(why)
     })
     return started
   }
 
   return {
     run: calls =>
-      new Promise((answer, lose) => {
-        pending = { answer, lose }
+      new Promise((onOutcomes, onFailure) => {
+        pending = { onOutcomes, onFailure }
         worker ??= start()
         worker.ref()
         worker.postMessage({ kind: 'group', calls } satisfies ToWorker)

@@ -80,7 +80,7 @@ interface LeaseHolder {
 }
 
 /** The location of an open class: the address of the server with a valid lease on it, or null if there is none. */
-export interface Home {
+export interface OwnerLocation {
   readonly address: string | null
 }
 
@@ -99,7 +99,7 @@ export interface RetentionState {
  * The persisted history of the servers' wall clocks, used to detect a wrong date. Times are Unix ms. See
  * `server/ownership/wall-clock.ts` for the fields and the rule.
  */
-export interface SeenDates {
+export interface ClockHistory {
   readonly ranMs: number
   readonly sureMs: number
   readonly dayMs: number
@@ -107,7 +107,7 @@ export interface SeenDates {
 }
 
 /** Cutoffs for expiry: a closed class expires if unused since `closedBeforeMs`, an open one since `openBeforeMs`. */
-interface Unused {
+interface ExpiryCutoffs {
   readonly nowMs: number
   readonly closedBeforeMs: number
   readonly openBeforeMs: number
@@ -116,13 +116,13 @@ interface Unused {
 }
 
 /** Cutoff for permanent deletion: selects classes that were moved to the bin at or before `binnedBeforeMs`. */
-interface Binned {
+interface PurgeCutoff {
   readonly nowMs: number
   readonly binnedBeforeMs: number
 }
 
 /** A replacement body for a stored record. */
-export interface Rewritten {
+export interface RecordRewrite {
   readonly seq: number
   readonly body: JsonValue
 }
@@ -159,12 +159,12 @@ export class StoreError extends Error {
   }
 
   /** Whether the error is transient: the caller has not lost the class, and the same call may succeed later. */
-  get isPassing(): boolean {
-    return this.code === 'overloaded' || this.hasFailed
+  get isTransient(): boolean {
+    return this.code === 'overloaded' || this.isStorageFailure
   }
 
   /** Whether the storage itself failed, so that the outcome of the call is unknown. */
-  get hasFailed(): boolean {
+  get isStorageFailure(): boolean {
     return this.code === 'storage-failed' || this.code === 'storage-full'
   }
 }
@@ -182,7 +182,7 @@ export interface RetentionStore {
    * `keepUntilMs` has not passed is exempt, and one with no recorded use counts as used now. A binned class is closed,
    * and lookups no longer find it or its recordings.
    */
-  binUnused(unused: Unused): Promise<string | null>
+  binUnused(cutoffs: ExpiryCutoffs): Promise<string | null>
   /** Returns the class if it is in the bin, otherwise null. */
   readBinned(classId: string): Promise<ClassRow | null>
   /**
@@ -195,10 +195,10 @@ export interface RetentionStore {
    * body and secret hash at once; the caller becomes its owner and must delete the rest. A class whose deletion has
    * already begun (`usedAtMs` is 0) comes first, even if another caller is still deleting it.
    */
-  takeBinned(binned: Binned): Promise<{ readonly classId: string; readonly ownerEpoch: number } | null>
+  takeBinned(cutoff: PurgeCutoff): Promise<{ readonly classId: string; readonly ownerEpoch: number } | null>
   /** Returns null if no server has recorded its clock yet. */
-  readDates(): Promise<SeenDates | null>
-  noteDates(dates: SeenDates): Promise<void>
+  readDates(): Promise<ClockHistory | null>
+  noteDates(dates: ClockHistory): Promise<void>
   /**
    * Repairs timestamps written by a clock that was ahead. Clamps last-use times to `nowMs`, takes classes binned after
    * `nowMs` out of the bin, and returns the ids of the latter. Dates that a user chose (retention, expiry of share
@@ -235,7 +235,7 @@ export interface Store extends RetentionStore, WorkStore {
   /** Returns the ids of the open classes that no valid lease covers, oldest first. */
   freeClasses(): Promise<string[]>
   /** Returns where a class is served, or null if no open class has this id. */
-  homeOf(classId: string): Promise<Home | null>
+  homeOf(classId: string): Promise<OwnerLocation | null>
   /** Returns all open classes, oldest first. A restarted server restores these. */
   openClasses(): Promise<ClassRow[]>
   /** Returns null if the class is unknown or in the bin. */
@@ -250,7 +250,7 @@ export interface Store extends RetentionStore, WorkStore {
    * `body` also deletes all students' work. SQLite leaves no trace of the old data in its files; PostgreSQL reclaims it
    * later.
    */
-  rewrite(classId: string, ownerEpoch: number, body: JsonValue, records: readonly Rewritten[]): Promise<void>
+  rewrite(classId: string, ownerEpoch: number, body: JsonValue, records: readonly RecordRewrite[]): Promise<void>
   /**
    * Deletes one batch of a class's work, recordings or log. Returns false once nothing is left. Call it repeatedly
    * before `deleteClass`, so that one large deletion does not block the writes of other classes.

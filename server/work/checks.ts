@@ -6,7 +6,7 @@ import type { WorkItem, ItemKind } from '#shared/wire/work.ts'
 import { checkRound } from './homework.ts'
 
 /** A submission to validate. Its size and depth have been checked, but not its content. */
-interface Offer {
+interface Submission {
   readonly record: ClassRecord
   readonly item: WorkItem
   readonly content: Json
@@ -18,16 +18,16 @@ interface Offer {
  * The result of a check. `summary` is included in every listing of the submission, so it should be at most a few
  * hundred bytes. `reason` is shown to the submitter.
  */
-type Checked = { ok: true; found: Json } | { ok: false; reason: string }
+type CheckResult = { ok: true; summary: Json } | { ok: false; reason: string }
 
 /** Validates a submission before it is stored. */
-export type Check = (offer: Offer) => Checked | Promise<Checked>
+export type SubmissionCheck = (submission: Submission) => CheckResult | Promise<CheckResult>
 
 /**
  * Returns whether a worksheet's occasion, a round or homework, exists in the class. Every submitted item becomes a
  * column of the gradebook, so arbitrary occasions are refused.
  */
-function wasSet({ round, exercises = [] }: ClassRecord, { name, occasion }: WorkItem): boolean {
+function isAssigned({ round, exercises = [] }: ClassRecord, { name, occasion }: WorkItem): boolean {
   const when = parseOccasion(occasion)
   if (when === null) return false
   return 'round' in when
@@ -39,13 +39,13 @@ function wasSet({ round, exercises = [] }: ClassRecord, { name, occasion }: Work
  * Checks that the content is a valid worksheet that matches its item. Counts on the worksheet are not verified here,
  * because readers recompute them.
  */
-function checkSheet({ record, item, content }: Offer): Checked {
-  const read = parseSheetWork(content)
-  if (!read.ok) return { ok: false, reason: read.error }
-  return read.work.sheet === item.name && wasSet(record, item)
-    ? { ok: true, found: null }
+function checkSheet({ record, item, content }: Submission): CheckResult {
+  const parsed = parseSheetWork(content)
+  if (!parsed.ok) return { ok: false, reason: parsed.error }
+  return parsed.work.sheet === item.name && isAssigned(record, item)
+    ? { ok: true, summary: null }
     : { ok: false, reason: 'This is another worksheet than the one that was set.' }
 }
 
 /** The check for each kind of item. */
-export const checks: { readonly [K in ItemKind]: Check } = { round: checkRound, sheet: checkSheet }
+export const submissionChecks: { readonly [K in ItemKind]: SubmissionCheck } = { round: checkRound, sheet: checkSheet }

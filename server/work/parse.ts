@@ -16,26 +16,26 @@ import type { WorkImport, GradeRequest, PieceWrite } from '#shared/wire/work.ts'
 function isContent(value: unknown, depth = 0): boolean {
   if (typeof value !== 'object' || value === null) return value !== undefined
   if (depth >= CONTENT_DEPTH_MAX || Object.hasOwn(value, '__proto__')) return false
-  return Object.values(value).every(one => isContent(one, depth + 1))
+  return Object.values(value).every(child => isContent(child, depth + 1))
 }
 
 const content = z.custom<Json>(value => value !== null && isContent(value))
 const count = z.int().min(0).max(1_000_000_000)
-const word = z.string().regex(ITEM_NAME_PATTERN)
+const identifier = z.string().regex(ITEM_NAME_PATTERN)
 /** A loose bound, since one character may take several UTF-16 code units. `cleanName` checks the real length. */
 const name = z.string().max(NAME_LENGTH_MAX * 16)
 
 function parser<T>(shape: z.ZodType<T>, reason: string): (body: unknown) => ParseResult<T> {
   return body => {
-    const found = shape.safeParse(body)
-    return found.success ? { ok: true, value: found.data } : { ok: false, reason }
+    const result = shape.safeParse(body)
+    return result.success ? { ok: true, value: result.data } : { ok: false, reason }
   }
 }
 
 export const parseWrite = parser<PieceWrite>(
   z.strictObject({
     baseRevision: count,
-    writer: word,
+    writer: identifier,
     count,
     content,
     submit: z.boolean(),
@@ -43,7 +43,7 @@ export const parseWrite = parser<PieceWrite>(
   `A write needs "base", "writer", "count", "handIn", and a "content" at most ${CONTENT_DEPTH_MAX} levels deep.`,
 )
 
-export const parseMark = parser<GradeRequest>(
+export const parseGrade = parser<GradeRequest>(
   z.strictObject({
     of: count,
     level: z.enum(GRADE_LEVELS).nullable(),
@@ -52,15 +52,15 @@ export const parseMark = parser<GradeRequest>(
   `A mark needs "of", a "level" (${GRADE_LEVELS.join(', ')}) and a "line" of at most ${FEEDBACK_LENGTH_MAX} characters.`,
 )
 
-export const parsePutIn = parser<WorkImport>(
-  z.strictObject({ who: z.union([z.strictObject({ student: word }), z.strictObject({ name })]), content }),
+export const parseSubmissionOnBehalf = parser<WorkImport>(
+  z.strictObject({ who: z.union([z.strictObject({ student: identifier }), z.strictObject({ name })]), content }),
   'Work that is put in needs "content", and "who" with a "student" or a "name".',
 )
 
 export const parseEnrolment = parser(z.strictObject({ name }), 'A place on the list needs a "name".')
 
-export const parseTakeOff = parser(
-  z.strictObject({ students: z.array(word).max(STUDENTS_MAX) }),
+export const parseRemoval = parser(
+  z.strictObject({ students: z.array(identifier).max(STUDENTS_MAX) }),
   `Name at most ${STUDENTS_MAX} "students" by their ids.`,
 )
 
@@ -69,13 +69,13 @@ const dueAtMs = z.int().min(0).max(Date.UTC(2100, 0))
 
 export const parseExercise = parser<ExerciseSpec>(
   z.strictObject({
-    mission: word,
+    mission: identifier,
     level: z.enum(LEVELS),
     nodes: count,
     minutes: z.literal(EXERCISE_MINUTES),
     seed: count,
-    role: word.optional(),
-    sheets: z.array(word).max(EXERCISE_SHEETS_MAX),
+    role: identifier.optional(),
+    sheets: z.array(identifier).max(EXERCISE_SHEETS_MAX),
     dueAtMs,
   }),
   `Homework needs "mission", "level", "nodes", "seed", "dueAtMs", "minutes" (${EXERCISE_MINUTES.join(', ')}) and at most ${EXERCISE_SHEETS_MAX} "sheets".`,

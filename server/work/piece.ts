@@ -35,31 +35,50 @@ const ROW_BYTES = 200
 
 // The cast is safe because only this program writes the store.
 const headOf = ({ head }: WorkHead): Head => JSON.parse(head) as Head
-export const contentOf = (text: string | null): Json => JSON.parse(text ?? 'null') as Json
+export const parseContent = (text: string | null): Json => JSON.parse(text ?? 'null') as Json
 
 /** Converts a row to a piece of work. Returns an empty piece if `row` is null. */
 export function pieceOf(student: string, item: WorkItem, row: WorkRow | null): Piece {
   if (row === null)
     return { student, item, version: 0, revision: 0, last: null, handed: null, mark: null, draft: null, content: null }
-  const { revision, last, handed, mark } = headOf(row)
-  return { student, item, version: row.version, revision, last, handed, mark, draft: row.draft, content: row.content }
+  const { revision, last, handed: submission, mark: grade } = headOf(row)
+  return {
+    student,
+    item,
+    version: row.version,
+    revision,
+    last,
+    handed: submission,
+    mark: grade,
+    draft: row.draft,
+    content: row.content,
+  }
 }
 
 /** Converts a piece of work to the next version of its row. */
 export function nextRow(piece: Piece): WorkRow {
-  const { student, item, version, last, handed, draft, content } = piece
+  const { student, item, version, last, handed: submission, draft, content } = piece
   const head = JSON.stringify({ ...ownHead(piece), last } satisfies Head)
   const bytes = [head, draft, content].reduce((sum, text) => sum + Buffer.byteLength(text ?? ''), ROW_BYTES)
-  return { student, item: itemKey(item), version: version + 1, bytes, handedIn: handed?.n ?? 0, head, draft, content }
+  return {
+    student,
+    item: itemKey(item),
+    version: version + 1,
+    bytes,
+    handedIn: submission?.n ?? 0,
+    head,
+    draft,
+    content,
+  }
 }
 
-export function ownHead({ item, revision, draft, handed, mark }: Piece): OwnPieceSummary {
-  return { item, revision, hasDraft: draft !== null, handed, mark }
+export function ownHead({ item, revision, draft, handed: submission, mark: grade }: Piece): OwnPieceSummary {
+  return { item, revision, hasDraft: draft !== null, handed: submission, mark: grade }
 }
 
 export const ownPiece = (piece: Piece): OwnPiece => ({
   ...ownHead(piece),
-  content: contentOf(piece.draft ?? piece.content),
+  content: parseContent(piece.draft ?? piece.content),
 })
 
 export function listedForOwner(row: WorkHead): OwnPieceSummary {
@@ -70,9 +89,9 @@ export function listedForOwner(row: WorkHead): OwnPieceSummary {
 /** Returns the fields that an instructor may see, or null if nothing has been submitted. */
 export function forInstructor(
   student: string,
-  { item, handed, mark }: Pick<Head, 'item' | 'handed' | 'mark'>,
+  { item, handed: submission, mark: grade }: Pick<Head, 'item' | 'handed' | 'mark'>,
 ): SubmittedPiece | null {
-  return handed === null ? null : { student, item, submission: handed, grade: mark }
+  return submission === null ? null : { student, item, submission, grade }
 }
 
 export const listedForInstructor = (row: WorkHead): SubmittedPiece | null => forInstructor(row.student, headOf(row))
@@ -81,13 +100,13 @@ export const listedForInstructor = (row: WorkHead): SubmittedPiece | null => for
  * Classifies a write whose serialised content is `text`. `repeated`: this write or a later one from the same page has
  * already been applied. `behind`: it would overwrite a revision that its page has not seen. `next`: it can be applied.
  */
-export function standingOfWrite(piece: Piece, write: PieceWrite, text: string): 'next' | 'repeated' | 'behind' {
+export function classifyWrite(piece: Piece, write: PieceWrite, text: string): 'next' | 'repeated' | 'behind' {
   if (piece.last?.writer === write.writer) return write.count > piece.last.count ? 'next' : 'repeated'
   return write.baseRevision === piece.revision || text === (piece.draft ?? piece.content) ? 'next' : 'behind'
 }
 
 /** Returns the piece with `text` as its draft and the next revision number. */
-export function drafted(piece: Piece, { writer, count }: PieceWrite, text: string): Piece {
+export function withDraft(piece: Piece, { writer, count }: PieceWrite, text: string): Piece {
   return {
     ...piece,
     revision: piece.revision + 1,
@@ -100,9 +119,9 @@ export function drafted(piece: Piece, { writer, count }: PieceWrite, text: strin
  * Returns the piece with `text` as a new submission. An existing grade is retained and still refers to the submission
  * that it was given for.
  */
-export function handedIn(piece: Piece, text: string, how: Pick<Submission, 'atMs' | 'by' | 'found'>): Piece {
-  const handed = { ...how, n: (piece.handed?.n ?? 0) + 1, firstAtMs: piece.handed?.firstAtMs ?? how.atMs }
-  return { ...piece, handed, content: text, draft: piece.draft === text ? null : piece.draft }
+export function withSubmission(piece: Piece, text: string, details: Pick<Submission, 'atMs' | 'by' | 'found'>): Piece {
+  const submission = { ...details, n: (piece.handed?.n ?? 0) + 1, firstAtMs: piece.handed?.firstAtMs ?? details.atMs }
+  return { ...piece, handed: submission, content: text, draft: piece.draft === text ? null : piece.draft }
 }
 
-export const marked = (piece: Piece, mark: Grade | null): Piece => ({ ...piece, mark })
+export const withGrade = (piece: Piece, grade: Grade | null): Piece => ({ ...piece, mark: grade })

@@ -16,11 +16,11 @@ const CLASS_BYTES_FREE = MB
 /** Disk quota for students' work. Each student's usage is read from the store, so a restart does not reset it. */
 export class WorkQuota {
   readonly #store: Store
-  readonly #grownMb: WindowCounter
+  readonly #growthMb: WindowCounter
 
   constructor(store: Store, networkMbMax = NETWORK_MB_MAX) {
     this.#store = store
-    this.#grownMb = new WindowCounter(networkMbMax, HOUR_MS)
+    this.#growthMb = new WindowCounter(networkMbMax, HOUR_MS)
   }
 
   /**
@@ -28,19 +28,19 @@ export class WorkQuota {
    * not grow is always admitted.
    */
   async admit(code: string, row: WorkRow, network: string): Promise<string | null> {
-    const [own, ofClass] = await Promise.all([this.#store.listWork(code, row.student), this.#store.sizeOfWork(code)])
+    const [own, classUsage] = await Promise.all([this.#store.listWork(code, row.student), this.#store.sizeOfWork(code)])
     const before = own.find(({ item }) => item === row.item)
-    const moreBytes = row.bytes - (before?.bytes ?? 0)
+    const addedBytes = row.bytes - (before?.bytes ?? 0)
     const nowMs = performance.now()
-    if (moreBytes <= 0) return null
+    if (addedBytes <= 0) return null
     if (before === undefined && own.length >= PIECES_MAX)
       return `One student has at most ${PIECES_MAX} pieces of work in a class.`
-    if (own.reduce((sum, { bytes }) => sum + bytes, moreBytes) > STUDENT_BYTES_MAX)
+    if (own.reduce((sum, { bytes }) => sum + bytes, addedBytes) > STUDENT_BYTES_MAX)
       return `One student has at most ${STUDENT_BYTES_MAX / MB} MB of work in a class.`
-    const afterBytes = ofClass.bytes + moreBytes
-    if (afterBytes > CLASS_BYTES_FREE && this.#grownMb.isOver(network, nowMs))
+    const afterBytes = classUsage.bytes + addedBytes
+    if (afterBytes > CLASS_BYTES_FREE && this.#growthMb.isLimitReached(network, nowMs))
       return 'Too much work came from this network. Try again in an hour.'
-    if (Math.floor(afterBytes / MB) > Math.floor(ofClass.bytes / MB)) this.#grownMb.note(network, nowMs)
+    if (Math.floor(afterBytes / MB) > Math.floor(classUsage.bytes / MB)) this.#growthMb.record(network, nowMs)
     return null
   }
 }

@@ -11,9 +11,9 @@ export class WorkRefused extends Error {
 }
 
 /** HTTP status for a well-formed request whose content is not acceptable. */
-export const UNFIT = 422
+export const UNPROCESSABLE = 422
 
-export const tooMuch = (): WorkRefused =>
+export const tooManyRequests = (): WorkRefused =>
   new WorkRefused(JOIN_ERROR_CODES.tooMany, 'Too much comes at once. Wait a moment.')
 
-export const notInClass = (): WorkRefused => new WorkRefused(UNFIT, 'That student is not in this class.')
+export const notInClass = (): WorkRefused => new WorkRefused(UNPROCESSABLE, 'That student is not in this class.')

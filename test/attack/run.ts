@@ -1,4 +1,4 @@
-import { table } from '#server/cli/print.ts'
+import { formatTable } from '#server/cli/print.ts'
 import { ensureBuilt } from '#server/tools/build.mjs'
 import { browsers, ensureBrowser } from '../tools/browsers.ts'
 import { Arena } from './arena.ts'
@@ -55,7 +55,7 @@ try {
 }
 process.stdout.write(
   `${[
-    ...table([['what was tried', '', 'what happened', 'others waited'], ...rows]),
+    ...formatTable([['what was tried', '', 'what happened', 'others waited'], ...rows]),
     '',
     'Others waited: how long a class that played on the same server meanwhile waited for an answer, 99 of 100 times at most, and the longest.',
     succeeded === 0 ? `No attack of ${rows.length} succeeded.` : `${succeeded} of ${rows.length} attacks succeeded.`,

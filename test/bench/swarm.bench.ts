@@ -1,5 +1,5 @@
 import { playSeeds } from '#server/cli/swarm/play-seeds.ts'
-import { Crew } from '#server/cli/swarm/worker-pool.ts'
+import { WorkerPool } from '#server/cli/swarm/worker-pool.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { parseMissionArgs } from './sim/missions-asked.ts'
 import { hashLoop, inTurn, print, rateOf, short } from './table.ts'
@@ -31,7 +31,7 @@ for (const mission of missions) {
     durationMs: ROUND_MS,
     chaos: 'monkey',
   }
-  const crew = new Crew(THREADS)
+  const crew = new WorkerPool(THREADS)
   const beganMs = performance.now()
   const began = process.cpuUsage()
   const { facts } = await playSeeds(crew, mission, plan, SEEDS)

@@ -1,4 +1,4 @@
-import { table } from '#server/cli/print.ts'
+import { formatTable } from '#server/cli/print.ts'
 import { finalizeHash, mix } from '#shared/sim/engine/hash.ts'
 
 /** Work done by one benchmark run, with its wall-clock time and its CPU time over all threads. */
@@ -96,6 +96,6 @@ export function print(
 ): void {
   const lines = json
     ? [JSON.stringify(report)]
-    : [...table([headings, ...rows], headings.map((_, at) => at).slice(1)), ...notes]
+    : [...formatTable([headings, ...rows], headings.map((_, at) => at).slice(1)), ...notes]
   process.stdout.write(`${lines.join('\n')}\n`)
 }

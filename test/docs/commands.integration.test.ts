@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { beforeEach, describe, expect, test } from 'vitest'
-import { requestOf } from '#server/cli/sim-request.ts'
+import { parseSimRequest } from '#server/cli/sim-request.ts'
 import { netsplit } from '../server/cli/run.ts'
 import { codeBlocks, documentAt, documents } from './documents.ts'
 
@@ -34,7 +34,7 @@ test.each(documents.filter(({ text }) => commandsIn(text).length > 0))(
   async ({ text }) => {
     // A search of many seeds takes too long, so only its arguments are checked.
     for (const command of commandsIn(text).filter(isSearch))
-      expect(requestOf(command.split(/ +/).slice(1))?.seeds, command).toBeGreaterThan(1)
+      expect(parseSimRequest(command.split(/ +/).slice(1))?.seeds, command).toBeGreaterThan(1)
     for (const command of commandsIn(text).filter(command => !isSearch(command))) {
       const [line = '', outputFile] = command.split(' > ')
       const { status, out, err } = await netsplit(line.split(/ +/), folder)

@@ -42,7 +42,7 @@ function longestTaskMs(trace: Buffer): number {
 }
 
 describe.skipIf(needs('chromium'))('page latency', () => {
-  const all = site('speed', () => ({ dropMs: 1_000 }), { asForPeople: true })
+  const all = site('speed', () => ({ gracePeriodMs: 1_000 }), { asForPeople: true })
   const playing = annAt(all)
 
   test('returns a laptop to its seat within five seconds after ten minutes of sleep', async () => {

@@ -5,15 +5,15 @@ import type { ClassRecord, Student } from '#shared/classroom/class-record.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import { INSTRUCTOR_PAGES_MAX, STUDENTS_MAX } from '#shared/classroom/limits.ts'
 import type { JoinOptions } from '#shared/wire/messages.ts'
-import { fits, idOf } from '../../infra/secrets.ts'
+import { matchesHash, studentIdOf } from '../../infra/secrets.ts'
 
 /**
  * The identity of a page that has joined. `device` distinguishes an instructor's pages and is '' if the page gave no
  * name. A co-instructor (rank `co`) may send every command except the one that closes the class.
  */
-export type Who = { role: 'host'; device: string; rank: 'host' | 'co' } | { role: 'student'; id: string }
+export type Identity = { role: 'host'; device: string; rank: 'host' | 'co' } | { role: 'student'; id: string }
 export type Admission =
-  | { ok: true; who: Who | { role: 'newcomer'; name: string } }
+  | { ok: true; who: Identity | { role: 'newcomer'; name: string } }
   | { ok: false; code: number; reason: string }
 
 /** A refused join. `code` is one of `JOIN_ERROR_CODES`, and the message is shown to the user. */
@@ -32,33 +32,37 @@ export class JoinRefused extends Error {
  */
 const CO_PREFIX = 'co-'
 
-const no = (code: number, reason: string): Admission => ({ ok: false, code, reason })
+const refuse = (code: number, reason: string): Admission => ({ ok: false, code, reason })
 
 /**
  * Returns the rank that an instructor key grants in an open or closed class, or null if the key does not match.
  * `record` is null if the class's personal data has been erased.
  */
-export function rankOf(record: ClassRecord | null, instructorSecretHash: string, key: string): 'host' | 'co' | null {
-  if (fits(key, instructorSecretHash)) return 'host'
-  return record?.keys !== undefined && fits(key, record.keys.coHash) ? 'co' : null
+export function findInstructorRank(
+  record: ClassRecord | null,
+  instructorSecretHash: string,
+  key: string,
+): 'host' | 'co' | null {
+  if (matchesHash(key, instructorSecretHash)) return 'host'
+  return record?.keys !== undefined && matchesHash(key, record.keys.coHash) ? 'co' : null
 }
 
 /** Returns the student whom a seat token authenticates, or null if it matches no student on the roster. */
-export function studentOf(record: ClassRecord, token: string): Student | null {
-  const student = record.students.find(one => one.id === idOf(token))
-  return student !== undefined && fits(token, student.tokenHash) ? student : null
+export function findStudentByToken(record: ClassRecord, token: string): Student | null {
+  const student = record.students.find(candidate => candidate.id === studentIdOf(token))
+  return student !== undefined && matchesHash(token, student.tokenHash) ? student : null
 }
 
 /** The live state of a class that admission depends on. */
-export interface Inside {
+export interface AdmissionState {
   /** Ids of disconnected students whose seats may be reassigned. */
   absent: ReadonlySet<string>
   /** Device names of the connected instructor pages. */
   devices: readonly string[]
   /** Returns whether a student could be evicted from a full class. */
-  makesRoom(): boolean
+  canEvict(): boolean
   /** Returns whether the student is connected from a page load other than `load`. */
-  isElsewhere(student: string, load: string | undefined): boolean
+  isConnectedElsewhere(student: string, load: string | undefined): boolean
 }
 
 /**
@@ -66,55 +70,57 @@ export interface Inside {
  * browser can pass to another student only if the first is not connected elsewhere and has no seat in a briefing or
  * round.
  */
-function sitsAlready(
+function hasSeatAlready(
   record: ClassRecord,
-  { existingToken: beside, pageLoadId: load }: { existingToken?: string; pageLoadId?: string },
-  inside: Inside,
+  { existingToken, pageLoadId }: { existingToken?: string; pageLoadId?: string },
+  state: AdmissionState,
 ): boolean {
-  const first = beside === undefined ? null : studentOf(record, beside)
-  if (first === null || record.sharedLaptops === true) return false
+  const previousStudent = existingToken === undefined ? null : findStudentByToken(record, existingToken)
+  if (previousStudent === null || record.sharedLaptops === true) return false
   return (
-    inside.isElsewhere(first.id, load) ||
-    (['briefing', 'round'].includes(record.phase) && seatOf(record, first.id) !== null)
+    state.isConnectedElsewhere(previousStudent.id, pageLoadId) ||
+    (['briefing', 'round'].includes(record.phase) && seatOf(record, previousStudent.id) !== null)
   )
 }
 
 /** Decides whether a join is admitted, and under which identity. Has no side effects. */
-export function admits(
+export function checkAdmission(
   record: ClassRecord,
   instructorSecretHash: string,
   options: JoinOptions,
-  inside: Inside,
+  state: AdmissionState,
 ): Admission {
-  if (record.phase === 'closed') return no(JOIN_ERROR_CODES.ended, 'This class has ended.')
+  if (record.phase === 'closed') return refuse(JOIN_ERROR_CODES.ended, 'This class has ended.')
   if (options.role === 'host') {
     const { secret, device = '' } = options
-    const rank = rankOf(record, instructorSecretHash, secret)
-    if (rank === null) return no(JOIN_ERROR_CODES.badSecret, "This is not the instructor's key of this class.")
+    const rank = findInstructorRank(record, instructorSecretHash, secret)
+    if (rank === null) return refuse(JOIN_ERROR_CODES.badSecret, "This is not the instructor's key of this class.")
     const name = rank === 'co' ? CO_PREFIX + device : device
-    const others = inside.devices.filter(one => one !== name && one.startsWith(CO_PREFIX) === (rank === 'co'))
+    const others = state.devices.filter(
+      otherDevice => otherDevice !== name && otherDevice.startsWith(CO_PREFIX) === (rank === 'co'),
+    )
     if (others.length >= INSTRUCTOR_PAGES_MAX)
-      return no(
+      return refuse(
         JOIN_ERROR_CODES.full,
         `This class is open on ${INSTRUCTOR_PAGES_MAX} pages with this key. Close one, then try again.`,
       )
     return { ok: true, who: { role: 'host', device: name, rank } }
   }
   if (options.token !== undefined) {
-    const student = studentOf(record, options.token)
+    const student = findStudentByToken(record, options.token)
     if (student === null)
-      return no(JOIN_ERROR_CODES.badToken, 'Your seat is not known here any more. Join again with your name.')
+      return refuse(JOIN_ERROR_CODES.badToken, 'Your seat is not known here any more. Join again with your name.')
     // An automatic reconnect, as from a laptop that wakes up, must not replace the page that the student now uses.
     // Opening a page deliberately does replace it.
-    if (options.isReconnect === true && inside.isElsewhere(student.id, options.pageLoadId))
-      return no(JOIN_ERROR_CODES.replaced, 'You opened your seat in another tab. That one has it now.')
+    if (options.isReconnect === true && state.isConnectedElsewhere(student.id, options.pageLoadId))
+      return refuse(JOIN_ERROR_CODES.replaced, 'You opened your seat in another tab. That one has it now.')
     return { ok: true, who: { role: 'student', id: student.id } }
   }
-  if (sitsAlready(record, options, inside))
-    return no(JOIN_ERROR_CODES.alreadySeated, 'This browser has a seat in this class already.')
+  if (hasSeatAlready(record, options, state))
+    return refuse(JOIN_ERROR_CODES.alreadySeated, 'This browser has a seat in this class already.')
   const name = cleanName(options.name.trim() === '' ? suggestName(randomInt(2 ** 32)) : options.name)
-  if (!name.ok) return no(JOIN_ERROR_CODES.malformed, name.reason)
-  if ((record.students.length >= STUDENTS_MAX || !canSeatNewStudent(record, inside.absent)) && !inside.makesRoom())
-    return no(JOIN_ERROR_CODES.full, 'This class is full: every seat has its student. Try again after this round.')
+  if (!name.ok) return refuse(JOIN_ERROR_CODES.malformed, name.reason)
+  if ((record.students.length >= STUDENTS_MAX || !canSeatNewStudent(record, state.absent)) && !state.canEvict())
+    return refuse(JOIN_ERROR_CODES.full, 'This class is full: every seat has its student. Try again after this round.')
   return { ok: true, who: { role: 'newcomer', name: name.name } }
 }

@@ -1,10 +1,10 @@
 import { TokenBucket } from '../../infra/rate-limits.ts'
-import type { Who } from './admission.ts'
+import type { Identity } from './admission.ts'
 
-type Rate = readonly [atOnce: number, perSecond: number]
+type Rate = readonly [burst: number, perSecond: number]
 
 /** Message rate limits. A fast student clicks five times a second; an instructor may inspect nodes in several views. */
-const MESSAGES: { readonly [Role in Who['role']]: Rate } = { student: [60, 20], host: [120, 30] }
+const MESSAGE_RATES: { readonly [Role in Identity['role']]: Rate } = { student: [60, 20], host: [120, 30] }
 /** Rate limit for opening the instructor view, which is expensive because each new view receives the whole round. */
 const VIEW_OPENING_RATE: Rate = [30, 0.5]
 
@@ -12,14 +12,14 @@ const VIEW_OPENING_RATE: Rate = [30, 0.5]
  * Per-user rate limits within a class. They are keyed by credential, so reconnecting or changing the device name does
  * not reset them, and users who share an IP address do not share a limit.
  */
-export class Allowances {
+export class UserRateLimits {
   /** Token buckets by student id or instructor rank. */
   readonly #messages = new Map<string, TokenBucket>()
   readonly #openings = new Map<string, TokenBucket>()
 
   /** Counts a message. Returns false if it exceeds the limit. */
-  takeMessage(who: Who, nowMs: number): boolean {
-    return take(this.#messages, who.role === 'host' ? who.rank : who.id, MESSAGES[who.role], nowMs)
+  takeMessage(who: Identity, nowMs: number): boolean {
+    return take(this.#messages, who.role === 'host' ? who.rank : who.id, MESSAGE_RATES[who.role], nowMs)
   }
 
   /** Counts the opening of an instructor view. Returns false if it exceeds the limit. */

@@ -1,12 +1,12 @@
 import { CLOSE_CODES } from '#shared/wire/messages.ts'
 import type { ToClient } from '#shared/wire/messages.ts'
-import type { Who } from './admission.ts'
+import type { Identity } from './admission.ts'
 import type { Page } from '../../round/page.ts'
 
 /** Maximum number of notices buffered while no instructor is connected. The oldest are dropped. */
-const NEWS_MAX = 5
+const BUFFERED_NOTICES_MAX = 5
 /** Close reasons shown to a student who is removed from the roster. */
-export const DISMISSED = {
+export const REMOVAL_REASONS = {
   removed: 'The instructor took you off the list of this class.',
   gaveWay: 'This class was full, and somebody else has your place now. Join again with your name.',
 } as const
@@ -14,9 +14,9 @@ export const DISMISSED = {
 /** The connected pages of a class: one per student and one per instructor device. A newer tab replaces an older one. */
 export class Connections {
   readonly #students = new Map<string, Page>()
-  readonly #awaited = new Map<string, NodeJS.Timeout>()
+  readonly #graceTimers = new Map<string, NodeJS.Timeout>()
   readonly #instructors = new Map<string, Page>()
-  #news: ToClient['notice'][] = []
+  #bufferedNotices: ToClient['notice'][] = []
 
   /** The instructors' pages, by device name. */
   get instructors(): ReadonlyMap<string, Page> {
@@ -33,27 +33,27 @@ export class Connections {
    * Returns whether the student is connected from a page load other than `load`. A half-open earlier connection of the
    * same page load does not count.
    */
-  isElsewhere(student: string, load: string | undefined): boolean {
+  isConnectedElsewhere(student: string, load: string | undefined): boolean {
     const page = this.#students.get(student)
     return page !== undefined && page.load !== load
   }
 
   /** Registers a page. A page that it replaces is notified and closed. */
-  enter(who: Who, page: Page): void {
+  register(who: Identity, page: Page): void {
     if (who.role === 'host') {
-      const before = this.#instructors.get(who.device) ?? null
+      const previous = this.#instructors.get(who.device) ?? null
       this.#instructors.set(who.device, page)
-      evict(before, 'You opened this class in another tab. That one is in charge now.')
+      closeReplaced(previous, 'You opened this class in another tab. That one is in charge now.')
       return
     }
-    const before = this.#students.get(who.id) ?? null
+    const previous = this.#students.get(who.id) ?? null
     this.#students.set(who.id, page)
-    this.#expectNoMore(who.id)
-    evict(before, 'You opened your seat in another tab. That one has it now.')
+    this.#cancelGracePeriod(who.id)
+    closeReplaced(previous, 'You opened your seat in another tab. That one has it now.')
   }
 
   /** Notifies the user's current page that it replaced another one, which may have belonged to a different person. */
-  notifyOfReplacement(who: Who): void {
+  notifyOfReplacement(who: Identity): void {
     if (who.role === 'host')
       this.#instructors
         .get(who.device)
@@ -66,7 +66,7 @@ export class Connections {
   }
 
   /** Unregisters a page. Returns false if a newer page has already replaced it. */
-  leave(who: Who, page: Page): boolean {
+  unregister(who: Identity, page: Page): boolean {
     if (who.role === 'host') return this.#instructors.get(who.device) === page && this.#instructors.delete(who.device)
     return this.#students.get(who.id) === page && this.#students.delete(who.id)
   }
@@ -74,42 +74,43 @@ export class Connections {
   /**
    * Calls `onExpired` unless the student reconnects within `ms`. Does nothing if a timer is already running for them.
    */
-  expect(student: string, ms: number, then: () => void): void {
-    if (this.#awaited.has(student)) return
-    this.#awaited.set(
+  startGracePeriod(student: string, ms: number, onExpired: () => void): void {
+    if (this.#graceTimers.has(student)) return
+    this.#graceTimers.set(
       student,
       setTimeout(() => {
-        this.#awaited.delete(student)
-        if (!this.#students.has(student)) then()
+        this.#graceTimers.delete(student)
+        if (!this.#students.has(student)) onExpired()
       }, ms),
     )
   }
 
   /** Returns whether a disconnected student's grace period is still running. */
-  isExpected(student: string): boolean {
-    return this.#awaited.has(student)
+  isInGracePeriod(student: string): boolean {
+    return this.#graceTimers.has(student)
   }
 
-  expectNobody(): void {
-    for (const student of [...this.#awaited.keys()]) this.#expectNoMore(student)
+  cancelGracePeriods(): void {
+    for (const student of [...this.#graceTimers.keys()]) this.#cancelGracePeriod(student)
   }
 
-  #expectNoMore(student: string): void {
-    clearTimeout(this.#awaited.get(student))
-    this.#awaited.delete(student)
+  #cancelGracePeriod(student: string): void {
+    clearTimeout(this.#graceTimers.get(student))
+    this.#graceTimers.delete(student)
   }
 
   /** Disconnects a student who has been removed from the roster. */
-  dismiss(student: string, why: keyof typeof DISMISSED): void {
+  disconnectStudent(student: string, why: keyof typeof REMOVAL_REASONS): void {
     const page = this.#students.get(student)
     this.#students.delete(student)
-    this.#expectNoMore(student)
-    page?.close(CLOSE_CODES[why], DISMISSED[why])
+    this.#cancelGracePeriod(student)
+    page?.close(CLOSE_CODES[why], REMOVAL_REASONS[why])
   }
 
   /** Sends a notice to all instructors, or buffers it until one connects. */
   notifyInstructors(notice: ToClient['notice']): void {
-    if (this.#instructors.size === 0) this.#news = [...this.#news, notice].slice(-NEWS_MAX)
+    if (this.#instructors.size === 0)
+      this.#bufferedNotices = [...this.#bufferedNotices, notice].slice(-BUFFERED_NOTICES_MAX)
     else this.sendToInstructors('notice', notice)
   }
 
@@ -120,22 +121,22 @@ export class Connections {
 
   /** Sends the notices that were buffered while no instructor was connected. */
   flushNotices(): void {
-    const news = this.#news
-    this.#news = []
-    for (const notice of news) this.notifyInstructors(notice)
+    const bufferedNotices = this.#bufferedNotices
+    this.#bufferedNotices = []
+    for (const notice of bufferedNotices) this.notifyInstructors(notice)
   }
 
   notifyStudents(notice: ToClient['notice']): void {
     for (const page of this.#students.values()) page.send('notice', notice)
   }
 
-  sendHome(): void {
+  closeAll(): void {
     for (const page of [...this.#instructors.values(), ...this.#students.values()])
       page.close(CLOSE_CODES.ended, 'This class has ended.')
   }
 }
 
-function evict(page: Page | null, reason: string): void {
+function closeReplaced(page: Page | null, reason: string): void {
   page?.send('notice', { text: reason, kind: 'warning' })
   page?.close(CLOSE_CODES.replaced, reason)
 }

@@ -12,7 +12,7 @@ import type { Seats } from './seats.ts'
  * Maximum idle time that one check may add, in wall-clock ms. A longer gap between checks means that the server
  * stalled, which must not count against the students.
  */
-const LOOK_MS_MAX = 2_000
+const CHECK_GAP_MS_MAX = 2_000
 /** Idle time before a student is reported to the instructor, in wall-clock ms. Shorter waits count as thinking. */
 const REPORT_AFTER_MS = 10_000
 /** Granularity of the reported idle time, in wall-clock ms. */
@@ -22,59 +22,59 @@ const REPORT_STEP_MS = 5_000
  * Maximum idle time before a bot takes over while a start position's fault plan waits for a milestone, in wall-clock
  * ms. Such a plan involves one seat after another, so the delays caused by idle students add up.
  */
-const AWAITED_MS_MAX = 15_000
+const MILESTONE_IDLE_MS_MAX = 15_000
 
 /** How long a student stays listed as idle once nothing is pending, in wall-clock ms. Prevents flicker. */
-const STAYS_MS = 20_000
+const STAY_LISTED_MS = 20_000
 
 /**
  * The idle state of one student, with times in wall-clock ms. `forMs` is the total time during which work was pending
  * since the student last acted; a client that times out does not reduce it. `waits` is the work pending now, and
  * `nothingPendingMs` is how long there has been none.
  */
-interface Idle {
+interface IdleState {
   forMs: number
   waits: Backlog
-  calmMs: number
+  nothingPendingMs: number
   /** Whether a bot has taken over. */
   isStoodIn: boolean
 }
-const NOTHING: Backlog = { letters: 0, requests: 0, rule: null }
+const NOTHING_PENDING: Backlog = { letters: 0, requests: 0, rule: null }
 
-type Needs = Pick<ClassContext, 'record' | 'round' | 'connections'> & { readonly seats: Seats }
+type Dependencies = Pick<ClassContext, 'record' | 'round' | 'connections'> & { readonly seats: Seats }
 
 /**
  * Detects students who are connected and have a pending decision but do not act. Three of them stall a cluster of five,
  * so they are reported to the instructor, and after a timeout a bot plays their node until they act again.
  */
 export class IdleStudents {
-  readonly #context: Needs
-  readonly #idle = new Map<string, Idle>()
-  #lookedMs = 0
+  readonly #context: Dependencies
+  readonly #idle = new Map<string, IdleState>()
+  #lastCheckMs = 0
   #report = ''
 
-  constructor(context: Needs) {
+  constructor(context: Dependencies) {
     this.#context = context
   }
 
   /** Updates the idle time of every connected student. Called periodically during a round. */
-  look(wallMs: number): void {
-    const passedMs = Math.min(wallMs - this.#lookedMs, LOOK_MS_MAX)
+  check(wallMs: number): void {
+    const elapsedMs = Math.min(wallMs - this.#lastCheckMs, CHECK_GAP_MS_MAX)
     const { record, round, connections } = this.#context
-    this.#lookedMs = wallMs
+    this.#lastCheckMs = wallMs
     if (record.phase !== 'round' || round === null) this.#idle.clear()
     else if (round.running) {
       for (const id of this.#idle.keys()) if (!connections.students.has(id)) this.#idle.delete(id)
       for (const id of connections.students.keys()) {
-        const at = seatOf(record, id)
-        const cluster = at === null ? undefined : round.clusters[at.cluster]
-        if (at !== null && cluster !== undefined) this.#lookAt(id, cluster, at.seat, passedMs)
+        const place = seatOf(record, id)
+        const cluster = place === null ? undefined : round.clusters[place.cluster]
+        if (place !== null && cluster !== undefined) this.#checkStudent(id, cluster, place.seat, elapsedMs)
       }
     }
     this.#sendIfChanged()
   }
 
-  #lookAt(student: string, cluster: Cluster, seat: number, passedMs: number): void {
+  #checkStudent(student: string, cluster: Cluster, seat: number, elapsedMs: number): void {
     const { seats, record } = this.#context
     const node = cluster.sim.world.nodes[seat]
     const before = this.#idle.get(student)
@@ -87,24 +87,26 @@ export class IdleStudents {
       return
     }
     if (standIn === 'idle') {
-      const forMs = (before?.forMs ?? afterS * 1_000) + passedMs
-      this.#idle.set(student, { forMs, waits: NOTHING, calmMs: 0, isStoodIn: true })
-      if (afterS === 0) seats.takeBack(student)
+      const forMs = (before?.forMs ?? afterS * 1_000) + elapsedMs
+      this.#idle.set(student, { forMs, waits: NOTHING_PENDING, nothingPendingMs: 0, isStoodIn: true })
+      if (afterS === 0) seats.returnToStudent(student)
       return
     }
     // A student cannot act while their node is paused.
     if (node.pausedAtMs !== null) return
-    const waits = node.isUp ? backlogOf(cluster.mission, node.level, cluster.sim.self(seat)) : NOTHING
-    const forMs = (before?.forMs ?? 0) + (waits.rule === null ? 0 : passedMs)
-    const isAwaited = awaitedMilestone(cluster.plans, cluster.nowMs, name => cluster.sim.hasReached(name)) !== null
-    const isStoodIn = afterS > 0 && forMs >= Math.min(afterS * 1_000, isAwaited ? AWAITED_MS_MAX : Infinity)
+    const waits = node.isUp ? backlogOf(cluster.mission, node.level, cluster.sim.self(seat)) : NOTHING_PENDING
+    const forMs = (before?.forMs ?? 0) + (waits.rule === null ? 0 : elapsedMs)
+    const isMilestonePending =
+      awaitedMilestone(cluster.plans, cluster.nowMs, name => cluster.sim.hasReached(name)) !== null
+    const isStoodIn =
+      afterS > 0 && forMs >= Math.min(afterS * 1_000, isMilestonePending ? MILESTONE_IDLE_MS_MAX : Infinity)
     this.#idle.set(student, {
       forMs,
       waits,
-      calmMs: waits.rule === null ? (before?.calmMs ?? 0) + passedMs : 0,
+      nothingPendingMs: waits.rule === null ? (before?.nothingPendingMs ?? 0) + elapsedMs : 0,
       isStoodIn,
     })
-    if (isStoodIn) seats.standIn(student)
+    if (isStoodIn) seats.startStandIn(student)
   }
 
   /** Resets all idle times at the start of a round. */
@@ -114,17 +116,17 @@ export class IdleStudents {
   }
 
   /** Resets the idle time of a student who has acted. */
-  acted(student: string): void {
+  recordAction(student: string): void {
     this.#idle.delete(student)
   }
 
   /** The list of idle seats that is sent to instructors. */
   get report(): ToClient['idle'] {
-    const seats = [...this.#idle].flatMap(([student, { forMs, waits, calmMs, isStoodIn }]): IdleSeat[] => {
-      const at = seatOf(this.#context.record, student)
-      return at === null || forMs < REPORT_AFTER_MS || calmMs > STAYS_MS
+    const seats = [...this.#idle].flatMap(([student, { forMs, waits, nothingPendingMs, isStoodIn }]): IdleSeat[] => {
+      const place = seatOf(this.#context.record, student)
+      return place === null || forMs < REPORT_AFTER_MS || nothingPendingMs > STAY_LISTED_MS
         ? []
-        : [{ ...at, ...waits, hasStandIn: isStoodIn, idleMs: Math.floor(forMs / REPORT_STEP_MS) * REPORT_STEP_MS }]
+        : [{ ...place, ...waits, hasStandIn: isStoodIn, idleMs: Math.floor(forMs / REPORT_STEP_MS) * REPORT_STEP_MS }]
     })
     return { seats }
   }

@@ -18,38 +18,38 @@ import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts
 import { STUDENTS_MAX } from '#shared/classroom/limits.ts'
 import type { ToClient } from '#shared/wire/messages.ts'
 import type { ClassContext } from '../context.ts'
-import { hashOf, newSeatToken } from '../../infra/secrets.ts'
+import { hashSecret, newSeatToken } from '../../infra/secrets.ts'
 
 /** Total connected time below which a visit counts as brief. Longer than it takes to detect a dead connection. */
-const PASSED_BY_MS = 20_000
+const BRIEF_VISIT_MS = 20_000
 /** How long a disconnected student who stayed longer is safe from eviction. Covers a network outage or a reload. */
-const COMES_BACK_MS = 60_000
+const EVICTION_GRACE_MS = 60_000
 
 /**
  * The attendance of a student since joining the roster. `sinceMs` is the time at which `isConnected` last changed, and
  * `connectedMs` is the total duration of the student's earlier connections.
  */
-interface Stay {
+interface Attendance {
   network: string
-  isHere: boolean
+  isConnected: boolean
   sinceMs: number
-  hereMs: number
+  connectedMs: number
   hasPlayed: boolean
 }
 
-type Wants = 'seat' | 'list'
+type JoinKind = 'seat' | 'list'
 
-type Needs = Pick<ClassContext, 'record' | 'recordStore' | 'here' | 'absent' | 'connections'>
+type Dependencies = Pick<ClassContext, 'record' | 'recordStore' | 'connectedIds' | 'absent' | 'connections'>
 
 /** The result of adding a student. `evictedId` is the student who was evicted to make room, if any. */
-type Listed = { ok: true; id: string; token: string; gaveWay: string | null } | { ok: false; reason: string }
+type JoinResult = { ok: true; id: string; token: string; evictedId: string | null } | { ok: false; reason: string }
 
 export class Newcomers {
-  readonly #context: Needs
+  readonly #context: Dependencies
   readonly #now: () => number
-  readonly #stays = new Map<string, Stay>()
+  readonly #attendances = new Map<string, Attendance>()
 
-  constructor(context: Needs, now: () => number) {
+  constructor(context: Dependencies, now: () => number) {
     this.#context = context
     this.#now = now
   }
@@ -58,101 +58,110 @@ export class Newcomers {
    * Returns the id of the student to evict for a newcomer, or null if there is room or no candidate. `joinKind` says
    * whether the newcomer needs a seat as well as a roster entry.
    */
-  givesWay(record: ClassRecord, wants: Wants = 'seat'): string | null {
+  findEvictable(record: ClassRecord, joinKind: JoinKind = 'seat'): string | null {
     const isFull = record.students.length >= STUDENTS_MAX
-    const needsSeat = wants === 'seat' && !canSeatNewStudent(record, this.#context.absent)
+    const needsSeat = joinKind === 'seat' && !canSeatNewStudent(record, this.#context.absent)
     if (!isFull && !needsSeat) return null
     const all = record.students.flatMap(({ id }) => {
-      const stay = this.#stays.get(id)
-      if (stay === undefined || stay.hasPlayed) return []
-      return needsSeat && seatOf(record, id) === null ? [] : [{ id, ...stay }]
+      const attendance = this.#attendances.get(id)
+      if (attendance === undefined || attendance.hasPlayed) return []
+      return needsSeat && seatOf(record, id) === null ? [] : [{ id, ...attendance }]
     })
-    const away = all.filter(
-      ({ isHere, hereMs, sinceMs }) =>
-        !isHere && (hereMs < PASSED_BY_MS || (isFull && this.#now() - sinceMs >= COMES_BACK_MS)),
+    const evictable = all.filter(
+      ({ isConnected, connectedMs, sinceMs }) =>
+        !isConnected && (connectedMs < BRIEF_VISIT_MS || (isFull && this.#now() - sinceMs >= EVICTION_GRACE_MS)),
     )
-    return away.length === 0 ? null : away.reduce((shortest, one) => (one.hereMs < shortest.hereMs ? one : shortest)).id
+    return evictable.length === 0
+      ? null
+      : evictable.reduce((shortest, candidate) => (candidate.connectedMs < shortest.connectedMs ? candidate : shortest))
+          .id
   }
 
   /**
    * Returns `student` and all students who joined later from the same network and have not played. One person probably
    * entered all of these names.
    */
-  alike(record: ClassRecord, student: string): string[] {
+  findAlike(record: ClassRecord, student: string): string[] {
     const first = record.students.findIndex(({ id }) => id === student)
-    const network = this.#stays.get(student)?.network
+    const network = this.#attendances.get(student)?.network
     return record.students
       .slice(Math.max(0, first))
       .map(({ id }) => id)
       .filter(id => {
-        const stay = this.#stays.get(id)
-        return id === student || (stay !== undefined && stay.network === network && !stay.hasPlayed)
+        const attendance = this.#attendances.get(id)
+        return id === student || (attendance !== undefined && attendance.network === network && !attendance.hasPlayed)
       })
   }
 
   /** Counts the students that `findAlike` selects and how many are connected, so that a removal can be confirmed. */
   countAlike(student: string): ToClient['alike'] {
-    const { record, here } = this.#context
-    const all = this.alike(record, student)
-    return { student, names: all.length, connectedCount: all.filter(id => here.has(id)).length }
+    const { record, connectedIds } = this.#context
+    const all = this.findAlike(record, student)
+    return { student, names: all.length, connectedCount: all.filter(id => connectedIds.has(id)).length }
   }
 
   /** Adds a student to the roster, evicting another if necessary. On failure the result has the reason. */
-  join(name: string, network: string): Promise<Listed> {
-    return this.#list(name, network, 'seat')
+  join(name: string, network: string): Promise<JoinResult> {
+    return this.#addToRoster(name, network, 'seat')
   }
 
   /** Like `join`, for a student who only submits work and needs neither a connection nor a seat. */
-  enrol(name: string, network: string): Promise<Listed> {
-    return this.#list(name, network, 'list')
+  enrol(name: string, network: string): Promise<JoinResult> {
+    return this.#addToRoster(name, network, 'list')
   }
 
-  async #list(name: string, network: string, wants: Wants): Promise<Listed> {
+  async #addToRoster(name: string, network: string, joinKind: JoinKind): Promise<JoinResult> {
     const { id, token } = newSeatToken()
     const { recordStore } = this.#context
-    let gaveWay: string | null = null
+    let evictedId: string | null = null
     const result = await recordStore.change((record): ClassChange => {
-      gaveWay = this.givesWay(record, wants)
-      const room = gaveWay === null ? null : removeStudent(record, gaveWay)
-      const before = room?.ok === true ? room.record : record
-      return wants === 'seat'
-        ? joinClass(before, id, name, hashOf(token), this.#context.absent)
-        : addToRoster(before, id, name, hashOf(token))
+      evictedId = this.findEvictable(record, joinKind)
+      const removal = evictedId === null ? null : removeStudent(record, evictedId)
+      const before = removal?.ok === true ? removal.record : record
+      return joinKind === 'seat'
+        ? joinClass(before, id, name, hashSecret(token), this.#context.absent)
+        : addToRoster(before, id, name, hashSecret(token))
     })
     if (!result.ok) return result
     // A joining student counts as connected already, although their page is not yet registered.
-    this.#stays.set(id, { network, isHere: wants === 'seat', sinceMs: this.#now(), hereMs: 0, hasPlayed: false })
-    if (gaveWay === null && result.record.students.length === STUDENTS_MAX)
+    this.#attendances.set(id, {
+      network,
+      isConnected: joinKind === 'seat',
+      sinceMs: this.#now(),
+      connectedMs: 0,
+      hasPlayed: false,
+    })
+    if (evictedId === null && result.record.students.length === STUDENTS_MAX)
       this.#context.connections.notifyInstructors({
         text: 'The list of this class is full. If names are invented, remove the first one and all like it. Names that have work you remove in Marks, under Students.',
         kind: 'warning',
       })
-    return { ok: true, id, token, gaveWay }
+    return { ok: true, id, token, evictedId }
   }
 
-  enter(id: string): void {
-    const stay = this.#stays.get(id)
-    if (stay === undefined || stay.isHere) return
-    stay.isHere = true
-    stay.sinceMs = this.#now()
+  recordConnect(id: string): void {
+    const attendance = this.#attendances.get(id)
+    if (attendance === undefined || attendance.isConnected) return
+    attendance.isConnected = true
+    attendance.sinceMs = this.#now()
   }
 
-  leave(id: string): void {
-    const stay = this.#stays.get(id)
-    if (stay === undefined || !stay.isHere) return
-    stay.hereMs += this.#now() - stay.sinceMs
-    stay.isHere = false
-    stay.sinceMs = this.#now()
+  recordDisconnect(id: string): void {
+    const attendance = this.#attendances.get(id)
+    if (attendance === undefined || !attendance.isConnected) return
+    attendance.connectedMs += this.#now() - attendance.sinceMs
+    attendance.isConnected = false
+    attendance.sinceMs = this.#now()
   }
 
   /** Protects a student from eviction once they have acted or saved work. */
-  played(id: string): void {
-    const stay = this.#stays.get(id)
-    if (stay !== undefined) stay.hasPlayed = true
+  markActive(id: string): void {
+    const attendance = this.#attendances.get(id)
+    if (attendance !== undefined) attendance.hasPlayed = true
   }
 
   /** Drops the state of a student who was removed from the roster. */
   forget(id: string): void {
-    this.#stays.delete(id)
+    this.#attendances.delete(id)
   }
 }

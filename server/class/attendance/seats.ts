@@ -5,7 +5,7 @@ import { NotStored } from '../../round/class-log.ts'
 import type { ClassContext } from '../context.ts'
 import { NODE_IDS } from '#shared/sim/model/types.ts'
 
-type Needs = Pick<ClassContext, 'record' | 'round' | 'connections' | 'isServed'>
+type Dependencies = Pick<ClassContext, 'record' | 'round' | 'connections' | 'isServed'>
 
 /** Assigns each seat of a round to its student, or to a bot if the student is absent or has a stand-in. */
 export class Seats {
@@ -14,23 +14,25 @@ export class Seats {
    * A stand-in ends when the student acts or the round ends. It is not persisted, so a restart also ends it.
    */
   readonly standIns = new Map<string, 'wished' | 'idle'>()
-  readonly #context: Needs
+  readonly #context: Dependencies
   /** Time after which a bot replaces a disconnected student, in wall-clock ms. */
-  readonly #dropMs: number
-  readonly #broke: (error: unknown) => void
+  readonly #gracePeriodMs: number
+  readonly #onError: (error: unknown) => void
 
   /** `onError` receives unexpected errors, which indicate a bug. */
-  constructor(context: Needs, dropMs: number, broke: (error: unknown) => void) {
+  constructor(context: Dependencies, gracePeriodMs: number, onError: (error: unknown) => void) {
     this.#context = context
-    this.#dropMs = dropMs
-    this.#broke = broke
+    this.#gracePeriodMs = gracePeriodMs
+    this.#onError = onError
   }
 
   /** Returns the current player of a student's seat, or null if the student has no seat or no round is in progress. */
   #playedBy(student: string): PlayedBy | null {
     const { record, round } = this.#context
-    const at = seatOf(record, student)
-    return at === null || record.phase !== 'round' || round === null ? null : round.playedBy(at.cluster, at.seat)
+    const place = seatOf(record, student)
+    return place === null || record.phase !== 'round' || round === null
+      ? null
+      : round.playedBy(place.cluster, place.seat)
   }
 
   /**
@@ -42,47 +44,47 @@ export class Seats {
     const absent = new Set<string>()
     if (record.phase !== 'round' || round === null) return absent
     for (const [cluster, { seats }] of record.clusters.entries())
-      for (const [seat, who] of seats.entries())
+      for (const [seat, occupant] of seats.entries())
         if (
-          who !== null &&
-          !connections.students.has(who) &&
-          !connections.isExpected(who) &&
+          occupant !== null &&
+          !connections.students.has(occupant) &&
+          !connections.isInGracePeriod(occupant) &&
           round.playedBy(cluster, seat) === 'bot'
         )
-          absent.add(who)
+          absent.add(occupant)
     return absent
   }
 
   /** Returns the seat from the bot to a student who has connected. `isNew` means that the seat was just assigned. */
-  enter(student: string, isNew: boolean): void {
+  handleConnect(student: string, isNew: boolean): void {
     if (isNew) this.standIns.delete(student)
     if (this.#playedBy(student) !== 'bot' || this.standIns.has(student)) return
-    this.#hand(student, 'student', isNew ? 'latecomer' : undefined)
+    this.#setPlayer(student, 'student', isNew ? 'latecomer' : undefined)
     if (isNew) this.#notifyOfLatecomer(student)
   }
 
   /** Notifies the instructors that a latecomer has taken a seat. */
   #notifyOfLatecomer(student: string): void {
     const { record, connections } = this.#context
-    const at = seatOf(record, student)
-    if (at === null) return
-    const node = NODE_IDS[at.seat]
-    const cluster = record.clusters[at.cluster]?.name
+    const place = seatOf(record, student)
+    if (place === null) return
+    const node = NODE_IDS[place.seat]
+    const cluster = record.clusters[place.cluster]?.name
     connections.sendToInstructors('notice', { text: `A latecomer now plays node ${node} of ${cluster}.`, kind: 'info' })
   }
 
   /** Handles a student's disconnect: stops sending the seat's updates and starts the grace period. */
-  leave(student: string): void {
-    const at = seatOf(this.#context.record, student)
-    if (at !== null) this.#context.round?.seatPages.leave(at.cluster, at.seat)
-    this.expect(student)
+  handleDisconnect(student: string): void {
+    const place = seatOf(this.#context.record, student)
+    if (place !== null) this.#context.round?.seatPages.leave(place.cluster, place.seat)
+    this.startGracePeriod(student)
   }
 
   /** Starts the grace period of a disconnected student, after which a bot takes the seat. */
-  expect(student: string): void {
+  startGracePeriod(student: string): void {
     if (this.#context.record.phase !== 'round' || !this.#context.isServed) return
-    this.#context.connections.expect(student, this.#dropMs, () => {
-      if (this.#playedBy(student) === 'student') this.#hand(student, 'bot', 'absent')
+    this.#context.connections.startGracePeriod(student, this.#gracePeriodMs, () => {
+      if (this.#playedBy(student) === 'student') this.#setPlayer(student, 'bot', 'absent')
     })
   }
 
@@ -90,57 +92,59 @@ export class Seats {
    * Hands a student's seat to the student or the bot. Checks again once the change is persisted, because the student
    * may have connected or disconnected in the meantime.
    */
-  #hand(student: string, to: PlayedBy, reason?: SeatReason): void {
+  #setPlayer(student: string, to: PlayedBy, reason?: SeatReason): void {
     const { record, round, connections } = this.#context
-    const at = seatOf(record, student)
-    if (at === null || round === null) return
-    round.hand(at.cluster, at.seat, to, reason).then(
+    const place = seatOf(record, student)
+    if (place === null || round === null) return
+    round.setPlayer(place.cluster, place.seat, to, reason).then(
       () => {
-        const isHere = connections.students.has(student) && !this.standIns.has(student)
-        if (isHere && to === 'bot') this.#hand(student, 'student')
-        else if (!isHere && to === 'student') {
-          if (this.standIns.has(student)) this.#hand(student, 'bot')
-          else this.expect(student)
+        const isPresent = connections.students.has(student) && !this.standIns.has(student)
+        if (isPresent && to === 'bot') this.#setPlayer(student, 'student')
+        else if (!isPresent && to === 'student') {
+          if (this.standIns.has(student)) this.#setPlayer(student, 'bot')
+          else this.startGracePeriod(student)
         }
       },
       (error: unknown) => {
-        if (!(error instanceof NotStored)) this.#broke(error)
+        if (!(error instanceof NotStored)) this.#onError(error)
         // The write was refused. A handover to the bot is retried by the next idle check or after another grace period.
         else if (reason === 'idle') this.standIns.delete(student)
-        else if (to === 'bot') this.expect(student)
+        else if (to === 'bot') this.startGracePeriod(student)
       },
     )
   }
 
   /** Hands a seat to its student if they are connected and have no stand-in, and otherwise to the bot. */
-  async handOver({ cluster, seat }: SeatLocation): Promise<void> {
+  async syncPlayer({ cluster, seat }: SeatLocation): Promise<void> {
     const { record, round, connections } = this.#context
-    const who = record.clusters[cluster]?.seats[seat] ?? null
-    const to = who !== null && connections.students.has(who) && !this.standIns.has(who) ? 'student' : 'bot'
-    if (round !== null && round.playedBy(cluster, seat) !== to) await round.hand(cluster, seat, to)
+    const occupant = record.clusters[cluster]?.seats[seat] ?? null
+    const to =
+      occupant !== null && connections.students.has(occupant) && !this.standIns.has(occupant) ? 'student' : 'bot'
+    if (round !== null && round.playedBy(cluster, seat) !== to) await round.setPlayer(cluster, seat, to)
   }
 
   /** Replaces an idle student with the bot. */
-  standIn(student: string): void {
+  startStandIn(student: string): void {
     this.standIns.set(student, 'idle')
-    this.#hand(student, 'bot', 'idle')
+    this.#setPlayer(student, 'bot', 'idle')
   }
 
   /**
    * Returns control of a node to its student. The handover is queued immediately, so it precedes the student's next
    * action in the log. If the write is refused, the student's next action retries it.
    */
-  takeBack(student: string): void {
+  returnToStudent(student: string): void {
     const wasStoodIn = this.standIns.delete(student)
     const playedBy = this.#playedBy(student)
-    if (playedBy === 'bot' || (wasStoodIn && playedBy !== null)) this.#hand(student, 'student')
+    if (playedBy === 'bot' || (wasStoodIn && playedBy !== null)) this.#setPlayer(student, 'student')
   }
 
   /** Sends a student's page a snapshot of their node, if a round is in progress. */
-  show(student: string): void {
+  sendSnapshot(student: string): void {
     const { record, round, connections } = this.#context
     const page = connections.students.get(student)
-    const at = seatOf(record, student)
-    if (page !== undefined && at !== null && record.phase === 'round') round?.seatPages.show(at.cluster, at.seat, page)
+    const place = seatOf(record, student)
+    if (page !== undefined && place !== null && record.phase === 'round')
+      round?.seatPages.sendSnapshot(place.cluster, place.seat, page)
   }
 }

@@ -2,36 +2,36 @@ import { recordAppliedCommand, commandId } from '#shared/classroom/class-record.
 import type { ClassChange, ClassRecord, CommandOrigin } from '#shared/classroom/class-record.ts'
 import type { ClassContext } from '../context.ts'
 
-type Reckon = (record: ClassRecord) => ClassChange
-type Also = (record: ClassRecord) => Promise<void> | void
+type RecordUpdate = (record: ClassRecord) => ClassChange
+type AfterPersist = (record: ClassRecord) => Promise<void> | void
 
 /**
  * Applies an instructor's command to the class record, at most once, and updates the lobby. Resolves to null once
  * persisted, or to the reason for refusal.
  */
-export async function change(
+export async function applyChange(
   context: Pick<ClassContext, 'recordStore' | 'changed'>,
-  by: CommandOrigin,
-  reckon: Reckon,
-  also?: Also,
+  commandId: CommandOrigin,
+  update: RecordUpdate,
+  afterPersist?: AfterPersist,
 ): Promise<string | null> {
-  const refusal = await changeUnseen(context, by, reckon, also)
+  const refusal = await applyChangeSilently(context, commandId, update, afterPersist)
   context.changed()
   return refusal
 }
 
 /** Like `applyChange`, but does not update the lobby. */
-export async function changeUnseen(
+export async function applyChangeSilently(
   context: Pick<ClassContext, 'recordStore'>,
-  by: CommandOrigin,
-  reckon: Reckon,
-  also?: Also,
+  origin: CommandOrigin,
+  update: RecordUpdate,
+  afterPersist?: AfterPersist,
 ): Promise<string | null> {
   const result = await context.recordStore.change(record => {
     // A duplicate of the command may have been queued before the original completed.
-    if (record.applied.includes(commandId(by))) return { ok: true, record }
-    const changed = reckon(record)
-    return changed.ok ? { ok: true, record: recordAppliedCommand(changed.record, by) } : changed
-  }, also)
+    if (record.applied.includes(commandId(origin))) return { ok: true, record }
+    const changed = update(record)
+    return changed.ok ? { ok: true, record: recordAppliedCommand(changed.record, origin) } : changed
+  }, afterPersist)
   return result.ok ? null : result.reason
 }

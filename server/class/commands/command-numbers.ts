@@ -14,44 +14,44 @@ export const commandName = ({ author, seq }: CommandOrigin): string =>
  * Deduplicates instructor commands, which a page resends after a reconnect if they were not acknowledged. A command's
  * sequence number is persisted in the log if the command is an input of a round, and otherwise in the class record.
  */
-export class CommandNumbers {
+export class CommandDeduplicator {
   readonly #context: Pick<ClassContext, 'record' | 'log'>
   /** The highest sequence number received from each author, completed or not. A new tab continues after it. */
-  readonly #last = new Map<string, number>()
+  readonly #lastSeqs = new Map<string, number>()
   /** Commands in progress. A duplicate must not run: logging the same sequence number twice is fatal to the class. */
-  readonly #underWay = new Map<string, Promise<string | Rejection | null>>()
+  readonly #inFlight = new Map<string, Promise<string | Rejection | null>>()
 
   constructor(context: Pick<ClassContext, 'record' | 'log'>) {
     this.#context = context
   }
 
   /** Returns an author's next sequence number, above all that are logged, in the record or in progress. */
-  next(author: string): number {
+  nextSeq(author: string): number {
     const { log, record } = this.#context
-    const applied = record.applied.map(mark => {
-      if (typeof mark === 'number') return author === DEFAULT_AUTHOR ? mark : 0
-      return mark.startsWith(`${author} `) ? Number(mark.slice(author.length + 1)) : 0
+    const applied = record.applied.map(key => {
+      if (typeof key === 'number') return author === DEFAULT_AUTHOR ? key : 0
+      return key.startsWith(`${author} `) ? Number(key.slice(author.length + 1)) : 0
     })
-    return Math.max(log.nextSeq(author), Math.max(this.#last.get(author) ?? 0, ...applied) + 1)
+    return Math.max(log.nextSeq(author), Math.max(this.#lastSeqs.get(author) ?? 0, ...applied) + 1)
   }
 
   /**
    * Runs a command unless it has already run or is running. Resolves to null when done, or to the reason for refusal.
    */
-  async once(
-    commanded: CommandOrigin,
+  async runOnce(
+    command: CommandOrigin,
     run: () => Promise<string | Rejection | null>,
   ): Promise<string | Rejection | null> {
-    const { author, seq } = commanded
-    this.#last.set(author, Math.max(this.#last.get(author) ?? 0, seq))
-    const before = this.#context.log.sent(author, seq)
-    if (before !== undefined) return before.then(() => null)
-    if (this.#context.record.applied.includes(commandId(commanded))) return null
-    const mark = `${author} ${seq}`
-    const same = this.#underWay.get(mark)
-    if (same !== undefined) return same
-    const doing = run().finally(() => this.#underWay.delete(mark))
-    this.#underWay.set(mark, doing)
-    return doing
+    const { author, seq } = command
+    this.#lastSeqs.set(author, Math.max(this.#lastSeqs.get(author) ?? 0, seq))
+    const original = this.#context.log.priorAppend(author, seq)
+    if (original !== undefined) return original.then(() => null)
+    if (this.#context.record.applied.includes(commandId(command))) return null
+    const key = `${author} ${seq}`
+    const duplicateOf = this.#inFlight.get(key)
+    if (duplicateOf !== undefined) return duplicateOf
+    const running = run().finally(() => this.#inFlight.delete(key))
+    this.#inFlight.set(key, running)
+    return running
   }
 }

@@ -10,7 +10,7 @@ import type { IdempotencyKey } from '../../round/round-log.ts'
  * Extends a round by one minute of wall-clock time. Resolves to null once every cluster's recording has the input, or
  * to the reason for refusal. The input holds the new end time, so two simultaneous requests add only one minute.
  */
-export async function extend(round: Round, commandId: IdempotencyKey): Promise<string | null> {
+export async function extendRound(round: Round, commandId: IdempotencyKey): Promise<string | null> {
   const { clusters } = round
   const [first] = clusters
   // All clusters share one end time, so none may continue once another has reached it.
@@ -21,6 +21,6 @@ export async function extend(round: Round, commandId: IdempotencyKey): Promise<s
     return `At ${level} a round of this mission cannot last longer.`
   if (!clusters.every(({ facts, nowMs }) => hasRoomFor({ facts: facts.length, leftMs: toMs - nowMs })))
     return 'The replay of this round has no room for one more minute.'
-  await round.enter(clusters, atMs => ({ kind: 'extend', atMs, toMs }), commandId)
+  await round.submit(clusters, atMs => ({ kind: 'extend', atMs, toMs }), commandId)
   return null
 }

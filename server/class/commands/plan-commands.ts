@@ -4,7 +4,7 @@ import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { ClassRecord, RoundRecord } from '#shared/classroom/class-record.ts'
 import { NO_PLAN } from '../../round/cluster/cluster-plans.ts'
-import type { OwnPlan } from '../../round/cluster/cluster-plans.ts'
+import type { InitialPlan } from '../../round/cluster/cluster-plans.ts'
 import type { Cluster } from '../../round/cluster/cluster.ts'
 import type { Round } from '../../round/round.ts'
 import type { IdempotencyKey } from '../../round/round-log.ts'
@@ -16,7 +16,7 @@ import { commandName } from './command-numbers.ts'
  * Prefix of the ids of faults from a class's custom plan. Faults from the mission's plan have no prefix, and manually
  * injected faults have `h`.
  */
-const OWN_NAME = 'own'
+const CUSTOM_PLAN_PREFIX = 'own'
 
 /** Maximum number of concurrent fault plans per cluster. Each one is evaluated whenever the cluster advances. */
 const PLANS_MAX = 16
@@ -25,49 +25,53 @@ const PLANS_MAX = 16
  * Returns the fault plan that runs throughout a round: none, the class's custom plan or the mission's. It depends only
  * on the class record, so a restored round runs the same plan.
  */
-export function ownPlanOf({ chaos, plan, setUp, durationMs }: RoundRecord): OwnPlan {
+export function initialPlanOf({ chaos, plan, setUp, durationMs }: RoundRecord): InitialPlan {
   const mission = scenarios[setUp.scenario]
   if (!chaos || mission === undefined) return NO_PLAN
   return plan === undefined
     ? { steps: fitStepsToRound(mission, durationMs, setUp.position), name: '', seed: null }
-    : { steps: expandChosenPlan(plan, mission, setUp.clusterSize, durationMs), name: OWN_NAME, seed: plan.seed }
+    : {
+        steps: expandChosenPlan(plan, mission, setUp.clusterSize, durationMs),
+        name: CUSTOM_PLAN_PREFIX,
+        seed: plan.seed,
+      }
 }
 
 /**
  * Returns the reason why the class's custom plan does not fit the round's settings, or null if it fits or there is
  * none.
  */
-export function unfitPlan({ plan, setUp }: ClassRecord): Rejection | null {
+export function validateCustomPlan({ plan, setUp }: ClassRecord): Rejection | null {
   const mission = scenarios[setUp.scenario]
-  const wrong =
+  const problem =
     plan === undefined || mission === undefined
       ? null
       : validatePlan(plan, { mission, nodes: setUp.clusterSize, position: setUp.position ?? null })
-  return wrong === null ? null : { code: 'unfit-plan', error: wrong }
+  return problem === null ? null : { code: 'unfit-plan', error: problem }
 }
 
 /**
- * Starts a fault plan in the given clusters, alongside the running plans or, with `instead`, replacing them. Resolves
+ * Starts a fault plan in the given clusters, alongside the running plans or, with `replace`, replacing them. Resolves
  * to null once persisted, or to the reason for refusal.
  */
 export async function runPlan(
   round: Round,
   clusters: readonly Cluster[],
-  { plan, replace: instead }: { plan: FaultPlan; replace?: true },
+  { plan, replace }: { plan: FaultPlan; replace?: true },
   commandId: { author: string; seq: number },
 ): Promise<string | Rejection | null> {
-  if (instead !== true && clusters.some(one => one.plansRunning >= PLANS_MAX))
+  if (replace !== true && clusters.some(cluster => cluster.plansRunning >= PLANS_MAX))
     return `At most ${PLANS_MAX} plans run in a cluster at a time. Wait for one to end, or halt all chaos.`
   for (const { mission, sim, header } of clusters) {
-    const wrong = validatePlan(plan, {
+    const problem = validatePlan(plan, {
       mission: mission,
       nodes: sim.ids.length,
       position: header.settings.position ?? null,
     })
-    if (wrong !== null) return { code: 'unfit-plan', error: wrong }
+    if (problem !== null) return { code: 'unfit-plan', error: problem }
   }
   const { steps, seed } = plan
-  await round.enter(
+  await round.submit(
     clusters,
     atMs => ({
       kind: 'plan',
@@ -75,7 +79,7 @@ export async function runPlan(
       id: `p${commandName(commandId)}`,
       steps,
       seed,
-      ...(instead === true ? { instead } : {}),
+      ...(replace === true ? { instead: replace } : {}),
     }),
     commandId satisfies IdempotencyKey,
   )

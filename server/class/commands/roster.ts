@@ -5,65 +5,66 @@ import type { SeatLocation } from '#shared/classroom/seats.ts'
 import { removeStudent } from '#shared/classroom/students.ts'
 import type { ClassChange, ClassRecord, CommandOrigin } from '#shared/classroom/class-record.ts'
 import { StoreError } from '../../store/types.ts'
-import { change } from './apply-change.ts'
+import { applyChange } from './apply-change.ts'
 import type { ClassContext } from '../context.ts'
 import type { Newcomers } from '../attendance/newcomers.ts'
 import type { Seats } from '../attendance/seats.ts'
 
-export interface Listed extends ClassContext {
+export interface RosterContext extends ClassContext {
   readonly seats: Seats
   readonly newcomers: Newcomers
   /** Disconnects a student who has been removed from the roster. */
-  dismiss(student: string): void
+  disconnectStudent(student: string): void
 }
 
 /** A student being removed from the roster, and their former seat. */
-export interface Gone {
+export interface RemovedStudent {
   id: string
-  at: SeatLocation | null
+  place: SeatLocation | null
 }
 
-export const seatsOf = (record: ClassRecord, ids: readonly string[]): Gone[] =>
-  ids.map(id => ({ id, at: seatOf(record, id) }))
+export const withPlaces = (record: ClassRecord, ids: readonly string[]): RemovedStudent[] =>
+  ids.map(id => ({ id, place: seatOf(record, id) }))
 
 /**
  * Removes a student from the roster and deletes their work. During a round a bot takes the seat. With `alike`, also
  * removes the later names that the same person probably entered (see `Newcomers.findAlike`).
  */
-export async function remove(
-  context: Listed,
-  by: CommandOrigin,
+export async function removeFromRoster(
+  context: RosterContext,
+  commandId: CommandOrigin,
   student: string,
   alike = false,
 ): Promise<string | null> {
-  let gone: readonly Gone[] = []
-  const refusal = await change(context, by, record => {
-    gone = seatsOf(record, alike ? context.newcomers.alike(record, student) : [student])
-    return gone.reduce<ClassChange>(
-      (now, { id }) => (now.ok ? removeStudent(now.record, id) : now),
-      gone.length === 0 ? removeStudent(record, student) : { ok: true, record },
+  let removed: readonly RemovedStudent[] = []
+  const refusal = await applyChange(context, commandId, record => {
+    removed = withPlaces(record, alike ? context.newcomers.findAlike(record, student) : [student])
+    return removed.reduce<ClassChange>(
+      (change, { id }) => (change.ok ? removeStudent(change.record, id) : change),
+      removed.length === 0 ? removeStudent(record, student) : { ok: true, record },
     )
   })
-  if (refusal === null) await seeOff(context, gone)
+  if (refusal === null) await cleanUpRemoved(context, removed)
   return refusal
 }
 
 /** Cleans up after students are removed: disconnects them, hands their seats to bots and deletes their work. */
-export async function seeOff(context: Listed, gone: readonly Gone[]): Promise<void> {
+export async function cleanUpRemoved(context: RosterContext, removed: readonly RemovedStudent[]): Promise<void> {
   // Disconnect all of them before the first `await`, so that a failed write cannot leave any connected.
-  for (const { id } of gone) {
-    context.dismiss(id)
+  for (const { id } of removed) {
+    context.disconnectStudent(id)
     context.seats.standIns.delete(id)
   }
-  for (const { at } of gone) {
+  for (const { place } of removed) {
     const { round } = context
-    if (at === null || round === null || context.record.phase !== 'round') continue
+    if (place === null || round === null || context.record.phase !== 'round') continue
     // A latecomer may have taken the seat in the meantime.
-    if (context.record.clusters[at.cluster]?.seats[at.seat] === null) round.seatPages.leave(at.cluster, at.seat)
-    await context.seats.handOver(at)
+    if (context.record.clusters[place.cluster]?.seats[place.seat] === null)
+      round.seatPages.leave(place.cluster, place.seat)
+    await context.seats.syncPlayer(place)
   }
   try {
-    await context.recordStore.dropStrayWork()
+    await context.recordStore.deleteOrphanedWork()
   } catch (error) {
     if (!(error instanceof StoreError)) throw error
     context.connections.notifyInstructors({
@@ -77,54 +78,59 @@ export async function seeOff(context: Listed, gone: readonly Gone[]): Promise<vo
  * Moves a student to another seat, swapping with its occupant. During a round, each affected page immediately receives
  * its new node and gets no further updates of the old one.
  */
-export async function move(
-  context: Listed,
-  by: CommandOrigin,
+export async function moveToSeat(
+  context: RosterContext,
+  commandId: CommandOrigin,
   student: string,
   to: SeatLocation,
 ): Promise<string | null> {
   const from = seatOf(context.record, student)
-  const refusal = await change(
+  const refusal = await applyChange(
     context,
-    by,
+    commandId,
     record => moveStudent(record, student, to),
     () => {
       // Runs synchronously with the record change, so that no step of the new node can precede its snapshot.
-      for (const at of from === null ? [to] : [from, to]) {
-        context.round?.seatPages.leave(at.cluster, at.seat)
-        const who = context.record.clusters[at.cluster]?.seats[at.seat] ?? null
-        if (who !== null) context.seats.show(who)
+      for (const place of from === null ? [to] : [from, to]) {
+        context.round?.seatPages.leave(place.cluster, place.seat)
+        const occupant = context.record.clusters[place.cluster]?.seats[place.seat] ?? null
+        if (occupant !== null) context.seats.sendSnapshot(occupant)
       }
     },
   )
   if (refusal !== null || context.record.phase !== 'round') return refusal
-  for (const at of from === null ? [to] : [from, to]) await context.seats.handOver(at)
+  for (const place of from === null ? [to] : [from, to]) await context.seats.syncPlayer(place)
   return null
 }
 
 /** Lets a bot play a student's node until the student acts or, if `on` is false, returns the node immediately. */
-export async function letBot(context: Listed, by: CommandOrigin, student: string, on: boolean): Promise<string | null> {
-  const at = seatOf(context.record, student)
-  if (at === null || context.round === null || context.record.phase !== 'round')
+export async function setStandIn(
+  context: RosterContext,
+  commandId: CommandOrigin,
+  student: string,
+  on: boolean,
+): Promise<string | null> {
+  const place = seatOf(context.record, student)
+  if (place === null || context.round === null || context.record.phase !== 'round')
     return 'No round is being played in which that student has a seat.'
   // This only records the command as applied.
-  const refusal = await change(context, by, record => ({ ok: true, record }))
+  const refusal = await applyChange(context, commandId, record => ({ ok: true, record }))
   if (refusal !== null) return refusal
   if (on) context.seats.standIns.set(student, 'wished')
   else context.seats.standIns.delete(student)
-  await context.seats.handOver(at)
+  await context.seats.syncPlayer(place)
   return null
 }
 
 /** Sends the instructor's text to one student, or to all if `student` is null. */
-export function message(
-  context: Pick<ClassContext, 'here' | 'connections'>,
+export function sendInstructorMessage(
+  context: Pick<ClassContext, 'connectedIds' | 'connections'>,
   student: string | null,
   text: string,
 ): string | null {
   const notice = { text, kind: 'info', from: 'instructor' } as const
   if (student === null) {
-    if (context.here.size === 0) return 'No student is here who could read it.'
+    if (context.connectedIds.size === 0) return 'No student is here who could read it.'
     context.connections.notifyStudents(notice)
     return null
   }

@@ -11,14 +11,14 @@ import type { Round } from '../../round/round.ts'
 import type { ClassContext } from '../context.ts'
 import type { Questions } from '../questions.ts'
 import { commandName } from './command-numbers.ts'
-import { extend } from './extend-round.ts'
+import { extendRound } from './extend-round.ts'
 import { runPlan } from './plan-commands.ts'
 import type { Rejection } from '#shared/wire/refused.ts'
 
-type Playing = Pick<ClassContext, 'record' | 'round' | 'changed'> & { readonly questions: Questions }
+type RoundCommandContext = Pick<ClassContext, 'record' | 'round' | 'changed'> & { readonly questions: Questions }
 
 /** Commands that must not be observable from a student's page. */
-const UNSEEN: ReadonlySet<InstructorCommand['kind']> = new Set([
+const HIDDEN_COMMANDS: ReadonlySet<InstructorCommand['kind']> = new Set([
   'fault',
   'heal',
   'halt',
@@ -56,23 +56,23 @@ type RoundCommand = Exclude<
 >
 
 /** Runs an instructor command on the round in progress. Resolves to null, or to the reason for refusal. */
-export async function inRound(
-  context: Playing,
-  by: CommandOrigin,
+export async function runRoundCommand(
+  context: RoundCommandContext,
+  commandId: CommandOrigin,
   command: RoundCommand,
 ): Promise<string | Rejection | null> {
   const { round } = context
   if (round === null || context.record.phase !== 'round') return 'No round is being played.'
   // The round must not run while a question is on screen.
   if (command.kind === 'resume') await context.questions.clear()
-  const done = await inThisRound(round, command, by)
+  const refusal = await dispatchRoundCommand(round, command, commandId)
   // Faults change nothing in the lobby, and a state patch outside the regular timer updates would reveal to students
   // that a fault was injected.
-  if (!UNSEEN.has(command.kind)) context.changed()
-  return done
+  if (!HIDDEN_COMMANDS.has(command.kind)) context.changed()
+  return refusal
 }
 
-async function inThisRound(
+async function dispatchRoundCommand(
   round: Round,
   command: RoundCommand,
   commandId: CommandOrigin,
@@ -102,37 +102,38 @@ async function inThisRound(
       await round.end(commandId)
       return null
     case 'extend':
-      return extend(round, commandId)
+      return extendRound(round, commandId)
     case 'halt':
       await round.halt(targets, commandId)
       return null
     case 'run-plan':
       return runPlan(round, targets, command, commandId)
     case 'bookmark':
-      if (targets.some(({ marks }) => marks.length >= BOOKMARKS_MAX))
+      if (targets.some(({ bookmarks }) => bookmarks.length >= BOOKMARKS_MAX))
         return `At most ${BOOKMARKS_MAX} moments of a round are marked.`
-      await round.enter(targets, atMs => ({ kind: 'bookmark', atMs, text: '' }), commandId)
+      await round.submit(targets, atMs => ({ kind: 'bookmark', atMs, text: '' }), commandId)
       return null
     case 'set-clocks':
-      await round.enter(targets, atMs => ({ kind: 'set-clocks', atMs }), commandId)
+      await round.submit(targets, atMs => ({ kind: 'set-clocks', atMs }), commandId)
       return null
     case 'heal':
-      if (!targets.every(one => one.sim.world.faults.some(({ id }) => id === command.id))) return 'That fault is over.'
-      await round.enter(targets, atMs => ({ kind: 'heal', atMs, id: command.id }), commandId)
+      if (!targets.every(item => item.sim.world.faults.some(({ id }) => id === command.id)))
+        return 'That fault is over.'
+      await round.submit(targets, atMs => ({ kind: 'heal', atMs, id: command.id }), commandId)
       return null
     case 'catch': {
-      const { message, duplicateIndex: copy, how } = command
-      const found = targets.map(({ sim }) => findInFlight(sim.world, message, copy))[0]
-      if (found === undefined) return 'That message has arrived, or was lost.'
-      if (how === 'double' && !canDuplicate(found.event)) return 'There are two of that message already.'
-      await round.enter(targets, atMs => ({ kind: 'catch', atMs, message, copy, how }), commandId)
+      const { message, duplicateIndex, how } = command
+      const inFlight = targets.map(({ sim }) => findInFlight(sim.world, message, duplicateIndex))[0]
+      if (inFlight === undefined) return 'That message has arrived, or was lost.'
+      if (how === 'double' && !canDuplicate(inFlight.event)) return 'There are two of that message already.'
+      await round.submit(targets, atMs => ({ kind: 'catch', atMs, message, copy: duplicateIndex, how }), commandId)
       return null
     }
     case 'fault': {
-      const wrong = targets.map(one => wrongFault(one, command)).find(one => one !== null)
-      if (wrong !== undefined) return wrong
+      const problem = targets.map(item => validateFault(item, command)).find(item => item !== null)
+      if (problem !== undefined) return problem
       const { type, params, durationMs } = command
-      await round.enter(
+      await round.submit(
         targets,
         atMs => ({ kind: 'fault', atMs, id: `h${commandName(commandId)}`, type, params, durationMs }),
         commandId,
@@ -143,13 +144,13 @@ async function inThisRound(
 }
 
 function targetsOf(round: Round, cluster: number | null): readonly Cluster[] | null {
-  if (cluster === null) return round.clusters.filter(one => !one.ended)
-  const one = round.clusters[cluster]
-  return one === undefined ? null : [one]
+  if (cluster === null) return round.clusters.filter(target => !target.ended)
+  const target = round.clusters[cluster]
+  return target === undefined ? null : [target]
 }
 
 /** Returns the reason why a fault cannot be injected into this cluster, or null if it can. */
-function wrongFault(
+function validateFault(
   cluster: Cluster,
   { type, params, durationMs }: Extract<InstructorCommand, { kind: 'fault' }>,
 ): string | Rejection | null {

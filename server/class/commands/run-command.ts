@@ -11,49 +11,49 @@ import { createRecordings } from '../../round/recordings.ts'
 import type { OwnedClass } from '../../round/recordings.ts'
 import type { Round } from '../../round/round.ts'
 import type { DiskQuota } from '../resources/disk-quota.ts'
-import type { Residency } from '../resources/residency.ts'
-import { change, changeUnseen } from './apply-change.ts'
+import type { RoundLoader } from '../resources/residency.ts'
+import { applyChange, applyChangeSilently } from './apply-change.ts'
 import type { Questions } from '../questions.ts'
 import type { Scores } from '../scores.ts'
 import type { Survey } from '../survey.ts'
-import { unfitPlan } from './plan-commands.ts'
-import { letBot, message, move, remove } from './roster.ts'
-import type { Listed } from './roster.ts'
-import { inRound } from './round-commands.ts'
-import { inSession } from './session-commands.ts'
+import { validateCustomPlan } from './plan-commands.ts'
+import { setStandIn, sendInstructorMessage, moveToSeat, removeFromRoster } from './roster.ts'
+import type { RosterContext } from './roster.ts'
+import { runRoundCommand } from './round-commands.ts'
+import { runSessionCommand } from './session-commands.ts'
 
 /** The parts of a class that instructor commands use. */
-export interface Commandable extends Listed, OwnedClass {
+export interface CommandContext extends RosterContext, OwnedClass {
   readonly questions: Questions
   readonly survey: Survey
   readonly scores: Scores
   readonly quota: DiskQuota
-  readonly residency: Residency
+  readonly roundLoader: RoundLoader
   /** Returns a seed for a new round. */
   newSeed(): Seed
   /** Creates a new round, paused. */
-  begin(playing: RoundRecord): Round
+  createRound(playing: RoundRecord): Round
   /** Disconnects all pages because the class is closed. */
-  sendHome(): void
+  disconnectAll(): void
 }
 
 /** Runs an instructor command. Resolves to null once its effect is persisted, or to the reason for refusal. */
 export async function runCommand(
-  context: Commandable,
-  by: CommandOrigin,
+  context: CommandContext,
+  commandId: CommandOrigin,
   command: InstructorCommand,
 ): Promise<string | Rejection | null> {
   switch (command.kind) {
     case 'set-up': {
-      const { kind: _kind, ...wanted } = command
-      return change(context, by, record => configureRound(record, wanted))
+      const { kind: _kind, ...settings } = command
+      return applyChange(context, commandId, record => configureRound(record, settings))
     }
     case 'brief': {
       const hadQuestion = context.record.question !== undefined
-      const refusal = await change(context, by, record =>
+      const refusal = await applyChange(context, commandId, record =>
         startBriefing(
           record,
-          record.students.map(({ id }) => id).filter(id => context.here.has(id)),
+          record.students.map(({ id }) => id).filter(id => context.connectedIds.has(id)),
         ),
       )
       // Starting a briefing dismisses the previous phase's question.
@@ -61,75 +61,86 @@ export async function runCommand(
       return refusal
     }
     case 'plan':
-      return plan(context, by, command.plan)
+      return setPlan(context, commandId, command.plan)
     case 'start':
-      return start(context, by, command.chaos)
+      return runStartCommand(context, commandId, command.chaos)
     case 'move':
-      return move(context, by, command.student, command)
+      return moveToSeat(context, commandId, command.student, command)
     case 'bot':
-      return letBot(context, by, command.student, command.on)
+      return setStandIn(context, commandId, command.student, command.on)
     case 'message':
-      return message(context, command.student, command.text)
+      return sendInstructorMessage(context, command.student, command.text)
     case 'ask':
-      return context.questions.ask(by, command)
+      return context.questions.ask(commandId, command)
     case 'close-question':
-      return context.questions.close(by, command.disclosure)
+      return context.questions.close(commandId, command.disclosure)
     case 'vote-again':
       // During a round, the answers of the first vote are available only while the round is in memory.
-      return (context.record.phase === 'round' ? context.residency.refusal : null) ?? context.questions.voteAgain(by)
+      return (
+        (context.record.phase === 'round' ? context.roundLoader.refusal : null) ??
+        context.questions.voteAgain(commandId)
+      )
     case 'mark-answer':
-      return context.questions.mark(by, command.right)
+      return context.questions.setRightAnswer(commandId, command.right)
     case 'dismiss':
-      return context.questions.dismiss(by)
+      return context.questions.dismiss(commandId)
     case 'survey':
-      return context.survey.setOpen(by, command.time, command.open)
+      return context.survey.setOpen(commandId, command.time, command.open)
     case 'scores':
-      return context.scores.setLive(by, command.live)
+      return context.scores.setLive(commandId, command.live)
     case 'stand-in':
-      return change(context, by, record => setStandInDelay(record, command.afterS))
+      return applyChange(context, commandId, record => setStandInDelay(record, command.afterS))
     case 'shared-laptops':
-      return change(context, by, record => allowSharedLaptops(record, command.allowed))
+      return applyChange(context, commandId, record => allowSharedLaptops(record, command.allowed))
     case 'rename':
-      return change(context, by, record => renameStudent(record, command.student, command.name))
+      return applyChange(context, commandId, record => renameStudent(record, command.student, command.name))
     case 'remove':
-      return remove(context, by, command.student, command.alike)
+      return removeFromRoster(context, commandId, command.student, command.alike)
     case 'show':
     case 'blank':
     case 'session':
     case 'session-go':
     case 'session-shorten':
-      return inSession(context, by, command)
+      return runSessionCommand(context, commandId, command)
     case 'close': {
       if (context.record.phase === 'round') return 'A round is being played. End it first.'
-      const refusal = await change(context, by, closeClass)
+      const refusal = await applyChange(context, commandId, closeClass)
       if (refusal !== null) return refusal
       await context.store.closeClass(context.id, context.ownerEpoch, Date.now())
       // Deferred, so that the acknowledgement is sent before the connection closes.
-      setImmediate(() => context.sendHome())
+      setImmediate(() => context.disconnectAll())
       return null
     }
     default:
-      if (context.residency.refusal === null) return inRound(context, by, command)
-      return command.kind === 'end' ? context.residency.end() : context.residency.refusal
+      if (context.roundLoader.refusal === null) return runRoundCommand(context, commandId, command)
+      return command.kind === 'end' ? context.roundLoader.end() : context.roundLoader.refusal
   }
 }
 
 /** Sets the fault plan for the next rounds. Only instructors are notified. */
-async function plan(context: Commandable, by: CommandOrigin, chosen: FaultPlan | null): Promise<string | null> {
-  const refusal = await changeUnseen(context, by, record => setFaultPlan(record, chosen))
+async function setPlan(
+  context: CommandContext,
+  commandId: CommandOrigin,
+  chosen: FaultPlan | null,
+): Promise<string | null> {
+  const refusal = await applyChangeSilently(context, commandId, record => setFaultPlan(record, chosen))
   if (refusal === null) context.connections.sendToInstructors('plan', { plan: context.record.plan ?? null })
   return refusal
 }
 
-async function start(context: Commandable, by: CommandOrigin, chaos: boolean): Promise<string | Rejection | null> {
+async function runStartCommand(
+  context: CommandContext,
+  commandId: CommandOrigin,
+  chaos: boolean,
+): Promise<string | Rejection | null> {
   if (context.quota.refusal !== null) return context.quota.refusal
-  const unfit = chaos && context.record.phase === 'briefing' ? unfitPlan(context.record) : null
-  if (unfit !== null) return unfit
+  const planError = chaos && context.record.phase === 'briefing' ? validateCustomPlan(context.record) : null
+  if (planError !== null) return planError
   const sameSeed = context.newSeed()
   const hadQuestion = context.record.question !== undefined
-  const refusal = await change(
+  const refusal = await applyChange(
     context,
-    by,
+    commandId,
     record =>
       startRound(
         record,
@@ -138,18 +149,18 @@ async function start(context: Commandable, by: CommandOrigin, chaos: boolean): P
           seed: record.setUp.sameLuck === true ? sameSeed : context.newSeed(),
         })),
         chaos,
-        context.here,
+        context.connectedIds,
       ),
     ({ playing }) => {
       // Runs synchronously with the record change. Otherwise a page that joins now would load the round from the store.
-      context.residency.hold()
+      context.roundLoader.markLoaded()
       return createRecordings(context, playing)
     },
   )
   if (hadQuestion && refusal === null) context.questions.sendToAll()
   const { playing } = context.record
   if (refusal !== null || playing === null || context.round?.number === playing.round) return refusal
-  const round = context.begin(playing)
+  const round = context.createRound(playing)
   await round.run(null)
   logger.info({ class: context.id, round: round.number }, 'A round begins.')
   context.changed()

@@ -4,9 +4,12 @@ import type { SessionContext } from '#shared/lesson/sessions/moves.ts'
 import type { SessionCommand } from '#shared/wire/session/messages.ts'
 import type { ClassContext } from '../context.ts'
 import type { Questions } from '../questions.ts'
-import { change } from './apply-change.ts'
+import { applyChange } from './apply-change.ts'
 
-type Needs = Pick<ClassContext, 'record' | 'recordStore' | 'here' | 'changed' | 'connections'> & {
+type SessionCommandContext = Pick<
+  ClassContext,
+  'record' | 'recordStore' | 'connectedIds' | 'changed' | 'connections'
+> & {
   readonly questions: Questions
 }
 
@@ -14,11 +17,15 @@ type Needs = Pick<ClassContext, 'record' | 'recordStore' | 'here' | 'changed' | 
  * Runs a command that changes the session plan's position or contents, or the slide shown. Resolves to null once
  * persisted, or to the reason for refusal.
  */
-export async function inSession(context: Needs, by: CommandOrigin, command: SessionCommand): Promise<string | null> {
+export async function runSessionCommand(
+  context: SessionCommandContext,
+  commandId: CommandOrigin,
+  command: SessionCommand,
+): Promise<string | null> {
   const { question: previousQuestion, plan } = context.record
-  const refusal = await change(context, by, record => {
-    const here = record.students.map(({ id }) => id).filter(id => context.here.has(id))
-    return reckon(record, command, { connected: here, nowMs: context.recordStore.wallMs() })
+  const refusal = await applyChange(context, commandId, record => {
+    const connected = record.students.map(({ id }) => id).filter(id => context.connectedIds.has(id))
+    return applySessionCommand(record, command, { connected, nowMs: context.recordStore.wallMs() })
   })
   // A step that starts a briefing dismisses the question.
   if (context.record.question !== previousQuestion) context.questions.sendToAll()
@@ -26,7 +33,7 @@ export async function inSession(context: Needs, by: CommandOrigin, command: Sess
   return refusal
 }
 
-function reckon(record: ClassRecord, command: SessionCommand, moment: SessionContext): ClassChange {
+function applySessionCommand(record: ClassRecord, command: SessionCommand, moment: SessionContext): ClassChange {
   switch (command.kind) {
     case 'show':
       return showSlide(record, command.slide, moment.nowMs)

@@ -3,30 +3,30 @@ import type { SessionUpdate } from '#shared/wire/session/messages.ts'
 import type { Page } from '../../round/page.ts'
 import type { ClassContext } from '../context.ts'
 
-type Needs = Pick<ClassContext, 'record' | 'recordStore' | 'connections'>
+type Dependencies = Pick<ClassContext, 'record' | 'recordStore' | 'connections'>
 
 /** Sends instructors the progress of the session plan. Students see only the current slide, never the plan. */
-export class SessionTeller {
-  readonly #class: Needs
+export class SessionNotifier {
+  readonly #class: Dependencies
   #lastSent: RunningSession | undefined
 
-  constructor(context: Needs) {
+  constructor(context: Dependencies) {
     this.#class = context
   }
 
   /** Sends the progress to a page that has just joined. */
   sendTo(page: Page): void {
-    page.send('session', this.#now())
+    page.send('session', this.#currentProgress())
   }
 
   /** Sends the progress to all instructor pages if it has changed. */
   sendIfChanged(): void {
     if (this.#lastSent === this.#class.record.session) return
     this.#lastSent = this.#class.record.session
-    this.#class.connections.sendToInstructors('session', this.#now())
+    this.#class.connections.sendToInstructors('session', this.#currentProgress())
   }
 
-  #now(): SessionUpdate {
+  #currentProgress(): SessionUpdate {
     return { running: this.#class.record.session ?? null, nowMs: this.#class.recordStore.wallMs() }
   }
 }

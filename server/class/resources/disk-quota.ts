@@ -28,7 +28,7 @@ export interface DiskLimits {
   readonly plansMb: WindowCounter
 }
 
-export const diskLimits = (classBytesMax = CLASS_BYTES_MAX): DiskLimits => ({
+export const createDiskLimits = (classBytesMax = CLASS_BYTES_MAX): DiskLimits => ({
   classBytesMax,
   plansMb: new WindowCounter(NETWORK_PLANS_MB_MAX, HOUR_MS),
 })
@@ -46,7 +46,7 @@ const entryOf = ({ body }: NewRecord): Entry => body as Entry
 const isPlan = (entry: Entry): boolean => entry.t === 'input' && entry.input.kind === 'plan'
 
 /** Estimates the stored size of a log record, in bytes. */
-export const bytesOf = ({ body }: NewRecord): number => ROW_BYTES + Buffer.byteLength(JSON.stringify(body))
+export const estimateRecordBytes = ({ body }: NewRecord): number => ROW_BYTES + Buffer.byteLength(JSON.stringify(body))
 
 /** Tracks the disk usage of a class. Usage is computed from the log, so a restart does not reset it. */
 export class DiskQuota {
@@ -73,7 +73,7 @@ export class DiskQuota {
   count(records: readonly NewRecord[]): void {
     for (const record of records) {
       const entry = entryOf(record)
-      const bytes = bytesOf(record)
+      const bytes = estimateRecordBytes(record)
       this.#bytes += bytes + (entry.t === 'closed' ? HEADER_BYTES + entry.facts * STORED_FACT_BYTES : 0)
       if (isPlan(entry)) this.#plansBytes += bytes
     }
@@ -89,11 +89,11 @@ export class DiskQuota {
     if (records.map(entryOf).some(isPlan)) {
       if (this.#plansBytes >= PLANS_BYTES_MAX)
         return `This class has used its ${PLANS_BYTES_MAX / MB} MB for plans. Set faults off by hand, or open a new class.`
-      if (beforeMb > 0 && plansMb.isOver(network, nowMs))
+      if (beforeMb > 0 && plansMb.isLimitReached(network, nowMs))
         return 'Too many plans came from this network. Set faults off by hand, or try again in an hour.'
     }
     this.count(records)
-    if (this.#plansBytes >= (beforeMb + 1) * MB) plansMb.note(network, nowMs)
+    if (this.#plansBytes >= (beforeMb + 1) * MB) plansMb.record(network, nowMs)
     if (this.refusal !== null) this.#events.exceeded(this.refusal)
     else if (!this.#hasWarned && this.#bytes >= classBytesMax * WARNING_SHARE) {
       this.#hasWarned = true

@@ -1,11 +1,11 @@
 import { getHeapStatistics } from 'node:v8'
-import { ofHeaviestNetwork } from '../../infra/networks.ts'
+import { filterHeaviestNetwork } from '../../infra/networks.ts'
 
 /** Heap used by the server without any rounds. */
 const PROGRAM_BYTES = 80_000_000
 /** Fraction of the remaining heap available to rounds. Storing their facts and garbage collection need the rest. */
 const ROUNDS_SHARE = 0.5
-const LOOK_EVERY_MS = 250
+const CHECK_INTERVAL_MS = 250
 
 /** A round that occupies memory or is waiting for some. */
 export interface Tenant {
@@ -17,7 +17,7 @@ export interface Tenant {
   /** Unloads the round. */
   evict(): void
   /** Called periodically to check timeouts. */
-  look(): void
+  check(): void
 }
 
 /**
@@ -40,7 +40,7 @@ export class MemoryBudget {
   }
 
   add(tenant: Tenant): void {
-    if (this.#tenants.size === 0) this.#timer = setInterval(() => this.look(), LOOK_EVERY_MS).unref()
+    if (this.#tenants.size === 0) this.#timer = setInterval(() => this.check(), CHECK_INTERVAL_MS).unref()
     this.#tenants.add(tenant)
   }
 
@@ -50,12 +50,12 @@ export class MemoryBudget {
   }
 
   /** Runs each tenant's periodic check, then evicts rounds until the rest fit the budget. */
-  look(): void {
-    for (const tenant of [...this.#tenants]) tenant.look()
+  check(): void {
+    for (const tenant of [...this.#tenants]) tenant.check()
     while (this.freeBytes < 0) {
       const holders = [...this.#tenants].filter(({ heapBytes }) => heapBytes > 0)
-      const [first] = ofHeaviestNetwork(holders, ({ heapBytes }) => heapBytes).toSorted(
-        (one, other) => Number(one.isInUse) - Number(other.isInUse) || other.heapBytes - one.heapBytes,
+      const [first] = filterHeaviestNetwork(holders, ({ heapBytes }) => heapBytes).toSorted(
+        (a, b) => Number(a.isInUse) - Number(b.isInUse) || b.heapBytes - a.heapBytes,
       )
       if (first === undefined) return
       first.evict()

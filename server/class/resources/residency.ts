@@ -9,15 +9,15 @@ import type { OwnedClass } from '../../round/recordings.ts'
 import type { Round } from '../../round/round.ts'
 import { StoreError } from '../../store/types.ts'
 import type { ClassContext } from '../context.ts'
-import type { Failures } from '../failures.ts'
+import type { FailureHandler } from '../failures.ts'
 import type { RoundLifecycle } from '../round-lifecycle.ts'
 import type { Scores } from '../scores.ts'
-import { bytesOf } from './disk-quota.ts'
+import { estimateRecordBytes } from './disk-quota.ts'
 import type { MemoryBudget, Tenant } from './memory-budget.ts'
-import { endStored, entriesOf, isOfThisVersion, storedHeaders, storedParts } from './stored-round.ts'
+import { endStoredRound, entriesOf, isCurrentVersion, readStoredHeaders, readRoundBatches } from './stored-round.ts'
 
 /** Time without viewers before a round is paused and unloaded, in wall-clock ms. Outlasts a one-minute Wi-Fi outage. */
-export const DESERTED_MS = 90_000
+export const UNWATCHED_MS = 90_000
 /** Time a finished round stays in memory so that instructor views can receive the rest of it, in wall-clock ms. */
 export const LINGER_MS = 10_000
 /** Delay before retrying a load that failed with a store error, in wall-clock ms. */
@@ -34,25 +34,25 @@ const WHY_PAUSED = {
   evicted: 'The server was short of memory, so the round was paused. There is room again: press Go on.',
 } as const
 
-interface Reading {
+interface Loading {
   readonly is: 'reading'
   readonly abort: AbortController
   entriesBytes: number
   /** Null while the log entries are still being read. */
   round: Round | null
 }
-type State =
+type LoadState =
   | { readonly is: 'held' }
   /** The round is only on disk and has not been requested, or there is no round. */
   | { readonly is: 'stored' }
-  | Reading
+  | Loading
   | { readonly is: 'retrying'; readonly atMs: number }
   | { readonly is: 'no-room'; readonly neededBytes: number }
   /** The round did not fit in memory and is being ended directly in the store. */
   | { readonly is: 'ending' }
   | { readonly is: 'unreadable' }
 
-const READBACK: { readonly [Is in State['is']]: RoundLoadState } = {
+const READBACK: { readonly [Is in LoadState['is']]: RoundLoadState } = {
   held: '',
   stored: '',
   reading: 'reading',
@@ -62,12 +62,12 @@ const READBACK: { readonly [Is in State['is']]: RoundLoadState } = {
   unreadable: 'unreadable',
 }
 
-interface Needs extends ClassContext, OwnedClass {
+interface Dependencies extends ClassContext, OwnedClass {
   readonly network: string
-  readonly failures: Failures
+  readonly failures: FailureHandler
   readonly scores: Scores
   /** Resolves once the existing log has been read, after which appending is safe. */
-  recallLog(): Promise<void>
+  loadLog(): Promise<void>
 }
 
 /**
@@ -75,18 +75,18 @@ interface Needs extends ClassContext, OwnedClass {
  * when it has finished, has no viewers or is evicted, and it is replayed from the log on demand, just as after a
  * restart.
  */
-export class Residency implements Tenant {
-  readonly #class: Needs
+export class RoundLoader implements Tenant {
+  readonly #class: Dependencies
   readonly #rounds: RoundLifecycle
   readonly #budget: MemoryBudget
   readonly #now: () => number
-  #state: State = { is: 'stored' }
+  #state: LoadState = { is: 'stored' }
   #whyPaused: keyof typeof WHY_PAUSED = 'restart'
-  #reading: Promise<void> = Promise.resolve()
+  #loading: Promise<void> = Promise.resolve()
   /** The last time at which the round was in use or requested, in wall-clock ms. */
-  #wantedMs = 0
+  #lastUsedMs = 0
 
-  constructor(context: Needs, rounds: RoundLifecycle, budget: MemoryBudget, now: () => number) {
+  constructor(context: Dependencies, rounds: RoundLifecycle, budget: MemoryBudget, now: () => number) {
     this.#class = context
     this.#rounds = rounds
     this.#budget = budget
@@ -94,11 +94,11 @@ export class Residency implements Tenant {
   }
 
   get readback(): RoundLoadState {
-    return this.#shown === null ? '' : READBACK[this.#state.is]
+    return this.#displayedRound === null ? '' : READBACK[this.#state.is]
   }
   /** A promise that resolves when the current load ends, successfully or not. Null if no load is in progress. */
-  get reading(): Promise<void> | null {
-    return this.#state.is === 'reading' ? this.#reading : null
+  get loading(): Promise<void> | null {
+    return this.#state.is === 'reading' ? this.#loading : null
   }
   get network(): string {
     return this.#class.network
@@ -116,43 +116,42 @@ export class Residency implements Tenant {
     return this.#state.is === 'held' && this.#class.record.phase !== 'round'
   }
   /** The round that pages display in the current phase, if any. */
-  get #shown(): RoundRecord | null {
+  get #displayedRound(): RoundRecord | null {
     const { phase, playing } = this.#class.record
     return phase === 'round' || phase === 'debrief' ? playing : null
   }
 
   /** Marks the round as in memory. Also called just before a new round is created. */
-  hold(): void {
-    this.#wantedMs = this.#now()
-    this.#become({ is: 'held' })
+  markLoaded(): void {
+    this.#lastUsedMs = this.#now()
+    this.#setState({ is: 'held' })
   }
 
   /**
    * Notes that a viewer needs the round, and starts loading it if necessary. After a round, retained scores are enough
    * for every viewer except the instructor.
    */
-  want(viewer: 'host' | 'student' | 'wall'): void {
+  request(viewer: 'host' | 'student' | 'wall'): void {
     const { record, scores } = this.#class
-    if (record.phase !== 'round' && viewer !== 'host' && scores.areKnown) return
-    this.#wantedMs = this.#now()
-    if (this.#state.is === 'stored') this.#read()
+    if (record.phase !== 'round' && viewer !== 'host' && scores.areAvailable) return
+    this.#lastUsedMs = this.#now()
+    if (this.#state.is === 'stored') this.#load()
   }
 
-  look(): void {
+  check(): void {
     const state = this.#state
     const nowMs = this.#now()
-    if (this.isInUse || this.#rounds.isClosing) this.#wantedMs = nowMs
-    const unwantedMs = nowMs - this.#wantedMs
-    if (state.is !== 'held' && this.#shown === null) this.#become({ is: 'stored' })
-    else if (unwantedMs >= (this.#isFinished ? LINGER_MS : DESERTED_MS)) this.#putAway({ is: 'stored' }, 'deserted')
-    else if (state.is === 'retrying' && nowMs >= state.atMs) this.#read()
-    else if (state.is === 'no-room' && unwantedMs < LINGER_MS && state.neededBytes <= this.#budget.freeBytes)
-      this.#read()
+    if (this.isInUse || this.#rounds.isClosing) this.#lastUsedMs = nowMs
+    const unusedMs = nowMs - this.#lastUsedMs
+    if (state.is !== 'held' && this.#displayedRound === null) this.#setState({ is: 'stored' })
+    else if (unusedMs >= (this.#isFinished ? LINGER_MS : UNWATCHED_MS)) this.#unload({ is: 'stored' }, 'deserted')
+    else if (state.is === 'retrying' && nowMs >= state.atMs) this.#load()
+    else if (state.is === 'no-room' && unusedMs < LINGER_MS && state.neededBytes <= this.#budget.freeBytes) this.#load()
   }
 
   evict(): void {
     logger.warn({ class: this.#class.id }, 'Memory is short: a round waits on disk.')
-    this.#putAway(
+    this.#unload(
       this.#isFinished ? { is: 'stored' } : { is: 'no-room', neededBytes: this.heapBytes * HEADROOM },
       'evicted',
     )
@@ -172,16 +171,16 @@ export class Residency implements Tenant {
    */
   async end(): Promise<string | null> {
     const before = this.#state
-    const playing = this.#shown
+    const playing = this.#displayedRound
     if (before.is !== 'no-room' || playing === null) return this.refusal
-    this.#become({ is: 'ending' })
+    this.#setState({ is: 'ending' })
     try {
-      await endStored(this.#class, playing)
+      await endStoredRound(this.#class, playing)
     } catch (error) {
       if (!(error instanceof StoreError)) throw error
       return 'The server could not write this down, so it was not done. Try again.'
     } finally {
-      this.#become(before)
+      this.#setState(before)
     }
     this.#rounds.notifyEnded()
     return null
@@ -189,10 +188,10 @@ export class Residency implements Tenant {
 
   /** Aborts any load and leaves the memory budget. Called when the class is no longer served here. */
   dispose(): void {
-    this.#become({ is: 'stored' })
+    this.#setState({ is: 'stored' })
   }
 
-  #become(next: State): void {
+  #setState(next: LoadState): void {
     const before = this.#state
     const { isServed } = this.#class
     if (before.is === 'reading') before.abort.abort()
@@ -202,67 +201,67 @@ export class Residency implements Tenant {
     if (isServed && READBACK[next.is] !== READBACK[before.is]) this.#class.changed()
   }
 
-  #putAway(next: State, why: keyof typeof WHY_PAUSED): void {
+  #unload(next: LoadState, why: keyof typeof WHY_PAUSED): void {
     if (this.#state.is === 'held') this.#whyPaused = why
-    this.#rounds.drop()
-    this.#become(next)
+    this.#rounds.unload()
+    this.#setState(next)
   }
 
-  #read(): void {
-    const playing = this.#shown
+  #load(): void {
+    const playing = this.#displayedRound
     if (playing === null || !this.#class.isServed) return
-    const reading: Reading = { is: 'reading', abort: new AbortController(), entriesBytes: 0, round: null }
-    this.#become(reading)
-    this.#reading = this.#replay(playing, reading)
+    const loading: Loading = { is: 'reading', abort: new AbortController(), entriesBytes: 0, round: null }
+    this.#setState(loading)
+    this.#loading = this.#replay(playing, loading)
       .catch((error: unknown) => {
-        if (this.#state !== reading || error instanceof StoreError || error instanceof NotStored) throw error
+        if (this.#state !== loading || error instanceof StoreError || error instanceof NotStored) throw error
         // This is a bug that would recur on every retry, so the class continues without the round.
         logger.error({ class: this.#class.id, err: error }, 'The round of a class cannot be taken up.')
-        this.#rounds.drop()
-        return this.#giveUp(playing, reading, 'cannot be taken up because of a mistake in Netsplit')
+        this.#rounds.unload()
+        return this.#markUnreadable(playing, loading, 'cannot be taken up because of a mistake in Netsplit')
       })
       .catch((error: unknown) => {
-        if (this.#state !== reading) return
+        if (this.#state !== loading) return
         logger.warn({ class: this.#class.id, err: error }, 'A round was not read. It is tried again.')
-        this.#become({ is: 'retrying', atMs: this.#now() + RETRY_MS })
+        this.#setState({ is: 'retrying', atMs: this.#now() + RETRY_MS })
       })
   }
 
-  async #replay(playing: RoundRecord, reading: Reading): Promise<void> {
+  async #replay(playing: RoundRecord, loading: Loading): Promise<void> {
     const context = this.#class
-    const { signal } = reading.abort
-    await context.recallLog()
+    const { signal } = loading.abort
+    await context.loadLog()
     await context.log.settled()
-    const headers = await storedHeaders(context, playing)
+    const headers = await readStoredHeaders(context, playing)
     signal.throwIfAborted()
-    if (!headers.every(isOfThisVersion))
-      return this.#giveUp(playing, reading, 'was made by another version of Netsplit')
+    if (!headers.every(isCurrentVersion))
+      return this.#markUnreadable(playing, loading, 'was made by another version of Netsplit')
     const logged = headers.map(header => ({ header, entries: [] as Entry[] }))
-    for await (const part of storedParts(context, playing)) {
+    for await (const batch of readRoundBatches(context, playing)) {
       signal.throwIfAborted()
-      for (const record of part) reading.entriesBytes += bytesOf(record) * PARSED_PER_STORED
-      for (const [cluster, { entries }] of logged.entries()) entries.push(...entriesOf(part, playing.round, cluster))
+      for (const record of batch) loading.entriesBytes += estimateRecordBytes(record) * PARSED_PER_STORED
+      for (const [cluster, { entries }] of logged.entries()) entries.push(...entriesOf(batch, playing.round, cluster))
     }
     const replays: Iterator<void>[] = []
-    const round = (reading.round = this.#rounds.make(playing, logged, steps => replays.push(steps)))
+    const round = (loading.round = this.#rounds.create(playing, logged, steps => replays.push(steps)))
     for (const steps of replays) await runInSlices(steps, signal)
     await runInSlices(context.scores.foldAhead(round), signal)
     signal.throwIfAborted()
-    this.#rounds.takeBack(round, logged)
-    if (context.record.phase === 'round') context.failures.explain(WHY_PAUSED[this.#whyPaused])
-    this.hold()
+    this.#rounds.reactivate(round, logged)
+    if (context.record.phase === 'round') context.failures.explainPause(WHY_PAUSED[this.#whyPaused])
+    this.markLoaded()
   }
 
   /** Marks a round as unreadable. If it was in progress, ends it where its log ends and notifies the instructor. */
-  async #giveUp(playing: RoundRecord, reading: Reading, why: string): Promise<void> {
+  async #markUnreadable(playing: RoundRecord, loading: Loading, why: string): Promise<void> {
     if (this.#class.record.phase === 'round') {
-      const endMs = await endStored(this.#class, playing)
+      const endMs = await endStoredRound(this.#class, playing)
       this.#class.connections.notifyInstructors({
         text: `Round ${playing.round} ${why}. It was closed at ${formatClock(endMs, 'mm:ss')}; its recording is kept.`,
         kind: 'warning',
       })
       this.#rounds.notifyEnded()
     }
-    if (this.#state === reading) this.#become({ is: 'unreadable' })
+    if (this.#state === loading) this.#setState({ is: 'unreadable' })
   }
 }

@@ -11,7 +11,7 @@ import { NotStored } from '../../round/class-log.ts'
 import { createRecordings, headersOf } from '../../round/recordings.ts'
 import type { OwnedClass } from '../../round/recordings.ts'
 import { RoundLog } from '../../round/round-log.ts'
-import { readInParts } from '../../store/read-in-parts.ts'
+import { readInBatches } from '../../store/read-in-parts.ts'
 import type { StoredRecord } from '../../store/types.ts'
 import type { ClassContext } from '../context.ts'
 
@@ -19,39 +19,39 @@ import type { ClassContext } from '../context.ts'
  * Returns the recording headers that were stored when the round began. They define what was played, even if this
  * version of the server would generate different ones.
  */
-export async function storedHeaders(owned: OwnedClass, playing: RoundRecord): Promise<Header[]> {
+export async function readStoredHeaders(owned: OwnedClass, playing: RoundRecord): Promise<Header[]> {
   await createRecordings(owned, playing)
   const stored = new Map(
-    (await owned.store.listRecordings(owned.id)).map(one => [one.recordingId, one.header as Header]),
+    (await owned.store.listRecordings(owned.id)).map(row => [row.recordingId, row.header as Header]),
   )
   return headersOf(playing).map((header, cluster) => stored.get(playing.clusters[cluster]?.recordingId ?? '') ?? header)
 }
 
-export const isOfThisVersion = ({ simVersion, scenario: mission, scenarioVersion: missionVersion }: Header): boolean =>
+export const isCurrentVersion = ({ simVersion, scenario: mission, scenarioVersion: missionVersion }: Header): boolean =>
   simVersion === SIM_VERSION && missionVersion === scenarios[mission]?.version
 
 /** Reads the log records of a round in order, in batches. */
-export const storedParts = ({ id, store }: OwnedClass, { round }: RoundRecord): AsyncIterable<StoredRecord[]> =>
-  readInParts(part => store.read(id, { round, ...part }))
+export const readRoundBatches = ({ id, store }: OwnedClass, { round }: RoundRecord): AsyncIterable<StoredRecord[]> =>
+  readInBatches(part => store.read(id, { round, ...part }))
 
 /** Returns the entries that apply to one cluster of a round, in order. */
 export function entriesOf(stored: readonly StoredRecord[], round: number, cluster: number): Entry[] {
   return stored
-    .filter(one => one.round === round && (one.cluster === null || one.cluster === cluster))
-    .map(one => one.body as Entry)
+    .filter(row => row.round === round && (row.cluster === null || row.cluster === cluster))
+    .map(row => row.body as Entry)
 }
 
 /**
  * Ends a round where its log ends, without replaying it, and returns that simulated time. Rejects with `StoreError` or
  * `NotStored`.
  */
-export async function endStored(
+export async function endStoredRound(
   context: OwnedClass & Pick<ClassContext, 'log' | 'recordStore'>,
   playing: RoundRecord,
 ): Promise<SimMs> {
   await context.log.settled()
   const ends = playing.clusters.map((_, cluster) => ({ cluster, atMs: 0, isLogged: false }))
-  for await (const part of storedParts(context, playing)) {
+  for await (const part of readRoundBatches(context, playing)) {
     for (const end of ends) {
       const entries = entriesOf(part, playing.round, end.cluster)
       end.atMs = Math.max(end.atMs, recordingEndMs({ entries }))

@@ -5,12 +5,12 @@ import { models } from '#shared/consistency/models/index.ts'
 import type { ReadOptions } from '#shared/consistency/read/index.ts'
 import { validateInitText } from '#shared/consistency/read/init.ts'
 import type { Check } from '#shared/consistency/verdict.ts'
-import { judge, reportLines } from './check/report.ts'
-import type { FileReport, Judged } from './check/report.ts'
-import { sourceOf } from './check/source.ts'
-import { fromWhereTheUserIs, writeText } from '../files.ts'
-import { table } from '../print.ts'
-import { oneOf, parse, UsageError, whole } from '../usage.ts'
+import { checkFile, formatFileReport } from './check/report.ts'
+import type { FileReport, CheckedFile } from './check/report.ts'
+import { readHistorySource } from './check/source.ts'
+import { resolveUserPath, writeText } from '../files.ts'
+import { formatTable } from '../print.ts'
+import { parseChoice, parseOptions, UsageError, parseInteger } from '../usage.ts'
 
 const DEFAULT_BUDGET_MS = 10_000
 const BUDGET_MS_MAX = 3_600_000
@@ -38,7 +38,7 @@ the smallest set of operations found that still is one, in a sentence and as a t
   FILE             a history as history/1 (JSON) or as Jepsen's operations (EDN or JSON, one a line or all in one list; history.txt;
                    jepsen.log); a recording, whose customers' operations are judged; or - for stdin
   --check NAME     what must hold (${DEFAULT_CHECK}):
-${table(Object.entries(checks).map(([name, { statement }]) => [name, statement]))
+${formatTable(Object.entries(checks).map(([name, { statement }]) => [name, statement]))
   .map(line => `                   ${line}`)
   .join('\n')}
   --model NAME     the object: ${Object.keys(models).join(', ')}
@@ -54,7 +54,7 @@ history/1 is {"format": "history/1", "model": {"type": ..., "init": ...}, "ops":
 key, a text, where there are several objects; arg; status: ok, fail (it had no effect) or info (nobody knows: it may take effect at any
 time after its call, or never); call and ret, whole numbers, its times in any unit (ret null for info; as in Porcupine, [10, 20] and
 [20, 30] overlap); result, absent where any answer will do; callTime and retTime in ns, if they are known. What f may be:
-${table(Object.entries(OPERATIONS))
+${formatTable(Object.entries(OPERATIONS))
   .map(line => `  ${line}`)
   .join('\n')}
 
@@ -83,7 +83,7 @@ export interface CheckReport {
 export async function runCheck(
   args: readonly string[],
 ): Promise<{ lines: string[]; notes: string[]; status: 0 | 1 | 2 | 3 }> {
-  const { values, positionals: files } = parse(
+  const { values, positionals: files } = parseOptions(
     args,
     {
       check: { type: 'string' },
@@ -102,37 +102,40 @@ export async function runCheck(
   if (files.length === 0) throw new UsageError('Which history? netsplit check FILE...')
   if (files.filter(file => file === '-').length > 1)
     throw new UsageError('- stands twice, but stdin can be read only once.')
-  const name = oneOf('check', values.check ?? DEFAULT_CHECK, Object.keys(checks))
+  const name = parseChoice('check', values.check ?? DEFAULT_CHECK, Object.keys(checks))
   const check = checks[name] as Check
-  const model = values.model === undefined ? null : oneOf('model', values.model, Object.keys(models))
-  const wrongInit = values.init === undefined ? null : validateInitText(values.init)
-  if (wrongInit !== null) throw new UsageError(`--init must be JSON or EDN, e.g. 0, null or :empty: ${wrongInit}`)
+  const model = values.model === undefined ? null : parseChoice('model', values.model, Object.keys(models))
+  const initError = values.init === undefined ? null : validateInitText(values.init)
+  if (initError !== null) throw new UsageError(`--init must be JSON or EDN, e.g. 0, null or :empty: ${initError}`)
   const options: ReadOptions = {
     model,
     init: values.init,
-    nil: oneOf('nil', values.nil ?? 'unknown', ['unknown', 'absent'] as const),
+    nil: parseChoice('nil', values.nil ?? 'unknown', ['unknown', 'absent'] as const),
     keyed: values.keyed === true,
   }
-  const over =
+  const overwrittenFile =
     values.svg === undefined
       ? undefined
-      : files.find(file => file !== '-' && fromWhereTheUserIs(file) === fromWhereTheUserIs(values.svg as string))
-  if (over !== undefined) throw new UsageError(`--svg names ${over}, a history to be judged, which would be lost.`)
-  const budgetMs = whole('budget-ms', values['budget-ms'] ?? String(DEFAULT_BUDGET_MS), 1, BUDGET_MS_MAX)
+      : files.find(file => file !== '-' && resolveUserPath(file) === resolveUserPath(values.svg as string))
+  if (overwrittenFile !== undefined)
+    throw new UsageError(`--svg names ${overwrittenFile}, a history to be judged, which would be lost.`)
+  const budgetMs = parseInteger('budget-ms', values['budget-ms'] ?? String(DEFAULT_BUDGET_MS), 1, BUDGET_MS_MAX)
 
-  const judged: Judged[] = []
+  const results: CheckedFile[] = []
   for (const file of files)
-    judged.push(judge(file, await sourceOf(file, options), name, check, budgetMs, () => performance.now()))
+    results.push(
+      checkFile(file, await readHistorySource(file, options), name, check, budgetMs, () => performance.now()),
+    )
 
-  const reports = judged.map(({ report }) => report)
-  const first = judged.find(({ broken }) => broken !== null)
+  const reports = results.map(({ report }) => report)
+  const first = results.find(({ violation }) => violation !== null)
   let svg: CheckReport['svg'] = null
-  const notes = reports.flatMap(refusalLine)
-  if (values.svg !== undefined && first !== undefined && first.broken !== null) {
+  const notes = reports.flatMap(errorLines)
+  if (values.svg !== undefined && first !== undefined && first.violation !== null) {
     try {
       writeText(
         values.svg,
-        drawWitness(first.broken.witness, first.broken.history, {
+        drawWitness(first.violation.witness, first.violation.history, {
           title: `${check.title}: violated`,
           source: basename(first.report.file),
         }),
@@ -148,7 +151,7 @@ export async function runCheck(
     values.json === true
       ? [JSON.stringify({ check: name, files: reports, svg } satisfies CheckReport)]
       : [
-          ...reports.flatMap(report => reportLines(report, check.title)),
+          ...reports.flatMap(report => formatFileReport(report, check.title)),
           ...(svg !== null
             ? [`The drawing in ${svg.file} is of ${svg.of}.`]
             : values.svg !== undefined && first === undefined
@@ -162,7 +165,7 @@ export async function runCheck(
   }
 }
 
-const refusalLine = (report: FileReport): string[] =>
+const errorLines = (report: FileReport): string[] =>
   report.verdict === 'unreadable'
     ? [
         `${report.file}: ${report.line === null ? '' : `line ${report.line}: `}${report.error}`.replace(

@@ -3,10 +3,10 @@ import type { FormatName } from '#shared/export/index.ts'
 import type { ExportFormat } from '#shared/export/format.ts'
 import { SHIVIZ_PARSER } from '#shared/export/shiviz.ts'
 import { missionOf, parseRecording, replay } from '#shared/recording/replay.ts'
-import { fromWhereTheUserIs, readText, writeParts } from '../files.ts'
-import { notesOf } from '../judged.ts'
-import { count, indented, table } from '../print.ts'
-import { localeOf, oneOf, parse, UsageError } from '../usage.ts'
+import { resolveUserPath, readText, writeParts } from '../files.ts'
+import { replayWarnings } from '../judged.ts'
+import { formatCount, indented, formatTable } from '../print.ts'
+import { parseLocale, parseChoice, parseOptions, UsageError } from '../usage.ts'
 
 const names = Object.keys(formats) as FormatName[]
 
@@ -16,7 +16,7 @@ Runs a recording again and writes what happened in a form that other tools read.
 
   FILE            a recording, as \`sim --out\` or the replay page saves it
   --format        one of these:
-${indented(indented(table(names.map(name => [name, formats[name].title])))).join('\n')}
+${indented(indented(formatTable(names.map(name => [name, formats[name].title])))).join('\n')}
   --key KEY       only the operations on this object, told as if there were no other: Knossos knows no keys (jepsen)
   --out FILE      where to write; without it, to stdout
   --locale TAG    of the spreadsheet: en has commas, es semicolons and decimal commas; without it, this machine's (csv)
@@ -41,7 +41,7 @@ Exit status: 0 written, 1 written as far as it can be trusted: the recording is 
 export function runExport(
   args: readonly string[],
 ): ({ lines: string[] } | { parts: Iterable<string> }) & { notes?: string[]; status: 0 | 1 } {
-  const { values, positionals } = parse(
+  const { values, positionals } = parseOptions(
     args,
     {
       format: { type: 'string' },
@@ -56,24 +56,28 @@ export function runExport(
   const [file] = positionals
   if (file === undefined) throw new UsageError('Which recording? netsplit export FILE --format FORMAT')
   if (values.format === undefined) throw new UsageError(`In which form? --format is one of ${names.join(', ')}.`)
-  const format: ExportFormat = formats[oneOf('format', values.format, names)]
+  const format: ExportFormat = formats[parseChoice('format', values.format, names)]
   if (values.key !== undefined && !format.supportsKey)
     throw new UsageError(`--key is for ${names.filter(name => formats[name].supportsKey).join(', ')}.`)
-  if (values.out !== undefined && fromWhereTheUserIs(values.out) === fromWhereTheUserIs(file))
+  if (values.out !== undefined && resolveUserPath(values.out) === resolveUserPath(file))
     throw new UsageError('--out names the recording itself, which would be lost.')
-  const locale = localeOf(values.locale)
-  const read = parseRecording(readText(file))
-  if (!read.ok) throw new UsageError(`${file}: ${read.error}`)
-  const done = replay(read.recording, read.damage)
-  const { header } = read.recording
+  const locale = parseLocale(values.locale)
+  const parsed = parseRecording(readText(file))
+  if (!parsed.ok) throw new UsageError(`${file}: ${parsed.error}`)
+  const replayed = replay(parsed.recording, parsed.damage)
+  const { header } = parsed.recording
   const written = format.write(
-    { header, mission: missionOf(header), facts: done.facts, endMs: done.endMs, damage: done.damage },
+    { header, mission: missionOf(header), facts: replayed.facts, endMs: replayed.endMs, damage: replayed.damage },
     { key: values.key ?? null, locale },
   )
   if (!written.ok) throw new UsageError(`${file}: ${written.error}`)
-  const notes = notesOf(done)
-  const status = done.damage !== null || !done.digestOk ? 1 : 0
+  const notes = replayWarnings(replayed)
+  const status = replayed.damage !== null || !replayed.digestOk ? 1 : 0
   if (values.out === undefined) return { parts: written.chunks, notes, status }
   writeParts(values.out, written.chunks)
-  return { lines: [`${count(done.facts.length, 'fact')}, as ${values.format}, to ${values.out}`], notes, status }
+  return {
+    lines: [`${formatCount(replayed.facts.length, 'fact')}, as ${values.format}, to ${values.out}`],
+    notes,
+    status,
+  }
 }

@@ -6,8 +6,8 @@ import {
   validateLabSettings,
 } from '#shared/lab/heartbeat.ts'
 import type { LabPoint, LabSettings } from '#shared/lab/heartbeat.ts'
-import { table } from '../print.ts'
-import { parse, UsageError, whole } from '../usage.ts'
+import { formatTable } from '../print.ts'
+import { parseOptions, UsageError, parseInteger } from '../usage.ts'
 import { formatPercent } from '#shared/i18n/format.ts'
 
 const SECONDS_MAX = 100_000_000
@@ -31,7 +31,7 @@ and how soon does it notice a crash? The long run, beside what calculus says, an
 
 Exit status: 0 done, 2 bad arguments.`
 
-function seconds(option: string, text: string | undefined, defaultValue: number): number {
+function parseSeconds(option: string, text: string | undefined, defaultValue: number): number {
   if (text === undefined) return defaultValue
   const value = /^\d*\.?\d+$/.test(text) ? Number(text) : NaN
   if (Number.isFinite(value)) return value
@@ -45,12 +45,15 @@ function extra(text: string | undefined): LabSettings['extraS'] {
     throw new UsageError(
       `--extra must be two times such as ${LESSON_SETTINGS.extraS.join('..')}, not ${JSON.stringify(text)}.`,
     )
-  return [seconds('extra', parts[0], LESSON_SETTINGS.extraS[0]), seconds('extra', parts[1], LESSON_SETTINGS.extraS[1])]
+  return [
+    parseSeconds('extra', parts[0], LESSON_SETTINGS.extraS[0]),
+    parseSeconds('extra', parts[1], LESSON_SETTINGS.extraS[1]),
+  ]
 }
 
 /** Runs `lab` and returns the lines for stdout. */
 export function runLab(args: readonly string[]): { lines: string[]; status: 0 } {
-  const { values, positionals } = parse(
+  const { values, positionals } = parseOptions(
     args,
     {
       interval: { type: 'string' },
@@ -74,38 +77,39 @@ export function runLab(args: readonly string[]): { lines: string[]; status: 0 } 
         : `There is no experiment ${JSON.stringify(positionals[0])}; there is heartbeat.`,
     )
   const settings: LabSettings = {
-    intervalS: seconds('interval', values.interval, LESSON_SETTINGS.intervalS),
-    slowShare: seconds('slow', values.slow, LESSON_SETTINGS.slowShare),
+    intervalS: parseSeconds('interval', values.interval, LESSON_SETTINGS.intervalS),
+    slowShare: parseSeconds('slow', values.slow, LESSON_SETTINGS.slowShare),
     extraS: extra(values.extra),
-    timeoutS: seconds('timeout', values.timeout, LESSON_SETTINGS.timeoutS),
-    pollS: seconds('poll', values.poll, LESSON_SETTINGS.pollS),
-    nodes: values.nodes === undefined ? LESSON_SETTINGS.nodes : whole('nodes', values.nodes, ...LAB_LIMITS.nodes),
+    timeoutS: parseSeconds('timeout', values.timeout, LESSON_SETTINGS.timeoutS),
+    pollS: parseSeconds('poll', values.poll, LESSON_SETTINGS.pollS),
+    nodes:
+      values.nodes === undefined ? LESSON_SETTINGS.nodes : parseInteger('nodes', values.nodes, ...LAB_LIMITS.nodes),
   }
-  const wrong = validateLabSettings(settings)
-  if (wrong !== null) throw new UsageError(wrong)
-  const lasts = whole('seconds', values.seconds ?? '10000000', 1, SECONDS_MAX)
-  const seed = whole('seed', values.seed ?? '1', 0, Number.MAX_SAFE_INTEGER - 1)
-  const [point] = measureTimeouts(settings, [settings.timeoutS], 1, lasts, seed) as [LabPoint]
-  const curve = measureTimeouts(settings, timeoutsAround(settings), 1, Math.min(lasts, CURVE_SECONDS), seed)
+  const settingsError = validateLabSettings(settings)
+  if (settingsError !== null) throw new UsageError(settingsError)
+  const durationS = parseInteger('seconds', values.seconds ?? '10000000', 1, SECONDS_MAX)
+  const seed = parseInteger('seed', values.seed ?? '1', 0, Number.MAX_SAFE_INTEGER - 1)
+  const [point] = measureTimeouts(settings, [settings.timeoutS], 1, durationS, seed) as [LabPoint]
+  const curve = measureTimeouts(settings, timeoutsAround(settings), 1, Math.min(durationS, CURVE_SECONDS), seed)
   const expected = expectedSuspicionRate(settings)
   if (values.json === true)
     return {
-      lines: [JSON.stringify({ ...settings, seconds: lasts, seed, ...point, expectedShare: expected, curve })],
+      lines: [JSON.stringify({ ...settings, seconds: durationS, seed, ...point, expectedShare: expected, curve })],
       status: 0,
     }
   const percent = (share: number): string => `${formatPercent(share, 2)}%`
   return {
     lines: [
-      `${settings.nodes} nodes that beat every ${settings.intervalS} s, ${percent(settings.slowShare)} of the beats late by ${settings.extraS.join(' to ')} s, polled every ${settings.pollS} s for ${lasts.toLocaleString('en')} s.`,
+      `${settings.nodes} nodes that beat every ${settings.intervalS} s, ${percent(settings.slowShare)} of the beats late by ${settings.extraS.join(' to ')} s, polled every ${settings.pollS} s for ${durationS.toLocaleString('en')} s.`,
       `With a timeout of ${settings.timeoutS} s ${percent(point.suspectedShare)} of ${point.polls.toLocaleString('en')} polls suspect a node that lives; calculus says ${percent(expected)}. A crash is noticed after ${point.detectionS.toFixed(2)} s on average.`,
       '',
-      ...table(
+      ...formatTable(
         [
           ['timeout', 'suspected', 'crash noticed after'],
-          ...curve.map(one => [
-            `${one.timeoutS.toFixed(2)} s`,
-            percent(one.suspectedShare),
-            `${one.detectionS.toFixed(2)} s`,
+          ...curve.map(curvePoint => [
+            `${curvePoint.timeoutS.toFixed(2)} s`,
+            percent(curvePoint.suspectedShare),
+            `${curvePoint.detectionS.toFixed(2)} s`,
           ]),
         ],
         [0, 1, 2],
@@ -118,7 +122,7 @@ export function runLab(args: readonly string[]): { lines: string[]; status: 0 } 
 /** Returns up to 17 timeouts centred on the requested one: 0.4 to 1.2 s with the lesson's settings. */
 function timeoutsAround({ timeoutS }: LabSettings): number[] {
   const step = Math.max(0.01, Math.round((timeoutS / 16) * 1_000) / 1_000)
-  return Array.from({ length: 17 }, (_, at) => Math.round((timeoutS + (at - 8) * step) * 1_000) / 1_000).filter(
-    one => one > 0,
+  return Array.from({ length: 17 }, (_, index) => Math.round((timeoutS + (index - 8) * step) * 1_000) / 1_000).filter(
+    candidate => candidate > 0,
   )
 }

@@ -8,11 +8,11 @@ import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { describeCondition, describeStep } from '#shared/describe/plans.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
-import { catalogueLines } from '../catalogue.ts'
-import { planOf } from '../chaos.ts'
-import { count, table } from '../print.ts'
-import { MINUTES_MAX, missionNamed } from '../sim-request.ts'
-import { parse, UsageError, whole } from '../usage.ts'
+import { formatFaultCatalogue } from '../catalogue.ts'
+import { readPlanFile } from '../chaos.ts'
+import { formatCount, formatTable } from '../print.ts'
+import { MINUTES_MAX, findMission } from '../sim-request.ts'
+import { parseOptions, UsageError, parseInteger } from '../usage.ts'
 import { formatClock, formatSeconds } from '#shared/i18n/format.ts'
 
 const planHelp = `netsplit plan FILE [--json]
@@ -33,7 +33,7 @@ Exit status: 0 a plan, 2 bad arguments or no plan.`
 
 /** Runs `plan` and returns the lines for stdout. */
 export function runPlan(args: readonly string[]): { lines: string[]; status: 0 } {
-  const { values, positionals } = parse(
+  const { values, positionals } = parseOptions(
     args,
     {
       json: { type: 'boolean' },
@@ -50,7 +50,7 @@ export function runPlan(args: readonly string[]): { lines: string[]; status: 0 }
   const [file] = positionals
   if (values.faults === true) {
     if (file !== undefined || Object.keys(values).length > 1) throw new UsageError('--faults stands alone.')
-    return { lines: catalogueLines(faults), status: 0 }
+    return { lines: formatFaultCatalogue(faults), status: 0 }
   }
   if (values.monkey === undefined) {
     if (file === undefined) throw new UsageError('Which plan? netsplit plan FILE')
@@ -59,17 +59,17 @@ export function runPlan(args: readonly string[]): { lines: string[]; status: 0 }
         throw new UsageError(
           `--${option} is for a monkey's plan: netsplit plan --monkey SEED --${option} ${values[option]}`,
         )
-    const plan = planOf(file)
-    return { lines: values.json === true ? [encodePlan(plan).trimEnd()] : timeline(plan), status: 0 }
+    const plan = readPlanFile(file)
+    return { lines: values.json === true ? [encodePlan(plan).trimEnd()] : formatTimeline(plan), status: 0 }
   }
   if (file !== undefined) throw new UsageError('A monkey makes its plan of a seed alone; no file is expected.')
-  const mission = missionNamed(values.scenario)
-  const seed = whole('monkey', values.monkey, 0, Number.MAX_SAFE_INTEGER)
+  const mission = findMission(values.scenario)
+  const seed = parseInteger('monkey', values.monkey, 0, Number.MAX_SAFE_INTEGER)
   const nodes =
     values.nodes === undefined
       ? mission.nodes.defaultCount
-      : whole('nodes', values.nodes, mission.nodes.min, mission.nodes.max)
-  const durationMs = whole('minutes', values.minutes ?? '5', 1, MINUTES_MAX) * 60_000
+      : parseInteger('nodes', values.nodes, mission.nodes.min, mission.nodes.max)
+  const durationMs = parseInteger('minutes', values.minutes ?? '5', 1, MINUTES_MAX) * 60_000
   const plan: FaultPlan = {
     format: PLAN_FORMAT,
     title: `Monkey ${seed}`,
@@ -87,21 +87,21 @@ export function runPlan(args: readonly string[]): { lines: string[]; status: 0 }
 }
 
 /** Formats a plan as a table with each step's start time, duration and effect. */
-function timeline({ title, scenario: missionId, seed, steps }: FaultPlan): string[] {
+function formatTimeline({ title, scenario: missionId, seed, steps }: FaultPlan): string[] {
   const rows = steps
-    .map((step, place) => ({ step, place }))
+    .map((step, index) => ({ step, index }))
     .toSorted((a, b) => a.step.atMs - b.step.atMs)
-    .map(({ step, place }) => [
+    .map(({ step, index }) => [
       formatClock(step.atMs),
-      stepId(step, place),
-      lastsText(step),
+      stepId(step, index),
+      formatStepDuration(step),
       describeStep(step) + (step.when !== undefined ? ` Waits: ${describeCondition(step.when)}.` : ''),
     ])
   return [
-    `${title} (${missionId ?? 'any mission'}), ${count(steps.length, 'step')}, ${seed === null ? 'each round draws afresh' : `seed ${seed}`}`,
-    ...(rows.length === 0 ? [] : ['', ...table([['at', 'step', 'lasts', ''], ...rows])]),
+    `${title} (${missionId ?? 'any mission'}), ${formatCount(steps.length, 'step')}, ${seed === null ? 'each round draws afresh' : `seed ${seed}`}`,
+    ...(rows.length === 0 ? [] : ['', ...formatTable([['at', 'step', 'lasts', ''], ...rows])]),
   ]
 }
 
-const lastsText = (step: PlanStep): string =>
+const formatStepDuration = (step: PlanStep): string =>
   step.do === 'halt' ? '-' : step.durationMs === null ? 'until healed' : `${formatSeconds(step.durationMs)} s`

@@ -4,10 +4,10 @@ import type { ReplayResult, Versions } from '#shared/recording/replay.ts'
 import { createMetricFolds, meetsObjective } from '#shared/analysis/figures.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { readText } from '../files.ts'
-import { formatViolations, objectiveText, describeReportedViolation, versionLines } from '../judged.ts'
+import { formatViolations, formatObjective, describeReportedViolation, versionLines } from '../judged.ts'
 import type { ViolationReport } from '../judged.ts'
-import { count, formatMetric, grouped } from '../print.ts'
-import { parse, UsageError } from '../usage.ts'
+import { formatCount, formatMetric, formatInteger } from '../print.ts'
+import { parseOptions, UsageError } from '../usage.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 
 const replayHelp = `netsplit replay FILE [--json]
@@ -46,18 +46,22 @@ interface ReplayReport {
 
 /** Runs `replay` and returns the lines for stdout and the exit status. */
 export function runReplay(args: readonly string[]): { lines: string[]; status: 0 | 1 } {
-  const { values, positionals } = parse(args, { json: { type: 'boolean' }, help: { type: 'boolean', short: 'h' } }, 1)
+  const { values, positionals } = parseOptions(
+    args,
+    { json: { type: 'boolean' }, help: { type: 'boolean', short: 'h' } },
+    1,
+  )
   if (values.help === true) return { lines: [replayHelp], status: 0 }
   const [file] = positionals
   if (file === undefined) throw new UsageError('Which recording? netsplit replay FILE')
-  const read = parseRecording(readText(file))
-  if (!read.ok) throw new UsageError(`${file}: ${read.error}`)
-  const done = replay(read.recording, read.damage)
-  const { header } = done.recording
+  const parsed = parseRecording(readText(file))
+  if (!parsed.ok) throw new UsageError(`${file}: ${parsed.error}`)
+  const replayed = replay(parsed.recording, parsed.damage)
+  const { header } = replayed.recording
   const mission = missionOf(header)
-  const violations = done.violations.map(violation => describeReportedViolation(violation, done.facts, mission))
-  const missed = missedIn(done, mission)
-  const status = violations.length > 0 || !done.digestOk || done.damage !== null ? 1 : 0
+  const violations = replayed.violations.map(violation => describeReportedViolation(violation, replayed.facts, mission))
+  const missed = findMissedObjectives(replayed, mission)
+  const status = violations.length > 0 || !replayed.digestOk || replayed.damage !== null ? 1 : 0
   if (values.json === true) {
     const report: ReplayReport = {
       mission: mission.id,
@@ -65,16 +69,16 @@ export function runReplay(args: readonly string[]): { lines: string[]; status: 0
       round: header.round,
       seed: header.seed,
       nodes: header.settings.nodes,
-      version: done.version,
+      version: replayed.version,
       versions: versionsOf(header),
-      closed: done.closed,
-      endMs: done.endMs,
-      facts: done.facts.length,
-      digest: done.digest,
-      digestOk: done.digestOk,
-      digestsCompared: done.digestsCompared,
-      divergedAtFact: done.divergedAtFact,
-      damage: done.damage,
+      closed: replayed.closed,
+      endMs: replayed.endMs,
+      facts: replayed.facts.length,
+      digest: replayed.digest,
+      digestOk: replayed.digestOk,
+      digestsCompared: replayed.digestsCompared,
+      divergedAtFact: replayed.divergedAtFact,
+      damage: replayed.damage,
       violations,
       missed: Object.fromEntries(missed.map(({ id, value }) => [id, value])),
     }
@@ -88,23 +92,24 @@ export function runReplay(args: readonly string[]): { lines: string[]; status: 0
         : [
             `No round that was played, but a what-if from ${formatClock(header.whatIf.fromMs)} on: ${toSingleLine(header.whatIf.words)}`,
           ]),
-      `${mission.title} (${mission.id}), cluster ${header.cluster}, round ${header.round}: ${header.settings.nodes} nodes, seed ${header.seed}, ${formatClock(done.endMs)}`,
-      ...versionLines(done),
-      ...(done.closed ? [] : ['The round was not brought to its end.']),
-      digestLine(done),
-      ...(done.damage === null ? [] : [`Damaged: ${done.damage}`]),
+      `${mission.title} (${mission.id}), cluster ${header.cluster}, round ${header.round}: ${header.settings.nodes} nodes, seed ${header.seed}, ${formatClock(replayed.endMs)}`,
+      ...versionLines(replayed),
+      ...(replayed.closed ? [] : ['The round was not brought to its end.']),
+      digestLine(replayed),
+      ...(replayed.damage === null ? [] : [`Damaged: ${replayed.damage}`]),
       '',
-      violations.length === 0 ? 'No claim broke.' : `${count(violations.length, 'breach', 'breaches')}:`,
+      violations.length === 0 ? 'No claim broke.' : `${formatCount(violations.length, 'breach', 'breaches')}:`,
       ...formatViolations(violations),
       ...missed.map(
-        ({ metric, value }) => `Missed: ${metric.title} ${formatMetric(value, metric.unit)}, ${objectiveText(metric)}.`,
+        ({ metric, value }) =>
+          `Missed: ${metric.title} ${formatMetric(value, metric.unit)}, ${formatObjective(metric)}.`,
       ),
     ],
   }
 }
 
 /** Returns the metrics whose final values miss their objectives. */
-function missedIn(
+function findMissedObjectives(
   { facts, endMs, recording: { header } }: ReplayResult,
   mission: Mission,
 ): { id: string; metric: Mission['metrics'][string]; value: number }[] {
@@ -116,11 +121,11 @@ function missedIn(
 }
 
 /** Describes whether the replay matches the recorded digests. */
-function digestLine(done: ReplayResult): string {
-  const facts = count(done.facts.length, 'fact')
-  if (done.divergedAtFact !== null)
-    return `This replay differs from the recording at fact ${grouped(done.divergedAtFact)} or soon after. Do not trust what follows. ${facts}, digest ${done.digest}.`
-  if (done.digestsCompared === 0)
-    return `${facts}, digest ${done.digest}. The recording holds no digest to compare with.`
-  return `Replayed to the same digest ${done.digest}: ${facts}, ${count(done.digestsCompared, 'digest')} compared.`
+function digestLine(replayed: ReplayResult): string {
+  const facts = formatCount(replayed.facts.length, 'fact')
+  if (replayed.divergedAtFact !== null)
+    return `This replay differs from the recording at fact ${formatInteger(replayed.divergedAtFact)} or soon after. Do not trust what follows. ${facts}, digest ${replayed.digest}.`
+  if (replayed.digestsCompared === 0)
+    return `${facts}, digest ${replayed.digest}. The recording holds no digest to compare with.`
+  return `Replayed to the same digest ${replayed.digest}: ${facts}, ${formatCount(replayed.digestsCompared, 'digest')} compared.`
 }

@@ -8,13 +8,13 @@ import { reportJson } from '#shared/report/names.ts'
 import type { MissionMetric, Report } from '#shared/report/report.ts'
 import { reportText as words } from '#shared/report/words.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { fromWhereTheUserIs, readText, writeParts } from '../files.ts'
-import { notesOf, objectiveText } from '../judged.ts'
-import { count, formatMetric, indented, table } from '../print.ts'
-import { localeOf, oneOf, parse, UsageError } from '../usage.ts'
+import { resolveUserPath, readText, writeParts } from '../files.ts'
+import { replayWarnings, formatObjective } from '../judged.ts'
+import { formatCount, formatMetric, indented, formatTable } from '../print.ts'
+import { parseLocale, parseChoice, parseOptions, UsageError } from '../usage.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 
-const forms = ['text', 'json', 'csv'] as const
+const outputFormats = ['text', 'json', 'csv'] as const
 
 const reportHelp = `netsplit report FILE [--format text|json|csv] [--output FILE] [--table NAME] [--locale TAG]
 
@@ -40,7 +40,7 @@ Exit status: 0 written, 1 written as far as it can be trusted: the recording is 
 export function runReport(
   args: readonly string[],
 ): ({ lines: string[] } | { parts: Iterable<string> }) & { notes?: string[]; status: 0 | 1 } {
-  const { values, positionals } = parse(
+  const { values, positionals } = parseOptions(
     args,
     {
       format: { type: 'string' },
@@ -54,83 +54,85 @@ export function runReport(
   )
   if (values.help === true) return { lines: [reportHelp], status: 0 }
   const [file] = positionals
-  const to = values.output ?? values.out
+  const outputFile = values.output ?? values.out
   if (file === undefined) throw new UsageError('Which recording? netsplit report FILE')
   if (values.output !== undefined && values.out !== undefined)
     throw new UsageError('--output and --out are the same: give one.')
-  const form = oneOf('format', values.format ?? 'text', forms)
-  const which = oneOf('table', values.table ?? 'seats', REPORT_TABLES)
-  if (values.table !== undefined && form !== 'csv') throw new UsageError('--table goes with --format csv.')
-  if (to !== undefined && fromWhereTheUserIs(to) === fromWhereTheUserIs(file))
+  const outputFormat = parseChoice('format', values.format ?? 'text', outputFormats)
+  const tableName = parseChoice('table', values.table ?? 'seats', REPORT_TABLES)
+  if (values.table !== undefined && outputFormat !== 'csv') throw new UsageError('--table goes with --format csv.')
+  if (outputFile !== undefined && resolveUserPath(outputFile) === resolveUserPath(file))
     throw new UsageError('--output names the recording itself, which would be lost.')
-  const locale = localeOf(values.locale)
-  const read = parseRecording(readText(file))
-  if (!read.ok) throw new UsageError(`${file}: ${read.error}`)
-  const done = replay(read.recording, read.damage)
-  const mission = missionOf(read.recording.header)
-  const report = buildReport(done, mission)
+  const locale = parseLocale(values.locale)
+  const parsed = parseRecording(readText(file))
+  if (!parsed.ok) throw new UsageError(`${file}: ${parsed.error}`)
+  const replayed = replay(parsed.recording, parsed.damage)
+  const mission = missionOf(parsed.recording.header)
+  const report = buildReport(replayed, mission)
   const status = report.isVerified ? 0 : 1
-  const notes = notesOf(done)
+  const notes = replayWarnings(replayed)
   const named = { report, recordingInfo: null }
   const parts =
-    form === 'csv'
-      ? reportCsv(which, [named], mission.title, words, csvDialectFor(locale))
-      : form === 'json'
+    outputFormat === 'csv'
+      ? reportCsv(tableName, [named], mission.title, words, csvDialectFor(locale))
+      : outputFormat === 'json'
         ? [`${reportJson(named)}\n`]
-        : textLines(report, mission).map(line => `${line}\n`)
-  if (to !== undefined) {
-    writeParts(to, parts)
+        : formatReport(report, mission).map(line => `${line}\n`)
+  if (outputFile !== undefined) {
+    writeParts(outputFile, parts)
     return {
       lines: [
-        `Report on ${count(report.nodes.length, 'node')} and ${count(report.violations.length, 'breach', 'breaches')}, as ${form}, to ${to}`,
+        `Report on ${formatCount(report.nodes.length, 'node')} and ${formatCount(report.violations.length, 'breach', 'breaches')}, as ${outputFormat}, to ${outputFile}`,
       ],
       notes,
       status,
     }
   }
-  return form === 'text' ? { lines: textLines(report, mission), notes, status } : { parts, notes, status }
+  return outputFormat === 'text' ? { lines: formatReport(report, mission), notes, status } : { parts, notes, status }
 }
 
-const shown = (line: MetricRow): string => formatMetricValue(line) ?? `- (${line.missingReason ?? ''})`
-const metricRow = (one: MissionMetric): string[] => [
-  one.title,
-  formatMetric(one.value, one.unit),
-  one.met === null ? '' : one.met ? words.head.met : words.head.missed.toUpperCase(),
-  one.objective === null ? '' : `(${objectiveText(one)})`,
+const formatValue = (line: MetricRow): string => formatMetricValue(line) ?? `- (${line.missingReason ?? ''})`
+const metricRow = (metric: MissionMetric): string[] => [
+  metric.title,
+  formatMetric(metric.value, metric.unit),
+  metric.met === null ? '' : metric.met ? words.head.met : words.head.missed.toUpperCase(),
+  metric.objective === null ? '' : `(${formatObjective(metric)})`,
 ]
 
 /** Formats a report as text tables. */
-function textLines(report: Report, mission: Mission): string[] {
+function formatReport(report: Report, mission: Mission): string[] {
   const [first] = report.seats
   const columns = first === undefined ? [] : seatMetricRows(first, report, words)
   const seats = report.seats.map(seat => seatMetricRows(seat, report, words))
   return [
-    `${mission.title} (${mission.id}), cluster ${report.cluster}, round ${report.round}: ${count(report.nodes.length, 'node')}, seed ${report.seed}, level ${report.level}, ${formatClock(report.endMs)}`,
+    `${mission.title} (${mission.id}), cluster ${report.cluster}, round ${report.round}: ${formatCount(report.nodes.length, 'node')}, seed ${report.seed}, level ${report.level}, ${formatClock(report.endMs)}`,
     ...(report.closed ? [] : ['The round was not brought to its end.']),
     ...metricGroups([report], words).flatMap(({ title, lines }) => [
       '',
       title,
-      ...indented(table(lines.map(line => [line.label, shown(line)]))),
+      ...indented(formatTable(lines.map(line => [line.label, formatValue(line)]))),
     ]),
     '',
     "The mission's own figures",
-    ...indented(table(report.missionMetrics.map(metricRow))),
+    ...indented(formatTable(report.missionMetrics.map(metricRow))),
     // One column for each node, because one for each metric would be too wide for a terminal.
     '',
     words.tables.seats,
     ...indented(
-      table([
+      formatTable([
         [words.seats.node, ...report.seats.map(({ node }) => node)],
         [words.seats.playedBy, ...report.seats.map(({ playedBy }) => words.playedBy[playedBy])],
-        [words.seats.believed, ...report.seats.map(({ misconception: belief }) => belief ?? '-')],
-        ...columns.map(({ label }, at) => [
+        [words.seats.believed, ...report.seats.map(({ misconception }) => misconception ?? '-')],
+        ...columns.map(({ label }, index) => [
           label,
-          ...seats.map(lines => formatMetricValue(lines[at] ?? { value: null, unit: 'count' }) ?? '-'),
+          ...seats.map(lines => formatMetricValue(lines[index] ?? { value: null, unit: 'count' }) ?? '-'),
         ]),
       ]),
     ),
     '',
-    report.violations.length === 0 ? 'No claim broke.' : `${count(report.violations.length, 'breach', 'breaches')}:`,
+    report.violations.length === 0
+      ? 'No claim broke.'
+      : `${formatCount(report.violations.length, 'breach', 'breaches')}:`,
     ...report.violations.flatMap(violation => [
       `${formatClock(violation.atMs)}  ${violation.invariant} (${violation.severity})`,
       ...indented([violation.sentence, `Prevented by: ${violation.prevention}`]),

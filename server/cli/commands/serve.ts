@@ -1,5 +1,5 @@
-import { fromWhereTheUserIs } from '../files.ts'
-import { parse, whole } from '../usage.ts'
+import { resolveUserPath } from '../files.ts'
+import { parseOptions, parseInteger } from '../usage.ts'
 
 const serveHelp = `netsplit serve [options]
 
@@ -18,7 +18,7 @@ Exit status: 0 stopped by a signal, 2 bad arguments, a port in use, or a folder 
 
 /** Starts the server, which runs until a signal stops it. Options override environment variables. */
 export async function runServe(args: readonly string[]): Promise<{ lines: string[]; status: 0 } | null> {
-  const { values } = parse(
+  const { values } = parseOptions(
     args,
     {
       port: { type: 'string' },
@@ -29,10 +29,10 @@ export async function runServe(args: readonly string[]): Promise<{ lines: string
     0,
   )
   if (values.help === true) return { lines: [serveHelp], status: 0 }
-  if (values.port !== undefined) process.env['PORT'] = String(whole('port', values.port, 0, 65_535))
+  if (values.port !== undefined) process.env['PORT'] = String(parseInteger('port', values.port, 0, 65_535))
   if (values.host !== undefined) process.env['HOST'] = values.host
   if (values.data !== undefined) {
-    process.env['NETSPLIT_DATA'] = fromWhereTheUserIs(values.data)
+    process.env['NETSPLIT_DATA'] = resolveUserPath(values.data)
     delete process.env['DATABASE_URL']
   }
   // Importing the entry point starts the server. It reads its settings from the environment and handles its own exit.

@@ -5,42 +5,42 @@ import { watchCoverage } from '#shared/analysis/trials.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import { writeText } from '../files.ts'
-import { formatViolations, missedText, objectiveText, describeReportedViolation } from '../judged.ts'
-import { count, formatMetric, table } from '../print.ts'
-import { recordingText, requestOf, simHelp, titleOf } from '../sim-request.ts'
+import { formatViolations, describeMissedObjective, formatObjective, describeReportedViolation } from '../judged.ts'
+import { formatCount, formatMetric, formatTable } from '../print.ts'
+import { recordingText, parseSimRequest, simHelp, titleOf } from '../sim-request.ts'
 import type { SimRequest } from '../sim-request.ts'
 import { recordingLine } from '../shell.ts'
-import { swarm } from '../swarm/swarm.ts'
+import { runSwarm } from '../swarm/swarm.ts'
 import type { SwarmStatus } from '../swarm/swarm.ts'
-import { exposedBy } from '../swarm/tally.ts'
+import { findExposingMetric } from '../swarm/tally.ts'
 
 /** Runs `sim` and returns the lines for stdout and the exit status. */
 export async function runSim(args: readonly string[]): Promise<{ lines: string[]; status: SwarmStatus }> {
-  const request = requestOf(args)
+  const request = parseSimRequest(args)
   if (request === null) return { lines: [simHelp], status: 0 }
-  return request.seeds === 1 && request.rules.length === 1 ? one(request) : swarm(request)
+  return request.seeds === 1 && request.rules.length === 1 ? runSingleSeed(request) : runSwarm(request)
 }
 
 /** Runs a single round and reports it in detail. */
-function one(request: SimRequest): { lines: string[]; status: 0 | 1 } {
+function runSingleSeed(request: SimRequest): { lines: string[]; status: 0 | 1 } {
   const { mission, plan, level, json } = request
   const out = request.out === 'nowhere' ? null : request.out.file
   const facts: Fact[] = []
   const folds = createMetricFolds(mission, roundStartOf(plan))
   const score = newScore(nodeIds(plan.nodes))
-  const trials = watchCoverage(mission, roundStartOf(plan))
+  const coverage = watchCoverage(mission, roundStartOf(plan))
   const { sim, settings, inputs } = playRound(mission, plan, fact => {
     facts.push(fact)
     foldScore(score, fact, mission)
-    trials.onFact(fact)
+    coverage.onFact(fact)
     foldMissionMetrics(folds, fact)
   })
-  const broken = facts.filter((fact): fact is FactOf<'breached'> => fact.kind === 'breached')
-  const violations = broken.map(violation => describeReportedViolation(violation, facts, mission))
+  const violationFacts = facts.filter((fact): fact is FactOf<'breached'> => fact.kind === 'breached')
+  const violations = violationFacts.map(violation => describeReportedViolation(violation, facts, mission))
   const metrics = folds.map(({ id, metric, state }) => ({ id, metric, value: metric.value(state, plan.durationMs) }))
-  const { safety, onTimePercent: inTime, p99Ms, served, missed, excused } = scoreOf(score, trials.isSafetyExercised())
+  const { safety, onTimePercent, p99Ms, served, missed, excused } = scoreOf(score, coverage.isSafetyExercised())
   if (out !== null) writeText(out, recordingText(mission, plan))
-  const exposed = exposedBy(mission, plan.rules, { seed: plan.seed, settings, inputs }, metrics)
+  const exposed = findExposingMetric(mission, plan.rules, { seed: plan.seed, settings, inputs }, metrics)
   const status = violations.length > 0 || exposed !== null ? 1 : 0
   if (json) {
     return {
@@ -64,29 +64,29 @@ function one(request: SimRequest): { lines: string[]; status: 0 | 1 } {
               { value, unit: metric.unit, met: meetsObjective(metric, value) },
             ]),
           ),
-          score: { safety, inTime, p99Ms, served, missed, excused },
+          score: { safety, inTime: onTimePercent, p99Ms, served, missed, excused },
           out,
         }),
       ],
     }
   }
-  const faultLines = facts.filter(fact => fact.kind === 'fault-started')
+  const faultFacts = facts.filter(fact => fact.kind === 'fault-started')
   return {
     status,
     lines: [
       titleOf(request),
-      `${count(facts.length, 'fact')}, digest ${sim.digest()}, ${count(faultLines.length, 'fault')}`,
+      `${formatCount(facts.length, 'fact')}, digest ${sim.digest()}, ${formatCount(faultFacts.length, 'fault')}`,
       '',
-      violations.length === 0 ? 'No claim broke.' : `${count(violations.length, 'breach', 'breaches')}:`,
+      violations.length === 0 ? 'No claim broke.' : `${formatCount(violations.length, 'breach', 'breaches')}:`,
       ...formatViolations(violations),
-      ...(exposed === null ? [] : [missedText(exposed)]),
+      ...(exposed === null ? [] : [describeMissedObjective(exposed)]),
       '',
-      ...table(
+      ...formatTable(
         [
           ['Safety', safety === null ? 'not tried' : String(safety), ''],
           [
             'In time',
-            inTime === null ? '-' : `${inTime}%`,
+            onTimePercent === null ? '-' : `${onTimePercent}%`,
             `${served} served, ${missed} missed, ${excused} could not be served`,
           ],
           ['99th percentile', formatMetric(p99Ms, 'ms'), 'of the time to an answer'],
@@ -95,7 +95,7 @@ function one(request: SimRequest): { lines: string[]; status: 0 | 1 } {
             formatMetric(value, metric.unit),
             metric.objective === null
               ? ''
-              : `${objectiveText(metric)}: ${meetsObjective(metric, value) === false ? 'missed' : 'met'}`,
+              : `${formatObjective(metric)}: ${meetsObjective(metric, value) === false ? 'missed' : 'met'}`,
           ]),
         ],
         [1],

@@ -1,9 +1,9 @@
 import { encodeRecording } from '#shared/recording/format.ts'
 import { parseRecording } from '#shared/recording/replay.ts'
 import { createAnonymiser } from '#shared/recording/anonymise.ts'
-import { fromWhereTheUserIs, readText, writeText } from '../files.ts'
-import { count } from '../print.ts'
-import { parse, UsageError } from '../usage.ts'
+import { resolveUserPath, readText, writeText } from '../files.ts'
+import { formatCount } from '../print.ts'
+import { parseOptions, UsageError } from '../usage.ts'
 
 const stripHelp = `netsplit strip FILE [--out FILE]
 
@@ -24,27 +24,31 @@ Exit status: 0 written, 1 written as far as the damage, 2 bad arguments or no re
 export function runStrip(
   args: readonly string[],
 ): ({ lines: string[] } | { parts: Iterable<string> }) & { notes?: string[]; status: 0 | 1 } {
-  const { values, positionals } = parse(args, { out: { type: 'string' }, help: { type: 'boolean', short: 'h' } }, 1)
+  const { values, positionals } = parseOptions(
+    args,
+    { out: { type: 'string' }, help: { type: 'boolean', short: 'h' } },
+    1,
+  )
   if (values.help === true) return { lines: [stripHelp], status: 0 }
   const [file] = positionals
   if (file === undefined) throw new UsageError('Which recording? netsplit strip FILE')
-  if (values.out !== undefined && fromWhereTheUserIs(values.out) === fromWhereTheUserIs(file))
+  if (values.out !== undefined && resolveUserPath(values.out) === resolveUserPath(file))
     throw new UsageError(
       '--out names the recording itself. Choose another name, and delete the old file when you are content.',
     )
-  const read = parseRecording(readText(file))
-  if (!read.ok) throw new UsageError(`${file}: ${read.error}`)
-  const { header, entries } = read.recording
+  const parsed = parseRecording(readText(file))
+  if (!parsed.ok) throw new UsageError(`${file}: ${parsed.error}`)
+  const { header, entries } = parsed.recording
   const strip = createAnonymiser()
   const stripped = entries.map(strip)
   const text = encodeRecording({ header, entries: stripped })
-  const status = read.damage === null ? 0 : 1
-  const notes = read.damage === null ? [] : [read.damage]
+  const status = parsed.damage === null ? 0 : 1
+  const notes = parsed.damage === null ? [] : [parsed.damage]
   if (values.out === undefined) return { parts: [text], notes, status }
   writeText(values.out, text)
   return {
     lines: [
-      `${count(stripped.filter((entry, at) => entry !== entries[at]).length, 'entry', 'entries')} changed, to ${values.out}`,
+      `${formatCount(stripped.filter((entry, index) => entry !== entries[index]).length, 'entry', 'entries')} changed, to ${values.out}`,
     ],
     notes,
     status,

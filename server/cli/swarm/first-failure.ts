@@ -2,24 +2,24 @@ import { describeViolation } from '#shared/describe/facts.ts'
 import type { RunSize } from '#shared/shrink/shrink.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import { JobFailed } from './worker-pool.ts'
-import type { Crew } from './worker-pool.ts'
+import type { WorkerPool } from './worker-pool.ts'
 import { writeText } from '../files.ts'
-import { missedText } from '../judged.ts'
-import { formatMetric, grouped } from '../print.ts'
-import { commandFor, planOf, recordingText } from '../sim-request.ts'
+import { describeMissedObjective } from '../judged.ts'
+import { formatMetric, formatInteger } from '../print.ts'
+import { commandFor, planForRules, recordingText } from '../sim-request.ts'
 import type { SimRequest } from '../sim-request.ts'
 import type { FirstFailure, Totals } from './tally.ts'
 import { UsageError } from '../usage.ts'
 
 /** The first failure among many seeds, with the result of shrinking it and the path of its recording. */
-export interface Found extends FirstFailure {
+export interface FailureReport extends FirstFailure {
   sentence: string
   /** The command that reproduces the original, unshrunk round. */
   command: string
   shrunk: { before: RunSize; after: RunSize; runs: number; smallest: boolean } | null
   file: string | null
   /** Why shrinking or writing failed, or null. */
-  trouble: string | null
+  problem: string | null
 }
 
 /**
@@ -27,22 +27,22 @@ export interface Found extends FirstFailure {
  * nothing failed. `runsMax` limits the number of runs for shrinking.
  */
 export async function shrinkAndSaveFirstFailure(
-  crew: Crew,
+  pool: WorkerPool,
   request: SimRequest,
   totals: Totals,
   runsMax: number,
-): Promise<Found | null> {
+): Promise<FailureReport | null> {
   const { first, rules } = totals
   if (first === null) return null
-  const { mission, shrinks, out } = request
-  const plan = { ...planOf(request, rules), seed: first.seed }
-  const troubles: string[] = []
-  const shrunk = shrinks
-    ? await crew
+  const { mission, shouldShrink, out } = request
+  const plan = { ...planForRules(request, rules), seed: first.seed }
+  const problems: string[] = []
+  const shrunk = shouldShrink
+    ? await pool
         .run({ kind: 'shrink', scenario: mission.id, plan, failure: first.failure, runsMax })
         .catch((error: unknown) => {
           if (!(error instanceof JobFailed)) throw error
-          troubles.push(`It could not be shrunk: ${error.message}.`)
+          problems.push(`It could not be shrunk: ${error.message}.`)
           return null
         })
     : null
@@ -55,23 +55,23 @@ export async function shrinkAndSaveFirstFailure(
     } catch (error) {
       // Finding the failure may have taken minutes, so report it even if the file cannot be written.
       if (!(error instanceof UsageError)) throw error
-      troubles.push(error.message)
+      problems.push(error.message)
     }
   }
   return {
     ...first,
     file,
-    sentence: sentenceOf(totals, first),
+    sentence: describeFailure(totals, first),
     command: commandFor(request, first.seed, rules),
     shrunk:
       shrunk === null
         ? null
         : { before: shrunk.before, after: shrunk.after, runs: shrunk.runs, smallest: shrunk.isMinimal },
-    trouble: troubles.length === 0 ? null : troubles.join(' '),
+    problem: problems.length === 0 ? null : problems.join(' '),
   }
 }
 
-function sentenceOf({ mission, invariants }: Totals, { failure }: FirstFailure): string {
+function describeFailure({ mission, invariants }: Totals, { failure }: FirstFailure): string {
   if (failure.kind === 'claim') {
     const violation = invariants.get(failure.id)?.first?.violation
     assert(violation !== undefined, `a claim ${failure.id} that broke has a first breach`)
@@ -79,14 +79,15 @@ function sentenceOf({ mission, invariants }: Totals, { failure }: FirstFailure):
   }
   const metric = mission.metrics[failure.id]
   assert(metric !== undefined, `mission ${mission.id} has no figure ${failure.id}`)
-  return missedText(metric)
+  return describeMissedObjective(metric)
 }
 
 /** Formats the sizes before and after shrinking, and the number of runs that it took, as one line. */
-export function shrunkText({ before, after, runs, smallest }: NonNullable<Found['shrunk']>): string {
-  const from = (of: (size: RunSize) => string | number): string => `${of(before)} to ${of(after)}`
+export function formatShrinkResult({ before, after, runs, smallest }: NonNullable<FailureReport['shrunk']>): string {
+  const formatChange = (measure: (size: RunSize) => string | number): string =>
+    `${measure(before)} to ${measure(after)}`
   return (
-    `Shrunk from ${from(size => size.inputs)} inputs, ${from(size => size.nodes)} nodes, ${from(size => formatMetric(size.ms, 'ms'))}, ${from(size => grouped(size.facts))} facts, ` +
+    `Shrunk from ${formatChange(size => size.inputs)} inputs, ${formatChange(size => size.nodes)} nodes, ${formatChange(size => formatMetric(size.ms, 'ms'))}, ${formatChange(size => formatInteger(size.facts))} facts, ` +
     `in ${runs} runs${smallest ? '' : '; more time would find a smaller one'}.`
   )
 }

@@ -5,7 +5,7 @@ export const INTERRUPTED_STATUS = 130
  * Signals within this interval count as one key press. The terminal sends SIGINT both to this process and to its
  * parent, which forwards it.
  */
-const SAME_KEY_MS = 500
+const SAME_PRESS_MS = 500
 
 /** Handles Ctrl-C. The first press requests a graceful stop, and the second exits immediately. */
 export class Interrupt {
@@ -18,7 +18,7 @@ export class Interrupt {
       if (this.#firstMs === null) {
         this.#firstMs = nowMs
         onFirst()
-      } else if (nowMs - this.#firstMs > SAME_KEY_MS) process.exit(INTERRUPTED_STATUS)
+      } else if (nowMs - this.#firstMs > SAME_PRESS_MS) process.exit(INTERRUPTED_STATUS)
     }
     process.on('SIGINT', this.#onSignal)
   }

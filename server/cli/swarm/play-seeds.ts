@@ -1,9 +1,9 @@
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { JobFailed } from './worker-pool.ts'
-import type { Crew } from './worker-pool.ts'
+import type { WorkerPool } from './worker-pool.ts'
 import { Totals } from './tally.ts'
-import type { Tally } from './tally.ts'
+import type { RunSummary } from './tally.ts'
 
 /**
  * Maximum number of seeds in one job. A batch takes a few tenths of a second, so that all workers finish at about the
@@ -25,19 +25,19 @@ export interface PlayOptions {
  * number of workers. After a stop, they cover a contiguous prefix of the seeds.
  */
 export async function playSeeds(
-  crew: Crew,
+  pool: WorkerPool,
   mission: Mission,
   plan: HeadlessOptions,
   seeds: number,
   { stopped = () => false, progress = () => {} }: PlayOptions = {},
 ): Promise<Totals> {
   const totals = new Totals(mission, plan.rules)
-  const batch = Math.max(1, Math.min(BATCH_SEEDS, Math.ceil(seeds / crew.size)))
-  const done = new Map<number, readonly Tally[]>()
-  let handedOut = 0
+  const batch = Math.max(1, Math.min(BATCH_SEEDS, Math.ceil(seeds / pool.size)))
+  const done = new Map<number, readonly RunSummary[]>()
+  let dispatched = 0
 
   /** Adds finished batches to the totals in seed order, up to the first gap. */
-  const addUp = (): void => {
+  const mergeFinished = (): void => {
     for (let tallies = done.get(totals.seeds); tallies !== undefined; tallies = done.get(totals.seeds)) {
       done.delete(totals.seeds)
       for (const tally of tallies) totals.add(plan.seed + totals.seeds, tally)
@@ -45,32 +45,32 @@ export async function playSeeds(
     }
   }
   const runBatches = async (): Promise<void> => {
-    while (handedOut < seeds && !stopped()) {
-      const from = handedOut
+    while (dispatched < seeds && !stopped()) {
+      const from = dispatched
       const count = Math.min(batch, seeds - from)
-      handedOut += count
-      done.set(from, await playBatch(crew, mission.id, { ...plan, seed: plan.seed + from }, count))
-      addUp()
+      dispatched += count
+      done.set(from, await playBatch(pool, mission.id, { ...plan, seed: plan.seed + from }, count))
+      mergeFinished()
     }
   }
-  await Promise.all(Array.from({ length: crew.size }, runBatches))
+  await Promise.all(Array.from({ length: pool.size }, runBatches))
   return totals
 }
 
 /** Runs one batch. If the job fails, every seed in it is reported as an error. */
 async function playBatch(
-  crew: Crew,
+  pool: WorkerPool,
   missionId: string,
   plan: HeadlessOptions,
   seeds: number,
-): Promise<readonly Tally[]> {
+): Promise<readonly RunSummary[]> {
   try {
-    return await crew.run({ kind: 'play', scenario: missionId, plan, seeds })
+    return await pool.run({ kind: 'play', scenario: missionId, plan, seeds })
   } catch (error) {
     if (!(error instanceof JobFailed)) throw error
     return Array.from({ length: seeds }, () => ({
       facts: 0,
-      broken: [],
+      violated: [],
       values: [],
       exposed: false,
       error: error.message,

@@ -1,4 +1,4 @@
-import { count, grouped } from '../print.ts'
+import { formatCount, formatInteger } from '../print.ts'
 import type { Totals } from './tally.ts'
 
 /** The interval between redraws of the progress line on a terminal. */
@@ -18,7 +18,7 @@ export interface ProgressTarget {
 export class Progress {
   readonly #target: ProgressTarget | null
   readonly #seeds: number
-  readonly #began: number
+  readonly #startMs: number
   readonly #nowMs: () => number
   #lastMs: number
   #drawn = false
@@ -28,15 +28,15 @@ export class Progress {
     this.#target = target
     this.#seeds = seeds
     this.#nowMs = nowMs
-    this.#began = nowMs()
-    this.#lastMs = this.#began
+    this.#startMs = nowMs()
+    this.#lastMs = this.#startMs
   }
 
   show(totals: Totals): void {
     const nowMs = this.#nowMs()
     if (this.#target === null || nowMs - this.#lastMs < this.#target.everyMs) return
     this.#lastMs = nowMs
-    const line = progressLine(totals, this.#seeds, nowMs - this.#began)
+    const line = progressLine(totals, this.#seeds, nowMs - this.#startMs)
     this.#target.write(
       this.#target.isTerminal ? `\r\x1b[K${line.slice(0, Math.max(20, this.#target.width - 1))}` : `${line}\n`,
     )
@@ -53,14 +53,14 @@ export class Progress {
 /** Formats a progress line, e.g. `eager: 3,200 of 10,000 seeds, 163 a second, quorum-to-lead 12, 42 s left`. */
 export function progressLine(totals: Totals, seeds: number, elapsedMs: number): string {
   const perSecond = elapsedMs === 0 ? 0 : totals.seeds / (elapsedMs / 1_000)
-  const broken = [...totals.invariants]
+  const violated = [...totals.invariants]
     .filter(([, total]) => total.violations > 0)
-    .map(([id, total]) => `${id} ${grouped(total.violations)}`)
+    .map(([id, total]) => `${id} ${formatInteger(total.violations)}`)
   return [
-    `${totals.rules}: ${grouped(totals.seeds)} of ${count(seeds, 'seed')}`,
-    `${grouped(Math.round(perSecond))} a second`,
-    ...(broken.length === 0 ? ['no breach'] : broken),
-    ...(totals.errors.length === 0 ? [] : [`${grouped(totals.errors.length)} could not be played`]),
-    ...(perSecond === 0 ? [] : [`${grouped(Math.ceil((seeds - totals.seeds) / perSecond))} s left`]),
+    `${totals.rules}: ${formatInteger(totals.seeds)} of ${formatCount(seeds, 'seed')}`,
+    `${formatInteger(Math.round(perSecond))} a second`,
+    ...(violated.length === 0 ? ['no breach'] : violated),
+    ...(totals.errors.length === 0 ? [] : [`${formatInteger(totals.errors.length)} could not be played`]),
+    ...(perSecond === 0 ? [] : [`${formatInteger(Math.ceil((seeds - totals.seeds) / perSecond))} s left`]),
   ].join(', ')
 }

@@ -1,7 +1,7 @@
-import type { Found } from './first-failure.ts'
-import { shrunkText } from './first-failure.ts'
-import { objectiveText } from '../judged.ts'
-import { count, formatMetric, grouped, percent, table } from '../print.ts'
+import type { FailureReport } from './first-failure.ts'
+import { formatShrinkResult } from './first-failure.ts'
+import { formatObjective } from '../judged.ts'
+import { formatCount, formatMetric, formatInteger, percent, formatTable } from '../print.ts'
 import { commandFor, titleOf } from '../sim-request.ts'
 import { recordingLine } from '../shell.ts'
 import type { SimRequest } from '../sim-request.ts'
@@ -9,21 +9,21 @@ import type { Totals } from './tally.ts'
 import { formatClock, formatSecondsWithUnit } from '#shared/i18n/format.ts'
 
 /** The result of running many seeds with one rule set. */
-export interface Swarmed {
+export interface SwarmResult {
   totals: Totals
-  found: Found | null
+  failureReport: FailureReport | null
   elapsedMs: number
 }
 
 /** Maximum number of simulation errors that are listed. All of them are counted. */
-const ERRORS_SHOWN_MAX = 5
+const LISTED_ERRORS_MAX = 5
 
 /** Returns the nearest-rank quantile for `share` (0 to 1), or null if there are no values. */
 function quantile(sorted: readonly number[], share: number): number | null {
   return sorted[Math.max(0, Math.ceil(sorted.length * share) - 1)] ?? null
 }
 
-interface ShareOf {
+interface ShareObjective {
   id: string
   wanted: number
   atMost: number
@@ -32,7 +32,7 @@ interface ShareOf {
 }
 
 /** Evaluates the objectives of the form "at most X in at least P percent of the seeds". */
-function sharesOf({ mission, metrics, seeds }: Totals): ShareOf[] {
+function evaluateShareObjectives({ mission, metrics, seeds }: Totals): ShareObjective[] {
   return [...metrics].flatMap(([id, { values }]) =>
     (mission.metrics[id]?.percentileBounds ?? []).map(({ percent: wanted, atMost }) => {
       // A run without a value, e.g. because no leader was ever elected again, counts as outside every bound.
@@ -43,20 +43,20 @@ function sharesOf({ mission, metrics, seeds }: Totals): ShareOf[] {
 }
 
 const stopText = ({ seeds }: SimRequest, totals: Totals): string =>
-  totals.seeds < seeds ? `Stopped after ${grouped(totals.seeds)} of ${count(seeds, 'seed')}.` : ''
+  totals.seeds < seeds ? `Stopped after ${formatInteger(totals.seeds)} of ${formatCount(seeds, 'seed')}.` : ''
 
 /** Formats the throughput, e.g. `10,000 seeds in 61.2 s on 2 threads: 163 seeds a second, ...`. */
-function speedText({ minutes, jobs }: SimRequest, swarmed: readonly Swarmed[]): string {
-  const seeds = swarmed.reduce((sum, { totals }) => sum + totals.seeds, 0)
-  const facts = swarmed.reduce((sum, { totals }) => sum + totals.facts, 0)
-  const seconds = Math.max(0.001, swarmed.reduce((sum, { elapsedMs }) => sum + elapsedMs, 0) / 1_000)
-  const rate = (value: number): string => grouped(Math.round(value / seconds))
-  return `${count(seeds, 'seed')} in ${formatSecondsWithUnit(seconds * 1_000, 'tenths')} on ${count(jobs, 'thread')}: ${rate(seeds)} seeds a second, ${rate(facts)} facts a second, ${rate(seeds * minutes * 60)} times real time.`
+function speedText({ minutes, jobs }: SimRequest, results: readonly SwarmResult[]): string {
+  const seeds = results.reduce((sum, { totals }) => sum + totals.seeds, 0)
+  const facts = results.reduce((sum, { totals }) => sum + totals.facts, 0)
+  const seconds = Math.max(0.001, results.reduce((sum, { elapsedMs }) => sum + elapsedMs, 0) / 1_000)
+  const rate = (value: number): string => formatInteger(Math.round(value / seconds))
+  return `${formatCount(seeds, 'seed')} in ${formatSecondsWithUnit(seconds * 1_000, 'tenths')} on ${formatCount(jobs, 'thread')}: ${rate(seeds)} seeds a second, ${rate(facts)} facts a second, ${rate(seeds * minutes * 60)} times real time.`
 }
 
 /** Builds the JSON report for one rule set. */
-function reportOf(request: SimRequest, { totals, found, elapsedMs }: Swarmed): object {
-  const shares = sharesOf(totals)
+function reportOf(request: SimRequest, { totals, failureReport, elapsedMs }: SwarmResult): object {
+  const shares = evaluateShareObjectives(totals)
   return {
     rules: totals.rules,
     seeds: totals.seeds,
@@ -71,7 +71,7 @@ function reportOf(request: SimRequest, { totals, found, elapsedMs }: Swarmed): o
       ]),
     ),
     metrics: Object.fromEntries(
-      [...totals.metrics].map(([id, { values, met, judged }]) => {
+      [...totals.metrics].map(([id, { values, met, evaluated }]) => {
         const sorted = values.toSorted((a, b) => a - b)
         return [
           id,
@@ -82,7 +82,7 @@ function reportOf(request: SimRequest, { totals, found, elapsedMs }: Swarmed): o
             p99: quantile(sorted, 0.99),
             max: quantile(sorted, 1),
             met,
-            judged,
+            evaluated,
             shares: shares
               .filter(share => share.id === id)
               .map(({ wanted, atMost, within, met: reached }) => ({
@@ -101,28 +101,28 @@ function reportOf(request: SimRequest, { totals, found, elapsedMs }: Swarmed): o
       command: commandFor(request, seed, totals.rules),
     })),
     first:
-      found === null
+      failureReport === null
         ? null
         : {
-            kind: found.failure.kind,
-            invariant: found.failure.id,
-            seed: found.seed,
-            atMs: found.atMs,
-            sentence: found.sentence,
-            command: found.command,
-            shrunk: found.shrunk,
-            trouble: found.trouble,
+            kind: failureReport.failure.kind,
+            invariant: failureReport.failure.id,
+            seed: failureReport.seed,
+            atMs: failureReport.atMs,
+            sentence: failureReport.sentence,
+            command: failureReport.command,
+            shrunk: failureReport.shrunk,
+            trouble: failureReport.problem,
           },
-    out: found?.file ?? null,
+    out: failureReport?.file ?? null,
     elapsedMs: Math.round(elapsedMs),
   }
 }
 
 /** Formats the `--json` output as one object. With several rule sets, their reports are listed under `results`. */
-export function swarmJson(request: SimRequest, swarmed: readonly Swarmed[]): string {
+export function swarmJson(request: SimRequest, results: readonly SwarmResult[]): string {
   const { mission, plan, minutes, chaos, level, jobs, rules } = request
   const options = { mission: mission.id, seed: plan.seed, nodes: plan.nodes, minutes, chaos, level, jobs }
-  const reports = swarmed.map(one => reportOf(request, one))
+  const reports = results.map(result => reportOf(request, result))
   return JSON.stringify(
     rules.length > 1 ? { ...options, rules: 'all', results: reports } : { ...options, ...reports[0] },
   )
@@ -133,68 +133,68 @@ function errorLines(request: SimRequest, { errors, rules }: Totals): string[] {
     ? []
     : [
         '',
-        `${count(errors.length, 'seed')} could not be played, which is a mistake of the simulation:`,
+        `${formatCount(errors.length, 'seed')} could not be played, which is a mistake of the simulation:`,
         ...errors
-          .slice(0, ERRORS_SHOWN_MAX)
+          .slice(0, LISTED_ERRORS_MAX)
           .flatMap(({ seed, message }) => [`  seed ${seed}: ${message}`, `    ${commandFor(request, seed, rules)}`]),
       ]
 }
 
-function foundLines(found: Found): string[] {
+function formatFailure(failureReport: FailureReport): string[] {
   return [
     '',
-    `First: seed ${found.seed}${found.atMs === null ? '' : ` at ${formatClock(found.atMs)}`}, ${found.failure.id}. ${found.sentence}`,
-    `The whole round again: ${found.command}`,
-    ...(found.shrunk === null ? [] : [shrunkText(found.shrunk)]),
-    ...(found.trouble === null ? [] : [found.trouble]),
-    ...(found.file === null ? [] : [recordingLine(found.file)]),
+    `First: seed ${failureReport.seed}${failureReport.atMs === null ? '' : ` at ${formatClock(failureReport.atMs)}`}, ${failureReport.failure.id}. ${failureReport.sentence}`,
+    `The whole round again: ${failureReport.command}`,
+    ...(failureReport.shrunk === null ? [] : [formatShrinkResult(failureReport.shrunk)]),
+    ...(failureReport.problem === null ? [] : [failureReport.problem]),
+    ...(failureReport.file === null ? [] : [recordingLine(failureReport.file)]),
   ]
 }
 
 /** Formats the text report for one rule set. */
-export function swarmLines(request: SimRequest, swarmed: Swarmed): string[] {
-  const { totals, found } = swarmed
+export function formatSwarmReport(request: SimRequest, result: SwarmResult): string[] {
+  const { totals, failureReport } = result
   const { mission, seeds, failingSeeds, exposedSeeds, invariants } = totals
-  const shares = sharesOf(totals)
+  const shares = evaluateShareObjectives(totals)
   const invariantRows = [...invariants].map(([id, total]) => [
     id,
     total.severity,
-    grouped(total.seeds),
+    formatInteger(total.seeds),
     percent(total.seeds, seeds),
-    grouped(total.violations),
+    formatInteger(total.violations),
     total.first === null ? '-' : String(total.first.seed),
   ])
-  const metricRows = [...totals.metrics].map(([id, { values, met, judged }]) => {
+  const metricRows = [...totals.metrics].map(([id, { values, met, evaluated }]) => {
     const metric = mission.metrics[id]
     if (metric === undefined) return [id]
     const sorted = values.toSorted((a, b) => a - b)
-    const at = (share: number): string => formatMetric(quantile(sorted, share), metric.unit)
+    const formatQuantile = (share: number): string => formatMetric(quantile(sorted, share), metric.unit)
     return [
       metric.title,
-      at(0.5),
-      at(0.9),
-      at(0.99),
-      at(1),
-      judged === 0 ? '-' : percent(met, judged),
-      objectiveText(metric),
+      formatQuantile(0.5),
+      formatQuantile(0.9),
+      formatQuantile(0.99),
+      formatQuantile(1),
+      evaluated === 0 ? '-' : percent(met, evaluated),
+      formatObjective(metric),
     ]
   })
   return [
     titleOf(request),
     ...[stopText(request, totals)].filter(line => line !== ''),
-    `${count(totals.facts, 'fact')}. ${failingSeeds === 0 ? `No claim broke in any of ${count(seeds, 'seed')}.` : `A claim broke in ${grouped(failingSeeds)} of ${count(seeds, 'seed')}, ${percent(failingSeeds, seeds)}.`}`,
+    `${formatCount(totals.facts, 'fact')}. ${failingSeeds === 0 ? `No claim broke in any of ${formatCount(seeds, 'seed')}.` : `A claim broke in ${formatInteger(failingSeeds)} of ${formatCount(seeds, 'seed')}, ${percent(failingSeeds, seeds)}.`}`,
     ...(exposedSeeds === 0
       ? []
-      : [`In ${count(exposedSeeds, 'seed')} a figure was missed that good rules meet there.`]),
+      : [`In ${formatCount(exposedSeeds, 'seed')} a figure was missed that good rules meet there.`]),
     '',
-    ...table([['claim', 'severity', 'seeds', 'share', 'breaches', 'first seed'], ...invariantRows], [2, 3, 4, 5]),
+    ...formatTable([['claim', 'severity', 'seeds', 'share', 'breaches', 'first seed'], ...invariantRows], [2, 3, 4, 5]),
     '',
-    ...table([['figure', 'median', '90%', '99%', 'most', 'met', 'objective'], ...metricRows], [1, 2, 3, 4, 5]),
+    ...formatTable([['figure', 'median', '90%', '99%', 'most', 'met', 'objective'], ...metricRows], [1, 2, 3, 4, 5]),
     ...(shares.length === 0
       ? []
       : [
           '',
-          ...table(
+          ...formatTable(
             [
               ['share of seeds', 'within', 'share', 'wanted', ''],
               ...shares.map(({ id, wanted, atMost, within, met }) => {
@@ -212,43 +212,43 @@ export function swarmLines(request: SimRequest, swarmed: Swarmed): string[] {
           ),
         ]),
     ...errorLines(request, totals),
-    ...(found === null ? [] : foundLines(found)),
+    ...(failureReport === null ? [] : formatFailure(failureReport)),
     '',
-    speedText(request, [swarmed]),
+    speedText(request, [result]),
   ]
 }
 
 /** Formats the text report for `--rules all`, with one row for each rule set. */
-export function allLines(request: SimRequest, swarmed: readonly Swarmed[]): string[] {
-  const rows = swarmed.map(({ totals, found }) => {
-    const shrunk = found?.shrunk
+export function formatAllRulesReport(request: SimRequest, results: readonly SwarmResult[]): string[] {
+  const rows = results.map(({ totals, failureReport }) => {
+    const shrunk = failureReport?.shrunk
     return [
       totals.rules,
-      found?.failure.id ?? 'nothing',
-      percent(totals.shownSeeds, totals.seeds),
-      found === null ? '-' : String(found.seed),
+      failureReport?.failure.id ?? 'nothing',
+      percent(totals.flaggedSeeds, totals.seeds),
+      failureReport === null ? '-' : String(failureReport.seed),
       ...(shrunk === null || shrunk === undefined
         ? ['-', '-', '-']
         : [
             `${shrunk.before.inputs} to ${shrunk.after.inputs}`,
             `${shrunk.before.nodes} to ${shrunk.after.nodes}`,
-            `${grouped(shrunk.before.facts)} to ${grouped(shrunk.after.facts)}`,
+            `${formatInteger(shrunk.before.facts)} to ${formatInteger(shrunk.after.facts)}`,
           ]),
-      found?.file ?? found?.trouble ?? '',
+      failureReport?.file ?? failureReport?.problem ?? '',
     ]
   })
   return [
     titleOf(request),
-    ...swarmed.flatMap(({ totals }) =>
+    ...results.flatMap(({ totals }) =>
       [stopText(request, totals)].filter(line => line !== '').map(line => `${totals.rules}: ${line}`),
     ),
     '',
-    ...table(
+    ...formatTable(
       [['rules', 'broke first', 'seeds', 'first seed', 'inputs', 'nodes', 'facts', 'recording'], ...rows],
       [2, 3, 4, 5, 6],
     ),
-    ...swarmed.flatMap(({ totals }) => errorLines(request, totals)),
+    ...results.flatMap(({ totals }) => errorLines(request, totals)),
     '',
-    speedText(request, swarmed),
+    speedText(request, results),
   ]
 }

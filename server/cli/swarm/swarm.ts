@@ -1,14 +1,14 @@
 import { SHRINK_RUNS_MAX } from '#shared/shrink/shrink.ts'
-import { Crew } from './worker-pool.ts'
+import { WorkerPool } from './worker-pool.ts'
 import { shrinkAndSaveFirstFailure } from './first-failure.ts'
 import { Interrupt, INTERRUPTED_STATUS } from './interrupt.ts'
 import { playSeeds } from './play-seeds.ts'
 import { Progress, TERMINAL_EVERY_MS } from './progress.ts'
 import type { ProgressTarget } from './progress.ts'
 import type { SimRequest } from '../sim-request.ts'
-import { allLines, swarmJson, swarmLines } from './swarm-report.ts'
-import type { Swarmed } from './swarm-report.ts'
-import { planOf } from '../sim-request.ts'
+import { formatAllRulesReport, swarmJson, formatSwarmReport } from './swarm-report.ts'
+import type { SwarmResult } from './swarm-report.ts'
+import { planForRules } from '../sim-request.ts'
 
 /** Maximum number of runs for shrinking after Ctrl-C. They take a second or two. */
 const SHRINK_RUNS_AFTER_STOP = 60
@@ -19,59 +19,68 @@ export type SwarmStatus = 0 | 1 | typeof INTERRUPTED_STATUS
  * Runs many seeds on worker threads, and reports how often each invariant was violated and how the metrics are
  * distributed. The first failure is shrunk and written as a recording.
  */
-export async function swarm(request: SimRequest): Promise<{ lines: string[]; status: SwarmStatus }> {
-  const crew = new Crew(request.jobs)
+export async function runSwarm(request: SimRequest): Promise<{ lines: string[]; status: SwarmStatus }> {
+  const pool = new WorkerPool(request.jobs)
   const interrupt = new Interrupt(() => {
-    crew.interrupt()
+    pool.interrupt()
     if (!request.quiet)
       process.stderr.write(
         `${process.stderr.isTTY ? '\n' : ''}Stopping: the seeds under way are finished first. Ctrl-C again ends at once.\n`,
       )
   })
   try {
-    const swarmed: Swarmed[] = []
+    const results: SwarmResult[] = []
     for (const rules of request.rules) {
-      if (!interrupt.happened) swarmed.push(await swarmOf(crew, request, rules, interrupt))
+      if (!interrupt.happened) results.push(await runRuleSet(pool, request, rules, interrupt))
     }
-    const [only] = swarmed
+    const [only] = results
     const lines =
       request.json || only === undefined
-        ? [swarmJson(request, swarmed)]
+        ? [swarmJson(request, results)]
         : request.rules.length > 1
-          ? allLines(request, swarmed)
-          : swarmLines(request, only)
+          ? formatAllRulesReport(request, results)
+          : formatSwarmReport(request, only)
     return {
       lines,
-      status: interrupt.happened ? INTERRUPTED_STATUS : swarmed.every(one => isAsItShould(request, one)) ? 0 : 1,
+      status: interrupt.happened
+        ? INTERRUPTED_STATUS
+        : results.every(result => isExpectedOutcome(request, result))
+          ? 0
+          : 1,
     }
   } finally {
     interrupt.close()
-    await crew.close()
+    await pool.close()
   }
 }
 
-async function swarmOf(crew: Crew, request: SimRequest, rules: string, interrupt: Interrupt): Promise<Swarmed> {
+async function runRuleSet(
+  pool: WorkerPool,
+  request: SimRequest,
+  rules: string,
+  interrupt: Interrupt,
+): Promise<SwarmResult> {
   const { mission, seeds } = request
-  const progress = new Progress(request.json || request.quiet ? null : stderr(request.progressMs), seeds, () =>
+  const progress = new Progress(request.json || request.quiet ? null : stderrTarget(request.progressMs), seeds, () =>
     performance.now(),
   )
-  const beganMs = performance.now()
-  const totals = await playSeeds(crew, mission, planOf(request, rules), seeds, {
+  const startMs = performance.now()
+  const totals = await playSeeds(pool, mission, planForRules(request, rules), seeds, {
     stopped: () => interrupt.happened,
-    progress: now => progress.show(now),
+    progress: partialTotals => progress.show(partialTotals),
   })
-  const elapsedMs = performance.now() - beganMs
+  const elapsedMs = performance.now() - startMs
   progress.clear()
-  const found = await shrinkAndSaveFirstFailure(
-    crew,
+  const failureReport = await shrinkAndSaveFirstFailure(
+    pool,
     request,
     totals,
     interrupt.happened ? SHRINK_RUNS_AFTER_STOP : SHRINK_RUNS_MAX,
   )
-  return { totals, found, elapsedMs }
+  return { totals, failureReport, elapsedMs }
 }
 
-function stderr(everyMs: number): ProgressTarget {
+function stderrTarget(everyMs: number): ProgressTarget {
   const { isTTY, columns } = process.stderr
   return {
     isTerminal: isTTY,
@@ -87,7 +96,7 @@ function stderr(everyMs: number): ProgressTarget {
  * Returns true for the expected outcome, which is normally that nothing failed. With `--rules all`, each misconception
  * must instead show its known failure.
  */
-function isAsItShould({ rules }: SimRequest, { totals }: Swarmed): boolean {
+function isExpectedOutcome({ rules }: SimRequest, { totals }: SwarmResult): boolean {
   if (totals.errors.length > 0) return false
-  return rules.length > 1 && totals.rules !== 'good' ? totals.found !== null : totals.first === null
+  return rules.length > 1 && totals.rules !== 'good' ? totals.expectedFailure !== null : totals.first === null
 }

@@ -9,10 +9,10 @@ import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Metric } from '#shared/sim/model/figure.ts'
 
 /** The summary of one run. It is plain JSON, and small if nothing was violated. */
-export interface Tally {
+export interface RunSummary {
   facts: number
   /** For each violated invariant, the first violation and the number of violations. */
-  broken: { first: FactOf<'breached'>; violations: number }[]
+  violated: { first: FactOf<'breached'>; violations: number }[]
   /** The final values of the mission's metrics, in the order of their declaration. */
   values: (number | null)[]
   /** Whether the misconception missed its objective although the correct rules meet it. */
@@ -22,13 +22,13 @@ export interface Tally {
 }
 
 /** Runs one round. Returns an error in the result instead of throwing it, so that the remaining seeds still run. */
-export function tallyOf(mission: Mission, plan: HeadlessOptions): Tally {
+export function runAndSummarize(mission: Mission, plan: HeadlessOptions): RunSummary {
   try {
-    return played(mission, plan)
+    return summarizeRun(mission, plan)
   } catch (error) {
     return {
       facts: 0,
-      broken: [],
+      violated: [],
       values: [],
       exposed: false,
       error: error instanceof Error ? error.message : String(error),
@@ -36,46 +36,46 @@ export function tallyOf(mission: Mission, plan: HeadlessOptions): Tally {
   }
 }
 
-function played(mission: Mission, plan: HeadlessOptions): Tally {
+function summarizeRun(mission: Mission, plan: HeadlessOptions): RunSummary {
   const folds = createMetricFolds(mission, roundStartOf(plan))
-  const broken: Tally['broken'] = []
+  const violated: RunSummary['violated'] = []
   const { sim, settings, inputs } = playRound(mission, plan, fact => {
     foldMissionMetrics(folds, fact)
     if (fact.kind !== 'breached') return
-    const known = broken.find(({ first }) => first.claim === fact.claim)
-    if (known === undefined) broken.push({ first: fact, violations: 1 })
+    const known = violated.find(({ first }) => first.claim === fact.claim)
+    if (known === undefined) violated.push({ first: fact, violations: 1 })
     else known.violations++
   })
   const values = folds.map(({ metric, state }) => metric.value(state, plan.durationMs))
   const exposed =
-    exposedBy(
+    findExposingMetric(
       mission,
       plan.rules,
       { seed: plan.seed, settings, inputs },
-      folds.map(({ id }, at) => ({ id, value: values[at] ?? null })),
+      folds.map(({ id }, index) => ({ id, value: values[index] ?? null })),
     ) !== null
-  return { facts: sim.world.factCount, broken, values, exposed, error: null }
+  return { facts: sim.world.factCount, violated, values, exposed, error: null }
 }
 
 /**
  * Returns the metric that the misconception `rules` is known to miss, if this run misses its objective and the correct
  * rules meet it. Otherwise returns null.
  */
-export function exposedBy(
+export function findExposingMetric(
   mission: Mission,
   rules: string,
   round: RunSpec,
   values: readonly { id: string; value: number | null }[],
 ): Metric | null {
-  const { missesObjective: misses } = mission.misconceptions[rules] ?? {}
-  const metric = misses === undefined ? undefined : mission.metrics[misses]
+  const { missesObjective } = mission.misconceptions[rules] ?? {}
+  const metric = missesObjective === undefined ? undefined : mission.metrics[missesObjective]
   if (
-    misses === undefined ||
+    missesObjective === undefined ||
     metric === undefined ||
-    !values.some(({ id, value }) => id === misses && meetsObjective(metric, value) === false)
+    !values.some(({ id, value }) => id === missesObjective && meetsObjective(metric, value) === false)
   )
     return null
-  return findFailure(mission, round, { kind: 'figure', id: misses }) === null ? null : metric
+  return findFailure(mission, round, { kind: 'figure', id: missesObjective }) === null ? null : metric
 }
 
 /** How often an invariant was violated, and its first violation. */
@@ -92,7 +92,7 @@ export interface InvariantTotal {
 export interface MetricTotal {
   values: number[]
   met: number
-  judged: number
+  evaluated: number
 }
 /** The first seed with a failure. `atMs` is null if the failure is a missed objective. */
 export interface FirstFailure {
@@ -117,7 +117,7 @@ export class Totals {
    * violation.
    */
   exposedSeeds = 0
-  shownSeeds = 0
+  flaggedSeeds = 0
   readonly invariants: Map<string, InvariantTotal>
   readonly metrics: Map<string, MetricTotal>
   /** Seeds for which the simulation threw an error. */
@@ -133,30 +133,30 @@ export class Totals {
         { severity, seeds: 0, violations: 0, first: null },
       ]),
     )
-    this.metrics = new Map(Object.keys(mission.metrics).map(id => [id, { values: [], met: 0, judged: 0 }]))
+    this.metrics = new Map(Object.keys(mission.metrics).map(id => [id, { values: [], met: 0, evaluated: 0 }]))
   }
 
-  add(seed: Seed, { facts, broken, values, exposed, error }: Tally): void {
+  add(seed: Seed, { facts, violated, values, exposed, error }: RunSummary): void {
     this.seeds++
     this.facts += facts
     if (error !== null) this.errors.push({ seed, message: error })
-    if (broken.length > 0) this.failingSeeds++
-    if (broken.length > 0 || exposed) this.shownSeeds++
-    for (const { first, violations } of broken) {
+    if (violated.length > 0) this.failingSeeds++
+    if (violated.length > 0 || exposed) this.flaggedSeeds++
+    for (const { first, violations } of violated) {
       const total = this.invariants.get(first.claim)
       if (total === undefined) continue
       total.seeds++
       total.violations += violations
       total.first ??= { seed, violation: first }
     }
-    let at = 0
+    let index = 0
     for (const [id, total] of this.metrics) {
-      const value = values[at++] ?? null
+      const value = values[index++] ?? null
       const metric = this.mission.metrics[id]
       if (value === null || metric === undefined) continue
       total.values.push(value)
       const met = meetsObjective(metric, value)
-      if (met !== null) total.judged++
+      if (met !== null) total.evaluated++
       if (met === true) total.met++
     }
     if (exposed) {
@@ -172,14 +172,14 @@ export class Totals {
   /**
    * The first occurrence of the misconception's known failure. Null if it never occurred, and for the correct rules.
    */
-  get found(): FirstFailure | null {
+  get expectedFailure(): FirstFailure | null {
     const breaks = this.mission.misconceptions[this.rules]?.violates ?? []
     return this.#firstOf(breaks) ?? this.#exposed
   }
 
   /** The first occurrence of the misconception's known failure or, failing that, of any violation. */
   get first(): FirstFailure | null {
-    return this.found ?? this.#firstOf([...this.invariants.keys()])
+    return this.expectedFailure ?? this.#firstOf([...this.invariants.keys()])
   }
 
   #firstOf(invariants: readonly string[]): FirstFailure | null {

@@ -1,5 +1,5 @@
 import { Worker } from 'node:worker_threads'
-import type { Answers, CrewOptions, FromCrew, Job } from './jobs.ts'
+import type { JobResults, PoolWorkerData, WorkerReply, Job } from './jobs.ts'
 
 /** A job threw an error, or its worker died. */
 export class JobFailed extends Error {
@@ -10,7 +10,7 @@ export class JobFailed extends Error {
  * A pool of worker threads, each running one job at a time. It has no queue: the caller must keep at most `size` jobs
  * in progress.
  */
-export class Crew {
+export class WorkerPool {
   readonly size: number
   readonly #interrupts = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT))
   readonly #idle: Worker[] = []
@@ -21,29 +21,29 @@ export class Crew {
   }
 
   /** Runs a job on a worker. Rejects with `JobFailed`. If the worker dies, a later job starts a replacement. */
-  run<J extends Job>(job: J): Promise<Answers[J['kind']]> {
+  run<J extends Job>(job: J): Promise<JobResults[J['kind']]> {
     const worker = this.#idle.pop() ?? this.#start()
-    return new Promise((settle, fail) => {
-      const leave = (): void => {
-        worker.off('message', answered)
-        worker.off('error', died)
-        worker.off('exit', ended)
+    return new Promise((resolve, reject) => {
+      const removeListeners = (): void => {
+        worker.off('message', onMessage)
+        worker.off('error', onError)
+        worker.off('exit', onExit)
       }
-      const answered = (reply: FromCrew): void => {
-        leave()
+      const onMessage = (reply: WorkerReply): void => {
+        removeListeners()
         this.#idle.push(worker)
-        if (reply.ok) settle(reply.answer as Answers[J['kind']]) // a reply always matches its job's kind
-        else fail(new JobFailed(reply.error))
+        if (reply.ok) resolve(reply.result as JobResults[J['kind']]) // a reply always matches its job's kind
+        else reject(new JobFailed(reply.error))
       }
-      const died = (error: unknown): void => {
-        leave()
+      const onError = (error: unknown): void => {
+        removeListeners()
         this.#all.delete(worker)
-        fail(new JobFailed(`the thread died: ${error instanceof Error ? error.message : String(error)}`))
+        reject(new JobFailed(`the thread died: ${error instanceof Error ? error.message : String(error)}`))
       }
-      const ended = (code: number): void => died(new Error(`exit ${code}`))
-      worker.on('message', answered)
-      worker.on('error', died)
-      worker.on('exit', ended)
+      const onExit = (code: number): void => onError(new Error(`exit ${code}`))
+      worker.on('message', onMessage)
+      worker.on('error', onError)
+      worker.on('exit', onExit)
       worker.postMessage(job)
     })
   }
@@ -58,7 +58,7 @@ export class Crew {
   }
 
   #start(): Worker {
-    const options: CrewOptions = { interrupts: this.#interrupts }
+    const options: PoolWorkerData = { interrupts: this.#interrupts }
     const worker = new Worker(new URL('./worker.ts', import.meta.url), { workerData: options })
     this.#all.add(worker)
     return worker

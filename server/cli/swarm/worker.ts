@@ -2,18 +2,18 @@ import { parentPort, workerData } from 'node:worker_threads'
 import { playRound } from '#shared/recording/play-headless.ts'
 import { missionOf } from '#shared/recording/replay.ts'
 import { shrink } from '#shared/shrink/shrink.ts'
-import type { Answers, CrewOptions, FromCrew, Job } from './jobs.ts'
-import { tallyOf } from './tally.ts'
+import type { JobResults, PoolWorkerData, WorkerReply, Job } from './jobs.ts'
+import { runAndSummarize } from './tally.ts'
 
 /** The entry point of a worker thread, which runs or shrinks rounds for the pool. */
 
-const { interrupts } = workerData as CrewOptions // set by worker-pool.ts, which alone starts this file
+const { interrupts } = workerData as PoolWorkerData // set by worker-pool.ts, which alone starts this file
 
-function answerTo(job: Job): Answers[Job['kind']] {
+function runJob(job: Job): JobResults[Job['kind']] {
   const { plan } = job
   const mission = missionOf(job)
   if (job.kind === 'play')
-    return Array.from({ length: job.seeds }, (_, n) => tallyOf(mission, { ...plan, seed: plan.seed + n }))
+    return Array.from({ length: job.seeds }, (_, n) => runAndSummarize(mission, { ...plan, seed: plan.seed + n }))
   const { settings, inputs } = playRound(mission, plan, () => {})
   const before = Atomics.load(interrupts, 0)
   return shrink(mission, { seed: plan.seed, settings, inputs }, job.failure, {
@@ -23,9 +23,9 @@ function answerTo(job: Job): Answers[Job['kind']] {
 }
 
 parentPort?.on('message', (job: Job) => {
-  let reply: FromCrew
+  let reply: WorkerReply
   try {
-    reply = { ok: true, answer: answerTo(job) }
+    reply = { ok: true, result: runJob(job) }
   } catch (error) {
     reply = { ok: false, error: error instanceof Error ? error.message : String(error) }
   }

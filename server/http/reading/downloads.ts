@@ -1,11 +1,11 @@
 import type { Writable } from 'node:stream'
 import type { Header } from '#shared/recording/format.ts'
 import { SerialQueue } from '../../infra/serial-queue.ts'
-import { readInParts } from '../../store/read-in-parts.ts'
+import { readInBatches } from '../../store/read-in-parts.ts'
 import { StoreError } from '../../store/types.ts'
 import type { NewRecording, Store } from '../../store/types.ts'
 import { encodeOffThread } from './encoder.ts'
-import type { Encoded, EncodingJob } from './encoder-worker.ts'
+import type { EncodedRecording, EncodingJob } from './encoder-worker.ts'
 
 /**
  * Limit on the compressed bytes held for responses in progress. Above it, further reads are refused for any class that
@@ -13,20 +13,20 @@ import type { Encoded, EncodingJob } from './encoder-worker.ts'
  */
 const HELD_BYTES_MAX = 128_000_000
 /** Number of classes whose recordings are read concurrently. */
-const LANES = 4
+const CONCURRENT_CLASSES = 4
 
-interface TextForm extends Pick<EncodingJob, 'isWhole'> {
+interface TextOptions extends Pick<EncodingJob, 'includesTypedText'> {
   /** Whether the class's personal data was erased. Part of the cache key, so that older text is not reused. */
   readonly isErased: boolean
 }
 
-interface Packed {
+interface Compressed {
   readonly packed: Uint8Array | null
 }
 
 interface Download<T> {
   readonly classId: string
-  readonly answers: Set<Writable>
+  readonly responses: Set<Writable>
   readonly content: Promise<T | null>
   heldBytes: number
 }
@@ -38,10 +38,10 @@ interface Download<T> {
 export class Downloads {
   readonly #store: Store
   readonly #heldBytesMax: number
-  readonly #texts = new Map<string, Download<Encoded>>()
-  readonly #facts = new Map<string, Download<Packed>>()
+  readonly #texts = new Map<string, Download<EncodedRecording>>()
+  readonly #facts = new Map<string, Download<Compressed>>()
   readonly #byClass = new Map<string, SerialQueue>()
-  readonly #lanes = Array.from({ length: LANES }, () => new SerialQueue())
+  readonly #lanes = Array.from({ length: CONCURRENT_CLASSES }, () => new SerialQueue())
 
   constructor(store: Store, heldBytesMax = HELD_BYTES_MAX) {
     this.#store = store
@@ -54,38 +54,38 @@ export class Downloads {
    */
   text(
     { recordingId, classId, header }: NewRecording,
-    { isWhole, isErased }: TextForm,
-    answer: Writable,
-  ): Promise<Encoded | null> {
-    return this.#share(this.#texts, `${recordingId} ${isWhole} ${isErased}`, classId, answer, () =>
+    { includesTypedText, isErased }: TextOptions,
+    response: Writable,
+  ): Promise<EncodedRecording | null> {
+    return this.#share(this.#texts, `${recordingId} ${includesTypedText} ${isErased}`, classId, response, () =>
       encodeOffThread(
-        { header: header as Header, isWhole },
-        readInParts(({ fromSeq, limit }) => this.#store.readRecorded(recordingId, fromSeq, limit)),
+        { header: header as Header, includesTypedText },
+        readInBatches(({ fromSeq, limit }) => this.#store.readRecorded(recordingId, fromSeq, limit)),
       ),
     )
   }
 
   /** Like `text`, for the recording's stored facts. `packed` is null if none are stored. */
-  facts({ recordingId, classId }: NewRecording, answer: Writable): Promise<Packed | null> {
-    return this.#share(this.#facts, recordingId, classId, answer, async () => ({
+  facts({ recordingId, classId }: NewRecording, response: Writable): Promise<Compressed | null> {
+    return this.#share(this.#facts, recordingId, classId, response, async () => ({
       packed: await this.#store.readFacts(recordingId),
     }))
   }
 
-  async #share<T extends Packed>(
+  async #share<T extends Compressed>(
     downloads: Map<string, Download<T>>,
     key: string,
     classId: string,
-    answer: Writable,
+    response: Writable,
     read: () => Promise<T>,
   ): Promise<T | null> {
-    if (answer.destroyed) return null
+    if (response.destroyed) return null
     const download: Download<T> = downloads.get(key) ?? {
       classId,
-      answers: new Set(),
+      responses: new Set(),
       heldBytes: 0,
-      content: this.#inTurn(classId, async () => {
-        if (download.answers.size === 0) return null
+      content: this.#enqueue(classId, async () => {
+        if (download.responses.size === 0) return null
         if (!this.#hasRoom(classId)) throw new StoreError('overloaded', 'Too many recordings are being sent.')
         const content = await read()
         download.heldBytes = content.packed?.byteLength ?? 0
@@ -93,10 +93,10 @@ export class Downloads {
       }),
     }
     downloads.set(key, download)
-    download.answers.add(answer)
-    answer.once('close', () => {
-      download.answers.delete(answer)
-      if (download.answers.size === 0) downloads.delete(key)
+    download.responses.add(response)
+    response.once('close', () => {
+      download.responses.delete(response)
+      if (download.responses.size === 0) downloads.delete(key)
     })
     return download.content
   }
@@ -104,16 +104,18 @@ export class Downloads {
   #hasRoom(classId: string): boolean {
     const held = [...this.#texts.values(), ...this.#facts.values()].filter(({ heldBytes }) => heldBytes > 0)
     return (
-      held.every(one => one.classId !== classId) ||
-      held.reduce((sum, one) => sum + one.heldBytes, 0) < this.#heldBytesMax
+      held.every(item => item.classId !== classId) ||
+      held.reduce((sum, item) => sum + item.heldBytes, 0) < this.#heldBytesMax
     )
   }
 
-  async #inTurn<T>(classId: string, work: () => Promise<T>): Promise<T> {
+  async #enqueue<T>(classId: string, work: () => Promise<T>): Promise<T> {
     const queue = this.#byClass.get(classId) ?? new SerialQueue()
     this.#byClass.set(classId, queue)
     try {
-      return await queue.run(() => this.#lanes.reduce((one, other) => (other.size < one.size ? other : one)).run(work))
+      return await queue.run(() =>
+        this.#lanes.reduce((item, other) => (other.size < item.size ? other : item)).run(work),
+      )
     } finally {
       if (queue.size === 0) this.#byClass.delete(classId)
     }

@@ -20,25 +20,25 @@ export interface EncodingJob {
   readonly port: MessagePort
   readonly header: Header
   /** Whether to include text that users typed, such as questions and bookmark notes. */
-  readonly isWhole: boolean
+  readonly includesTypedText: boolean
 }
 
-export interface Encoded {
+export interface EncodedRecording {
   /** The text of the recording, compressed with gzip. */
   readonly packed: Uint8Array
   /** The seats that a student played at some point. */
   readonly playedSeats: ReadonlySet<number>
 }
 
-async function encode({ port, header, isWhole }: EncodingJob): Promise<Encoded> {
+async function encode({ port, header, includesTypedText }: EncodingJob): Promise<EncodedRecording> {
   const playedSeats = new Set(header.settings.playedBy.flatMap((by, seat) => (by === 'student' ? [seat] : [])))
   const strip = createAnonymiser()
-  const lineOf = (body: string): string => {
+  const encodeBody = (body: string): string => {
     // The cast is safe because only this program writes the store. A replay validates each line anyway.
     const entry = JSON.parse(body) as Entry
     if (entry.t === 'input' && entry.input.kind === 'seat' && entry.input.playedBy === 'student')
       playedSeats.add(entry.input.seat)
-    return `${encodeLine(isWhole ? entry : strip(entry))}\n`
+    return `${encodeLine(includesTypedText ? entry : strip(entry))}\n`
   }
   const parts = on(port, 'message', { close: ['close'] }) as AsyncIterable<[string[] | null]>
   async function* text(): AsyncGenerator<string> {
@@ -46,7 +46,7 @@ async function encode({ port, header, isWhole }: EncodingJob): Promise<Encoded> 
     port.postMessage('more')
     for await (const [bodies] of parts) {
       if (bodies === null) return
-      yield bodies.map(lineOf).join('')
+      yield bodies.map(encodeBody).join('')
       port.postMessage('more')
     }
   }

@@ -2,7 +2,7 @@ import { on } from 'node:events'
 import { MessageChannel, Worker } from 'node:worker_threads'
 import { logger } from '../../infra/journal.ts'
 import type { RawRecord } from '../../store/types.ts'
-import type { Encoded, EncodingJob } from './encoder-worker.ts'
+import type { EncodedRecording, EncodingJob } from './encoder-worker.ts'
 
 /** The worker thread. It is started on first use, and on the next use after it exits. */
 let worker: Worker | null = null
@@ -24,18 +24,20 @@ function startWorker(): Worker {
 export async function encodeOffThread(
   job: Omit<EncodingJob, 'port'>,
   parts: AsyncIterator<RawRecord[]>,
-): Promise<Encoded> {
-  const { port1: own, port2: port } = new MessageChannel()
+): Promise<EncodedRecording> {
+  const { port1: localPort, port2: port } = new MessageChannel()
   worker ??= startWorker()
   worker.postMessage({ ...job, port } satisfies EncodingJob, [port])
   try {
-    for await (const [reply] of on(own, 'message', { close: ['close'] }) as AsyncIterable<['more' | Encoded]>) {
+    for await (const [reply] of on(localPort, 'message', { close: ['close'] }) as AsyncIterable<
+      ['more' | EncodedRecording]
+    >) {
       if (reply !== 'more') return reply
       const part = await parts.next()
-      own.postMessage(part.done === true ? null : part.value.map(({ body }) => body))
+      localPort.postMessage(part.done === true ? null : part.value.map(({ body }) => body))
     }
     throw new Error('a recording could not be encoded')
   } finally {
-    own.close()
+    localPort.close()
   }
 }

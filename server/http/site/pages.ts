@@ -6,22 +6,22 @@ import express from 'express'
 import type { Express, Request, Response } from 'express'
 import sirv from 'sirv'
 import { looksLikeCode } from '#shared/classroom/class-code.ts'
-import { refuse } from '../errors.ts'
+import { sendError } from '../errors.ts'
 
 /** Cache lifetime of assets: one year, since their file names contain a content hash. */
 const ASSET_MAX_AGE_S = 31_536_000
 /** Maximum number of `../` segments in a page's URLs, so that a path with many slashes cannot inflate the response. */
 const STEPS_UP_MAX = 20
 /** Paths that only programs request. */
-const FOR_PROGRAMS = /^\/(?:api|assets|matchmake)(?:\/|$)/i
-const PAGE =
+const API_PATHS = /^\/(?:api|assets|matchmake)(?:\/|$)/i
+const PAGE_PATHS =
   /^\/(?:(play|host|wall|lab|solo|cards|sheet|marks|homework|preflight|privacy|styleguide)|(replay|report)(?:\/[^/]+)?)(?:\.html|\/)?$/i
 
 /** Returns whether a path collides with one of the server's routes, and so cannot be the base path. */
-export const isTaken = (path: string): boolean => FOR_PROGRAMS.test(path) || PAGE.test(path)
+export const isReservedPath = (path: string): boolean => API_PATHS.test(path) || PAGE_PATHS.test(path)
 
 /** Returns a build id: a hash of the asset file names in `dist`. Servers of the same version have the same id. */
-export function buildOf(dist: string): string {
+export function computeBuildId(dist: string): string {
   const folder = join(dist, 'assets')
   const assets = existsSync(folder) ? readdirSync(folder) : []
   return createHash('sha256').update(assets.toSorted().join()).digest('hex').slice(0, 16)
@@ -34,14 +34,14 @@ export function buildOf(dist: string): string {
  * `basePath`. Without one they are relative, which also works behind a proxy that strips a path prefix.
  */
 export function pageRoutes(
-  web: Express,
+  router: Express,
   { dist, build, basePath }: { dist: string; build: string; basePath: string | undefined },
 ): void {
-  const nothing = (response: Response): void => refuse(response, 404, 'There is nothing here.')
+  const sendNotFound = (response: Response): void => sendError(response, 404, 'There is nothing here.')
   const send = async (name: string, { path }: Request, response: Response): Promise<void> => {
     const html = await readFile(join(dist, `${name}.html`), 'utf8').catch(() => null)
-    if (html === null) return nothing(response)
-    const top =
+    if (html === null) return sendNotFound(response)
+    const rootUrl =
       basePath === undefined
         ? '../'.repeat(Math.min(STEPS_UP_MAX, path.slice(1).split('/').length - 1)) || './'
         : `${basePath}/`
@@ -50,32 +50,32 @@ export function pageRoutes(
       .send(
         html
           .replace('</head>', `<link rel="home" href="./"><meta name="build" content="${build}"></head>`)
-          .replaceAll('="./', `="${top}`),
+          .replaceAll('="./', `="${rootUrl}`),
       )
   }
 
   // The directory is missing if the pages were not built, as in the room tests.
   if (existsSync(join(dist, 'assets'))) {
-    const whole = sirv(join(dist, 'assets'), { gzip: true, immutable: true, maxAge: ASSET_MAX_AGE_S })
+    const serveWhole = sirv(join(dist, 'assets'), { gzip: true, immutable: true, maxAge: ASSET_MAX_AGE_S })
     // sirv mishandles range requests, and throws if a range ends before it starts.
-    const part = express.static(join(dist, 'assets'), { index: false, redirect: false })
-    web.use('/assets', (request, response, next) =>
-      (request.headers.range === undefined ? whole : part)(request, response, next),
+    const serveRange = express.static(join(dist, 'assets'), { index: false, redirect: false })
+    router.use('/assets', (request, response, next) =>
+      (request.headers.range === undefined ? serveWhole : serveRange)(request, response, next),
     )
   }
-  web.get(['/', '/index.html'], (request, response) => send('index', request, response))
-  web.get(PAGE, (request, response) =>
+  router.get(['/', '/index.html'], (request, response) => send('index', request, response))
+  router.get(PAGE_PATHS, (request, response) =>
     send(String(request.params[0] ?? request.params[1]).toLowerCase(), request, response),
   )
-  web.get('/favicon.ico', (_request, response) => void response.status(204).end())
+  router.get('/favicon.ico', (_request, response) => void response.status(204).end())
   // Also accept characters that no code contains. The page drops them, so the student sees which ones to correct.
-  web.get('/:code', (request, response, next) =>
-    looksLikeCode(request.params.code) && !FOR_PROGRAMS.test(request.path) ? send('index', request, response) : next(),
+  router.get('/:code', (request, response, next) =>
+    looksLikeCode(request.params.code) && !API_PATHS.test(request.path) ? send('index', request, response) : next(),
   )
   // A mistyped address gets the 404 page; API, asset and non-GET requests get a JSON error.
-  web.use((request, response) =>
-    !['GET', 'HEAD'].includes(request.method) || FOR_PROGRAMS.test(request.path)
-      ? nothing(response)
+  router.use((request, response) =>
+    !['GET', 'HEAD'].includes(request.method) || API_PATHS.test(request.path)
+      ? sendNotFound(response)
       : send('missing', request, response.status(404)),
   )
 }

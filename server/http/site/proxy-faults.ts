@@ -1,17 +1,17 @@
 import type { Request, RequestHandler } from 'express'
 import { logger } from '../../infra/journal.ts'
-import type { Trust } from '../../infra/proxies.ts'
-import { isOurs } from './same-origin.ts'
+import type { ProxyTrust } from '../../infra/proxies.ts'
+import { isSameOrigin } from './same-origin.ts'
 
 /**
  * Returns middleware that logs signs of a misconfigured reverse proxy, with the fix. Each warning is logged only once,
  * because any requester can send these headers. It never rejects a request.
  */
-export function proxyFaults(trust: Trust | undefined): RequestHandler {
-  const untold = new Map<string, (request: Request) => boolean>([
+export function proxyWarnings(trust: ProxyTrust | undefined): RequestHandler {
+  const pendingWarnings = new Map<string, (request: Request) => boolean>([
     [
       'A page of another address was refused. If it was ours, a proxy seems to change the Host header: pass Host on as it came.',
-      ({ headers }) => !isOurs(headers),
+      ({ headers }) => !isSameOrigin(headers),
     ],
     [
       'A proxy seems to leave a path before ours, or a second slash. Set BASE_PATH to that path, or take all of it off.',
@@ -27,9 +27,9 @@ export function proxyFaults(trust: Trust | undefined): RequestHandler {
     ],
   ])
   return (request, _response, next) => {
-    for (const [sentence, shows] of untold) {
-      if (!shows(request)) continue
-      untold.delete(sentence)
+    for (const [sentence, matches] of pendingWarnings) {
+      if (!matches(request)) continue
+      pendingWarnings.delete(sentence)
       logger.warn({}, sentence)
     }
     next()

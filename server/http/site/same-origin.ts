@@ -2,7 +2,7 @@
 
 import type { Response } from 'express'
 import type { IncomingHttpHeaders } from 'node:http'
-import { refuse } from '../errors.ts'
+import { sendError } from '../errors.ts'
 import { RECEIVED_HOST_HEADER } from '#shared/wire/headers.ts'
 
 /** A host with an optional port. It excludes all characters that could inject a Content Security Policy directive. */
@@ -14,7 +14,7 @@ const HOSTNAME_PATTERN = /^[\w.:[\]-]{1,255}$/
  * `http://school.example` (RFC 9110, 4.2.3). `X-Forwarded-Host` is accepted from any sender, because a cross-origin
  * page could set it only with CORS permission, which is never granted.
  */
-export function isOurs({ origin, host, 'x-forwarded-host': forwarded }: IncomingHttpHeaders): boolean {
+export function isSameOrigin({ origin, host, 'x-forwarded-host': forwarded }: IncomingHttpHeaders): boolean {
   if (origin === undefined) return true
   const page = URL.parse(origin)
   if (page === null || !/^https?:$/.test(page.protocol)) return false
@@ -24,7 +24,8 @@ export function isOurs({ origin, host, 'x-forwarded-host': forwarded }: Incoming
       .split(',')[0]
       ?.trim(),
   ].some(
-    (named = '') => HOSTNAME_PATTERN.test(named) && URL.parse(`${page.protocol}//${named}`)?.origin === page.origin,
+    (candidate = '') =>
+      HOSTNAME_PATTERN.test(candidate) && URL.parse(`${page.protocol}//${candidate}`)?.origin === page.origin,
   )
 }
 
@@ -33,11 +34,11 @@ export function isOurs({ origin, host, 'x-forwarded-host': forwarded }: Incoming
  * with a misconfigured proxy.
  */
 export function refuseOrigin({ origin = '', host = '' }: IncomingHttpHeaders, response: Response): void {
-  const seen = HOSTNAME_PATTERN.test(host) ? host : '?'
-  refuse(
-    response.setHeader(RECEIVED_HOST_HEADER, seen),
+  const receivedHostname = HOSTNAME_PATTERN.test(host) ? host : '?'
+  sendError(
+    response.setHeader(RECEIVED_HOST_HEADER, receivedHostname),
     403,
-    `Only the pages of this server may ask for this. The page is at ${URL.parse(origin)?.origin ?? '?'}, but the server was asked as ${seen}. A proxy must pass the Host header on as it came, with its port.`,
+    `Only the pages of this server may ask for this. The page is at ${URL.parse(origin)?.origin ?? '?'}, but the server was asked as ${receivedHostname}. A proxy must pass the Host header on as it came, with its port.`,
   )
 }
 
@@ -47,9 +48,9 @@ export function refuseOrigin({ origin = '', host = '' }: IncomingHttpHeaders, re
  */
 export function securityHeaders(host = ''): { readonly [name: string]: string } {
   // Older versions of Safari do not treat a WebSocket to the page's own server as 'self'.
-  const lines = HOSTNAME_PATTERN.test(host) ? ` ws://${host} wss://${host}` : ''
+  const socketSources = HOSTNAME_PATTERN.test(host) ? ` ws://${host} wss://${host}` : ''
   return {
-    'Content-Security-Policy': `default-src 'self'; img-src 'self' data: blob:; connect-src 'self'${lines}; object-src 'none'; base-uri 'none'; frame-ancestors 'none'; form-action 'self'`,
+    'Content-Security-Policy': `default-src 'self'; img-src 'self' data: blob:; connect-src 'self'${socketSources}; object-src 'none'; base-uri 'none'; frame-ancestors 'none'; form-action 'self'`,
     'X-Content-Type-Options': 'nosniff',
     'X-Frame-Options': 'DENY',
     'Referrer-Policy': 'no-referrer',

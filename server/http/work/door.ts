@@ -8,15 +8,15 @@ import type { WorkItem } from '#shared/wire/work.ts'
 import { recordOf } from '../../class/record-store.ts'
 import { networkOf } from '../../infra/networks.ts'
 import { WindowCounter } from '../../infra/rate-limits.ts'
-import { tooMuch, WorkRefused } from '../../work/refusal.ts'
-import type { Visit } from '../../work/roll.ts'
-import type { Asker } from '../bearer-keys.ts'
-import { refuse, TOO_MANY } from '../errors.ts'
-import { askerOf, turnAway } from '../recording-access.ts'
-import type { RecordingPorts } from '../recording-access.ts'
+import { tooManyRequests, WorkRefused } from '../../work/refusal.ts'
+import type { WorkContext } from '../../work/roll.ts'
+import type { Requester } from '../bearer-keys.ts'
+import { sendError, TOO_MANY_ATTEMPTS } from '../errors.ts'
+import { authenticate, sendUnauthorized } from '../recording-access.ts'
+import type { RouteDependencies } from '../recording-access.ts'
 
 /** Maximum requests per user and window. A page that autosaves makes about 10, a fast grader about 100. */
-const REQUESTS_MAX = { student: 50, instructor: 400, anyone: 200 } as const satisfies Record<Asker['role'], number>
+const REQUESTS_MAX = { student: 50, instructor: 400, anyone: 200 } as const satisfies Record<Requester['role'], number>
 const WINDOW_MS = 10_000
 /** The largest allowed content plus room for the other fields of the body. */
 const BODY_BYTES_MAX = Math.max(...Object.values(CONTENT_BYTES_MAX)) + 4_096
@@ -24,9 +24,9 @@ const BODY_BYTES_MAX = Math.max(...Object.values(CONTENT_BYTES_MAX)) + 4_096
 const readJson = express.json({ limit: BODY_BYTES_MAX, type: 'application/json', strict: true })
 
 /** An authorised request. `item` and `body` throw `WorkRefused` if their part of the request is malformed. */
-interface Admitted<A extends Asker> {
-  visit: Visit
-  asker: A
+interface AuthorizedRequest<A extends Requester> {
+  context: WorkContext
+  requester: A
   /** The path parameters `:student` and `:exercise`. */
   student: string
   exercise: string
@@ -38,18 +38,18 @@ interface Admitted<A extends Asker> {
  * Creates a route handler that requires `role` and sends the result of `handler` as JSON. The role `anyone` admits all
  * requesters.
  */
-export type Door = <R extends Asker['role']>(
+export type RoleGuard = <R extends Requester['role']>(
   role: R,
-  answer: (admitted: Admitted<Extract<Asker, { role: R }>>) => object | Promise<object>,
+  handler: (authorized: AuthorizedRequest<Extract<Requester, { role: R }>>) => object | Promise<object>,
 ) => RequestHandler
 
-const ONLY = {
+const ROLE_ERRORS = {
   student: 'Your seat is not known in this class. Ask your instructor for a link to it.',
   instructor: 'Only an instructor of the class can do this.',
 } as const
 
 /** Creates the authorisation and rate limiting for the work routes. A body is read only after both checks pass. */
-export function workDoor(ports: RecordingPorts): Door {
+export function createRoleGuard(ports: RouteDependencies): RoleGuard {
   const limiters = {
     student: new WindowCounter(REQUESTS_MAX.student, WINDOW_MS),
     instructor: new WindowCounter(REQUESTS_MAX.instructor, WINDOW_MS),
@@ -57,43 +57,44 @@ export function workDoor(ports: RecordingPorts): Door {
   }
 
   /** Authorises a request. On refusal, either sends an error response and returns null, or throws `WorkRefused`. */
-  async function admit(
-    role: Asker['role'],
+  async function authorize(
+    role: Requester['role'],
     request: Request,
     response: Response,
-  ): Promise<{ visit: Visit; asker: Asker } | null> {
+  ): Promise<{ context: WorkContext; requester: Requester } | null> {
     const code = parseClassCode(String(request.params['code']))
     const row = code === null ? null : await ports.store.readClass(code)
     const network = networkOf(request.ip)
     const nowMs = performance.now()
-    if (row === null) return turnAway(ports, row, request, response, '')
-    const asker = askerOf(ports, row, request, response)
-    if (asker === null) return null
-    if (role !== 'anyone' && asker.role !== role) return turnAway(ports, row, request, response, ONLY[role])
+    if (row === null) return sendUnauthorized(ports, row, request, response, '')
+    const requester = authenticate(ports, row, request, response)
+    if (requester === null) return null
+    if (role !== 'anyone' && requester.role !== role)
+      return sendUnauthorized(ports, row, request, response, ROLE_ERRORS[role])
     // Admitting a request without a key reveals that the class code exists, so the limit on failed attempts applies.
-    if (asker.role === 'anyone' && ports.failures.isOver(network, nowMs))
-      throw new WorkRefused(JOIN_ERROR_CODES.tooMany, TOO_MANY)
+    if (requester.role === 'anyone' && ports.failures.isLimitReached(network, nowMs))
+      throw new WorkRefused(JOIN_ERROR_CODES.tooMany, TOO_MANY_ATTEMPTS)
     const record = recordOf(row)
-    const key = `${row.classId} ${asker.role === 'student' ? asker.id : asker.role === 'instructor' ? asker.rank : network}`
+    const key = `${row.classId} ${requester.role === 'student' ? requester.id : requester.role === 'instructor' ? requester.rank : network}`
     if (record === null)
       throw new WorkRefused(JOIN_ERROR_CODES.ended, 'The names of this class were removed, and all its work with them.')
-    if (limiters[asker.role].isOver(key, nowMs)) throw tooMuch()
-    limiters[asker.role].note(key, nowMs)
+    if (limiters[requester.role].isLimitReached(key, nowMs)) throw tooManyRequests()
+    limiters[requester.role].record(key, nowMs)
     return {
-      visit: { code: row.classId, open: row.open, record, network },
-      asker: role === 'anyone' ? { role } : asker,
+      context: { code: row.classId, open: row.open, record, network },
+      requester: role === 'anyone' ? { role } : requester,
     }
   }
 
-  return (role, answer) => async (request, response) => {
+  return (role, handler) => async (request, response) => {
     response.setHeader('Cache-Control', 'no-store')
     try {
-      const admitted = await admit(role, request, response)
-      if (admitted === null) return
-      const result = await answer({
-        visit: admitted.visit,
+      const authorized = await authorize(role, request, response)
+      if (authorized === null) return
+      const result = await handler({
+        context: authorized.context,
         // The cast is safe because `authorize` refuses other roles.
-        asker: admitted.asker as Extract<Asker, { role: typeof role }>,
+        requester: authorized.requester as Extract<Requester, { role: typeof role }>,
         student: String(request.params['student']),
         exercise: String(request.params['exercise']),
         item: () => itemOf(request),
@@ -102,7 +103,7 @@ export function workDoor(ports: RecordingPorts): Door {
       response.json(result)
     } catch (error) {
       if (!(error instanceof WorkRefused)) throw error
-      refuse(response, error.status, error.message)
+      sendError(response, error.status, error.message)
     }
   }
 }
@@ -115,8 +116,8 @@ function itemOf(request: Request): WorkItem {
 }
 
 async function bodyOf<T>(request: Request, response: Response, parse: (body: unknown) => ParseResult<T>): Promise<T> {
-  await new Promise<void>((done, failed) => {
-    readJson(request, response, (error?: unknown) => (error instanceof Error ? failed(error) : done()))
+  await new Promise<void>((resolve, reject) => {
+    readJson(request, response, (error?: unknown) => (error instanceof Error ? reject(error) : resolve()))
   })
   const parsed = parse(request.body)
   if (!parsed.ok) throw new WorkRefused(JOIN_ERROR_CODES.malformed, parsed.reason)

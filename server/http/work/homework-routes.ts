@@ -6,82 +6,87 @@ import type { PublicExercise, OwnPass, HomeworkPasses } from '#shared/wire/homew
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import { parseExercise, parseExerciseChange } from '../../work/parse.ts'
 import { homeworkEndMs, extendRetention } from '../../ownership/retention.ts'
-import { newExerciseId, NO_HOMEWORK, passOf, withChanged, withExercise } from '../../work/homework.ts'
+import { newExerciseId, UNKNOWN_HOMEWORK, derivePass, withExerciseChange, withExercise } from '../../work/homework.ts'
 import { listedForInstructor } from '../../work/piece.ts'
-import { notInClass, UNFIT, WorkRefused } from '../../work/refusal.ts'
-import type { Roll, Visit } from '../../work/roll.ts'
-import type { RecordingPorts } from '../recording-access.ts'
-import type { Door } from './door.ts'
+import { notInClass, UNPROCESSABLE, WorkRefused } from '../../work/refusal.ts'
+import type { Roster, WorkContext } from '../../work/roll.ts'
+import type { RouteDependencies } from '../recording-access.ts'
+import type { RoleGuard } from './door.ts'
 
-const HOMEWORK = '/api/classes/:code/work/homework'
+const HOMEWORK_PATH = '/api/classes/:code/work/homework'
 
-function exerciseIn({ exercises }: ClassRecord, id: string): Exercise {
-  const exercise = exercises?.find(one => one.id === id)
-  if (exercise === undefined) throw new WorkRefused(JOIN_ERROR_CODES.noClass, NO_HOMEWORK)
+function requireExercise({ exercises }: ClassRecord, id: string): Exercise {
+  const exercise = exercises?.find(candidate => candidate.id === id)
+  if (exercise === undefined) throw new WorkRefused(JOIN_ERROR_CODES.noClass, UNKNOWN_HOMEWORK)
   return exercise
 }
 
 /** Registers the homework routes for open and closed classes. The browser side is `client/link/api/homework.ts`. */
-export function homeworkRoutes(web: Express, only: Door, roll: Roll, ports: RecordingPorts): void {
+export function homeworkRoutes(
+  router: Express,
+  requireRole: RoleGuard,
+  roster: Roster,
+  ports: RouteDependencies,
+): void {
   const { store } = ports
 
   /** Changes a class's homework and retains the class for as long as the homework can be submitted. */
-  async function change(visit: Visit, reckon: (record: ClassRecord) => ClassChange): Promise<ClassRecord> {
-    const record = await roll.change(visit, reckon)
-    await extendRetention(store, visit.code, homeworkEndMs(record, ports.wallMs()) ?? 0)
+  async function change(context: WorkContext, update: (record: ClassRecord) => ClassChange): Promise<ClassRecord> {
+    const record = await roster.change(context, update)
+    await extendRetention(store, context.code, homeworkEndMs(record, ports.wallMs()) ?? 0)
     return record
   }
 
-  web.get(
-    `${HOMEWORK}/:exercise`,
-    only('anyone', ({ visit: { record }, exercise }): PublicExercise => ({
+  router.get(
+    `${HOMEWORK_PATH}/:exercise`,
+    requireRole('anyone', ({ context: { record }, exercise }): PublicExercise => ({
       title: record.title,
-      exercise: exerciseIn(record, exercise),
+      exercise: requireExercise(record, exercise),
     })),
   )
 
-  web.get(
-    `${HOMEWORK}/:exercise/pass`,
-    only('student', ({ visit: { record }, asker, exercise }): OwnPass => {
-      const student = record.students.find(({ id }) => id === asker.id)
+  router.get(
+    `${HOMEWORK_PATH}/:exercise/pass`,
+    requireRole('student', ({ context: { record }, requester, exercise }): OwnPass => {
+      const student = record.students.find(({ id }) => id === requester.id)
       if (student === undefined) throw notInClass()
-      return { name: student.name, pass: passOf(student, exerciseIn(record, exercise)) }
+      return { name: student.name, pass: derivePass(student, requireExercise(record, exercise)) }
     }),
   )
 
-  web.get(
-    `${HOMEWORK}/:exercise/passes`,
-    only('instructor', ({ visit: { record }, exercise: id }): HomeworkPasses => {
-      const exercise = exerciseIn(record, id)
-      return Object.fromEntries(record.students.map(student => [student.id, passOf(student, exercise)]))
+  router.get(
+    `${HOMEWORK_PATH}/:exercise/passes`,
+    requireRole('instructor', ({ context: { record }, exercise: id }): HomeworkPasses => {
+      const exercise = requireExercise(record, id)
+      return Object.fromEntries(record.students.map(student => [student.id, derivePass(student, exercise)]))
     }),
   )
 
-  web.post(
-    HOMEWORK,
-    only('instructor', async ({ visit, body }) => {
+  router.post(
+    HOMEWORK_PATH,
+    requireRole('instructor', async ({ context, body }) => {
       const wanted = await body(parseExercise)
       const id = newExerciseId()
-      return exerciseIn(await change(visit, record => withExercise(record, id, wanted)), id)
+      return requireExercise(await change(context, record => withExercise(record, id, wanted)), id)
     }),
   )
 
-  web.put(
-    `${HOMEWORK}/:exercise`,
-    only('instructor', async ({ visit, exercise, body }) => {
+  router.put(
+    `${HOMEWORK_PATH}/:exercise`,
+    requireRole('instructor', async ({ context, exercise, body }) => {
       const wanted = await body(parseExerciseChange)
-      return exerciseIn(await change(visit, record => withChanged(record, exercise, wanted)), exercise)
+      return requireExercise(await change(context, record => withExerciseChange(record, exercise, wanted)), exercise)
     }),
   )
 
-  web.delete(
-    `${HOMEWORK}/:exercise`,
-    only('instructor', async ({ visit, exercise: id }) => {
-      const exercise = exerciseIn(visit.record, id)
-      const handed = (await store.listWork(visit.code, null)).flatMap(row => listedForInstructor(row) ?? [])
-      if (handed.some(({ item }) => belongsToExercise(exercise, item)))
-        throw new WorkRefused(UNFIT, 'Somebody has handed in this homework, so it stays.')
-      await roll.change(visit, record => withChanged(record, id, null))
+  router.delete(
+    `${HOMEWORK_PATH}/:exercise`,
+    requireRole('instructor', async ({ context, exercise: id }) => {
+      const exercise = requireExercise(context.record, id)
+      const submissions = (await store.listWork(context.code, null)).flatMap(row => listedForInstructor(row) ?? [])
+      if (submissions.some(({ item }) => belongsToExercise(exercise, item)))
+        throw new WorkRefused(UNPROCESSABLE, 'Somebody has handed in this homework, so it stays.')
+      await roster.change(context, record => withExerciseChange(record, id, null))
       return exercise
     }),
   )

@@ -33,8 +33,8 @@ export class ArrivalDelays {
     const delayWallMs = Math.min(lateWallMs, LATE_WALL_MS_MAX) - EARLY_WALL_MS_MAX
     if (delayWallMs <= 0) return
     for (const atMs of arrivalsMs) {
-      const at = this.#delays.findLastIndex(one => one.atMs <= atMs) + 1
-      this.#delays.splice(at, 0, { atMs, lateWallMs: delayWallMs })
+      const index = this.#delays.findLastIndex(delay => delay.atMs <= atMs) + 1
+      this.#delays.splice(index, 0, { atMs, lateWallMs: delayWallMs })
     }
   }
 

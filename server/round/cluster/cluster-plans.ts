@@ -6,12 +6,12 @@ import type { ActivePlan } from '#shared/wire/messages.ts'
 import type { MissionStep } from '#shared/sim/model/plan.ts'
 
 /** The fault plan that a round starts with: its steps, the prefix of its fault ids, and its seed. */
-export interface OwnPlan {
+export interface InitialPlan {
   steps: readonly MissionStep[]
   name: string
   seed: Seed | null
 }
-export const NO_PLAN: OwnPlan = { steps: [], name: '', seed: null }
+export const NO_PLAN: InitialPlan = { steps: [], name: '', seed: null }
 
 /**
  * The fault plans running in one cluster: the round's initial plan and those that the instructor started. A manual
@@ -20,24 +20,27 @@ export const NO_PLAN: OwnPlan = { steps: [], name: '', seed: null }
 export class ClusterPlans {
   #plans: RunningPlan[] = []
   /** The start parameters of each plan, parallel to `#plans`. */
-  #begun: readonly ActivePlan[] = []
+  #started: readonly ActivePlan[] = []
 
-  constructor({ steps, name, seed }: OwnPlan) {
-    if (steps.length > 0) this.#begin({ name, fromMs: 0, steps, seed })
+  constructor({ steps, name, seed }: InitialPlan) {
+    if (steps.length > 0) this.#start({ name, fromMs: 0, steps, seed })
   }
 
   /**
    * The start parameters of the plans that have not been cancelled. Finished plans may be omitted. The array is
    * replaced on each change, so it can be compared by identity.
    */
-  get begun(): readonly ActivePlan[] {
-    return this.#begun
+  get started(): readonly ActivePlan[] {
+    return this.#started
   }
 
   /** Starts a plan and discards the finished ones. */
-  #begin(plan: ActivePlan): void {
+  #start(plan: ActivePlan): void {
     const unfinished = this.#unfinished()
-    this.#begun = [...this.#begun.filter((_, at) => unfinished.includes(this.#plans[at] as RunningPlan)), plan]
+    this.#started = [
+      ...this.#started.filter((_, index) => unfinished.includes(this.#plans[index] as RunningPlan)),
+      plan,
+    ]
     this.#plans = [...unfinished, new RunningPlan(plan.steps, plan)]
   }
 
@@ -61,7 +64,7 @@ export class ClusterPlans {
   }
 
   /** Evaluates the plans and returns the inputs that are due now. */
-  look(scene: PlanContext): PlanInput[] {
+  evaluate(scene: PlanContext): PlanInput[] {
     return this.#plans.flatMap(plan => plan.poll(scene))
   }
 
@@ -69,21 +72,21 @@ export class ClusterPlans {
    * Updates the plans after an input was applied, live or in a replay. An input can start a plan (alongside the others
    * or replacing them), complete a step, or cancel all plans.
    */
-  took(input: Input): void {
+  onApplied(input: Input): void {
     if (input.kind === 'halt' && input.step === undefined) {
       this.#plans = []
-      this.#begun = []
+      this.#started = []
     } else if (input.kind === 'plan') {
       if (input.instead === true) {
         this.#plans = []
-        this.#begun = []
+        this.#started = []
       }
-      this.#begin({ name: input.id, fromMs: input.atMs, steps: input.steps, seed: input.seed })
+      this.#start({ name: input.id, fromMs: input.atMs, steps: input.steps, seed: input.seed })
     } else for (const plan of this.#plans) plan.markApplied(input)
   }
 
-  #earliest(of: (plan: RunningPlan) => SimMs | null): SimMs | null {
-    const atMs = Math.min(...this.#plans.map(plan => of(plan) ?? Infinity))
+  #earliest(timeOf: (plan: RunningPlan) => SimMs | null): SimMs | null {
+    const atMs = Math.min(...this.#plans.map(plan => timeOf(plan) ?? Infinity))
     return atMs === Infinity ? null : atMs
   }
 }

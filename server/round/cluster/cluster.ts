@@ -15,7 +15,7 @@ import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import type { ActivePlan } from '#shared/wire/messages.ts'
-import type { OwnPlan } from './cluster-plans.ts'
+import type { InitialPlan } from './cluster-plans.ts'
 import { Digests } from './digests.ts'
 import { Footprint } from './footprint.ts'
 import { runToCompletion } from '#shared/recording/run-steps.ts'
@@ -36,7 +36,7 @@ const REPLAY_STEP_MS = 1_000
 /** Drives the steps that replay a cluster's log. The cluster must not be used until all steps have run. */
 export type Replayer = (steps: Generator<void, void, void>) => void
 
-interface Waiting {
+interface QueuedInput {
   readonly input: Input
   durable: boolean
 }
@@ -75,19 +75,19 @@ export class Cluster {
   readonly footprint = new Footprint()
   /** The durable watermark. The simulation may advance to this time, and a restore runs to it. */
   durableMs: SimMs = 0
-  #waiting: Waiting[] = []
+  #queued: QueuedInput[] = []
   readonly #planned: PlannedInputs
   /** Tracks the current leaders, which fault plans can target. */
   readonly #leaders: LeaderWatcher
   /** The times of the bookmarks, in order. The array is replaced on each change, so it can be compared by identity. */
-  marks: readonly SimMs[] = []
+  bookmarks: readonly SimMs[] = []
   /** The students' decision quality, updated with each fact. */
   readonly quality: QualityWatcher
   /** The number of student actions, by seat. */
-  readonly #moves: number[]
+  readonly #actionCounts: number[]
   readonly #delays = new ArrivalDelays()
   /** The messages sent since the last call of `markDisplayed`. */
-  #unshown: Sent[] = []
+  #undisplayedSends: Sent[] = []
   readonly #digests: Digests
   #events: ClusterEvents
 
@@ -101,7 +101,7 @@ export class Cluster {
     header: Header,
     entries: readonly Entry[],
     speed: number,
-    plan: OwnPlan,
+    plan: InitialPlan,
     events: ClusterEvents,
     replayer: Replayer = runToCompletion,
   ) {
@@ -111,7 +111,7 @@ export class Cluster {
     this.header = header
     this.mission = mission
     this.#events = events
-    this.#moves = header.nodes.map(() => 0)
+    this.#actionCounts = header.nodes.map(() => 0)
     this.#planned = new PlannedInputs(
       { ...plan, steps: jitterSteps(plan.steps, header.seed) },
       header.settings.durationMs,
@@ -119,7 +119,7 @@ export class Cluster {
     this.#digests = new Digests(entries)
     this.#leaders = watchLeaders(mission)
     this.quality = watchQuality(mission, () => this.sim)
-    this.sim = startSimulation({ mission, faults, sink: fact => this.#take(fact) }, header.seed, header.settings)
+    this.sim = startSimulation({ mission, faults, sink: fact => this.#onFact(fact) }, header.seed, header.settings)
     const inputs = inputsOf({ entries })
     this.pace = new SimClock(0, inputs.findLast(input => input.kind === 'speed')?.speed ?? speed)
     for (const entry of entries) if (entry.t === 'watermark') this.durableMs = Math.max(this.durableMs, entry.toMs)
@@ -129,24 +129,24 @@ export class Cluster {
 
   *#replay(inputs: readonly Input[]): Generator<void, void, void> {
     for (const input of inputs) {
-      while (!this.ended && this.#planned.nextLookMs() <= input.atMs) {
-        yield* this.#approach(this.#planned.nextLookMs())
-        this.#look()
+      while (!this.ended && this.#planned.nextEvaluationMs() <= input.atMs) {
+        yield* this.#approach(this.#planned.nextEvaluationMs())
+        this.#evaluatePlans()
       }
       yield* this.#approach(input.atMs)
       this.#apply(input)
     }
     // Stop at a planned input that is due but not in the log: the original run was waiting there for the write.
-    const owes = (): boolean => this.#planned.owes(this.nowMs)
-    while (!this.ended && !owes() && this.#planned.nextLookMs() <= this.durableMs) {
-      yield* this.#approach(this.#planned.nextLookMs())
-      this.#look()
+    const isInputDue = (): boolean => this.#planned.hasDue(this.nowMs)
+    while (!this.ended && !isInputDue() && this.#planned.nextEvaluationMs() <= this.durableMs) {
+      yield* this.#approach(this.#planned.nextEvaluationMs())
+      this.#evaluatePlans()
     }
-    if (!owes() && this.durableMs >= this.nowMs) {
+    if (!isInputDue() && this.durableMs >= this.nowMs) {
       yield* this.#approach(this.durableMs)
       this.sim.runUntil(this.durableMs)
     }
-    this.#unshown = []
+    this.#undisplayedSends = []
     this.pace.set(this.nowMs, 0)
   }
 
@@ -168,69 +168,68 @@ export class Cluster {
   /** The duration of the round, including durable extensions that have not been applied yet. */
   get durationMs(): SimMs {
     let ms = this.#planned.durationMs
-    for (const { input, durable } of this.#waiting)
-      if (durable && input.kind === 'extend') ms = Math.max(ms, input.toMs)
+    for (const { input, durable } of this.#queued) if (durable && input.kind === 'extend') ms = Math.max(ms, input.toMs)
     return ms
   }
   /** Whether the cluster has ended or has an `end` input queued. */
   get isEnding(): boolean {
-    return this.ended || this.#waiting.some(({ input }) => input.kind === 'end')
+    return this.ended || this.#queued.some(({ input }) => input.kind === 'end')
   }
   /** The fault plans that have not been cancelled. The array is replaced on each change. */
   get plans(): readonly ActivePlan[] {
-    return this.#planned.plans.begun
+    return this.#planned.plans.started
   }
 
   /** The number of unfinished fault plans, including those whose start is still queued. */
   get plansRunning(): number {
     return (
       this.#planned.plans.running +
-      this.#waiting.filter(({ input }) => input.kind === 'plan' && input.steps.length > 0).length
+      this.#queued.filter(({ input }) => input.kind === 'plan' && input.steps.length > 0).length
     )
   }
 
   /** Returns whether this seat's actions must be refused to keep the round within the replay's limit on facts. */
-  isFullFor(seat: number): boolean {
+  isOverBudget(seat: number): boolean {
     const leftMs = this.durationMs - this.nowMs
-    return hasUsedShare({ facts: this.facts.length, moves: this.#moves, leftMs }, seat)
+    return hasUsedShare({ facts: this.facts.length, actionCounts: this.#actionCounts, leftMs }, seat)
   }
 
   /**
    * Advances to the fault plans' next evaluation time and evaluates them. That time depends only on the inputs, so a
    * restored cluster gets the same result.
    */
-  #look(): void {
-    this.sim.runUntil(Math.max(this.nowMs, this.#planned.nextLookMs()))
-    this.#planned.look(planContextOf(this.sim, this.#leaders))
+  #evaluatePlans(): void {
+    this.sim.runUntil(Math.max(this.nowMs, this.#planned.nextEvaluationMs()))
+    this.#planned.evaluate(planContextOf(this.sim, this.#leaders))
   }
 
   #apply(input: Input): void {
     this.sim.submit(input)
-    this.#planned.took(input)
-    if (input.kind === 'act') this.#moves[input.seat] = (this.#moves[input.seat] ?? 0) + 1
-    if (input.kind === 'bookmark') this.marks = [...this.marks, input.atMs]
+    this.#planned.onApplied(input)
+    if (input.kind === 'act') this.#actionCounts[input.seat] = (this.#actionCounts[input.seat] ?? 0) + 1
+    if (input.kind === 'bookmark') this.bookmarks = [...this.bookmarks, input.atMs]
   }
 
-  #take(fact: Fact): void {
+  #onFact(fact: Fact): void {
     this.facts.push(fact)
     this.footprint.take(fact)
     this.#leaders.onFact(fact)
     this.quality.onFact(fact)
-    if (fact.kind === 'sent' && fact.arrivals.length > 0) this.#unshown.push(fact)
+    if (fact.kind === 'sent' && fact.arrivals.length > 0) this.#undisplayedSends.push(fact)
     this.#digests.check(fact.n, () => this.sim.digest())
     if (this.#digests.isDue(fact.n)) this.#events.entry({ t: 'digest', fact: fact.n, digest: this.sim.digest() })
     this.#events.fact(fact, this)
   }
 
   /** Requeues a planned input that could not be persisted, to be retried as soon as possible. */
-  replan(input: Input): void {
-    this.#planned.putBack(input)
+  requeuePlanned(input: Input): void {
+    this.#planned.requeue(input)
   }
 
   /** Returns the timestamp for an input that arrives now. It never precedes the simulation's time or a queued input. */
-  stamp(wallMs: number): SimMs {
+  nextTimestamp(wallMs: number): SimMs {
     const lead = this.pace.running ? INPUT_LEAD_WALL_MS * this.pace.speed : 0
-    const last = this.#waiting.at(-1)?.input.atMs ?? 0
+    const last = this.#queued.at(-1)?.input.atMs ?? 0
     return Math.max(this.nowMs, last, Math.min(this.#planned.durationMs, Math.floor(this.dueMs(wallMs) + lead)))
   }
 
@@ -238,13 +237,13 @@ export class Cluster {
    * Queues an input. The simulation does not advance past `input.atMs` until `settle` reports whether the input was
    * persisted.
    */
-  prepare(input: Input): { settle(durable: boolean): void } {
-    const waiting: Waiting = { input, durable: false }
-    this.#waiting.push(waiting)
+  enqueue(input: Input): { settle(durable: boolean): void } {
+    const queued: QueuedInput = { input, durable: false }
+    this.#queued.push(queued)
     return {
       settle: durable => {
-        if (durable) waiting.durable = true
-        else this.#waiting = this.#waiting.filter(one => one !== waiting)
+        if (durable) queued.durable = true
+        else this.#queued = this.#queued.filter(other => other !== queued)
       },
     }
   }
@@ -253,37 +252,37 @@ export class Cluster {
    * Pauses the cluster at the current time, capped at the durable watermark. The pause is never earlier than a queued
    * input, which could otherwise not be applied until the round resumes.
    */
-  standStill(wallMs: number): void {
+  pause(wallMs: number): void {
     this.#delays.clear()
     this.pace.pause(wallMs)
-    const shown = Math.min(this.pace.simTimeAt(wallMs), this.durableMs)
-    this.pace.set(Math.max(this.nowMs, shown, this.#waiting.at(-1)?.input.atMs ?? 0), wallMs)
+    const displayedMs = Math.min(this.pace.simTimeAt(wallMs), this.durableMs)
+    this.pace.set(Math.max(this.nowMs, displayedMs, this.#queued.at(-1)?.input.atMs ?? 0), wallMs)
   }
 
   /** Applies the inputs and runs the events that are due at `wallMs`, as far as the durable log allows. */
   advance(wallMs: number): void {
-    this.#forgiveStall(wallMs)
+    this.#skipStall(wallMs)
     const target = this.#delays.limit(Math.floor(this.pace.simTimeAt(wallMs)), wallMs, this.pace)
     while (!this.ended) {
-      const first = this.#waiting[0]
+      const first = this.#queued[0]
       const isFirstDue = first !== undefined && first.durable && first.input.atMs <= target
-      const owes = this.#planned.owes(this.nowMs)
+      const isInputDue = this.#planned.hasDue(this.nowMs)
       const limit = isFirstDue
         ? first.input.atMs
-        : Math.min(target, this.durableMs, first?.input.atMs ?? Infinity, owes ? this.nowMs : Infinity)
-      if (this.#planned.nextLookMs() <= limit && (isFirstDue || !owes)) this.#look()
+        : Math.min(target, this.durableMs, first?.input.atMs ?? Infinity, isInputDue ? this.nowMs : Infinity)
+      if (this.#planned.nextEvaluationMs() <= limit && (isFirstDue || !isInputDue)) this.#evaluatePlans()
       else if (isFirstDue) {
-        this.#waiting.shift()
+        this.#queued.shift()
         this.#apply(first.input)
       } else {
         // Run even if `limit` is the current time: an input may have made events due immediately, also during a pause.
         if (limit >= this.nowMs) this.sim.runUntil(limit)
-        if (this.#waiting.length > 0 || !this.#planned.owes(this.nowMs)) break
+        if (this.#queued.length > 0 || !this.#planned.hasDue(this.nowMs)) break
         // `due` queues each input synchronously, so the loop ends on its next iteration.
         for (const input of this.#planned.take(this.nowMs)) this.#events.due({ ...input, atMs: this.nowMs })
       }
     }
-    if (this.ended) this.#waiting = []
+    if (this.ended) this.#queued = []
     else if (
       this.pace.running &&
       target - this.nowMs > LATE_WALL_MS_MAX * this.pace.speed &&
@@ -299,7 +298,7 @@ export class Cluster {
    * Skips the wall time lost in a long server stall. Catching up would make the messages in flight appear to travel
    * faster than their simulated latency.
    */
-  #forgiveStall(wallMs: number): void {
+  #skipStall(wallMs: number): void {
     if (!this.pace.running) return
     const dueWallMs = this.nextWallMs()
     if (wallMs - dueWallMs > LATE_WALL_MS_MAX) this.pace.set(this.pace.simTimeAt(dueWallMs), wallMs)
@@ -309,21 +308,21 @@ export class Cluster {
    * Records that the results of `advance` were sent to the browsers at `wallMs`. Users see a message leave only now, so
    * its arrival is delayed by the same lateness.
    */
-  shown(wallMs: number): void {
+  markDisplayed(wallMs: number): void {
     if (this.pace.running) {
-      for (const { atMs, arrivals } of this.#unshown) {
+      for (const { atMs, arrivals } of this.#undisplayedSends) {
         this.#delays.add(
           wallMs - this.pace.wallTimeAt(atMs),
           arrivals.map(arrival => atMs + arrival).filter(arrivalMs => arrivalMs > this.nowMs),
         )
       }
     }
-    this.#unshown = []
+    this.#undisplayedSends = []
   }
 
   /** Returns whether a pending write keeps the simulation from reaching `target`. */
   #waitsForDisk(target: SimMs): boolean {
-    return this.durableMs < target || this.#waiting.some(one => !one.durable)
+    return this.durableMs < target || this.#queued.some(other => !other.durable)
   }
 
   /**
@@ -332,12 +331,12 @@ export class Cluster {
    */
   nextWallMs(): number {
     if (this.ended) return Infinity
-    const first = this.#waiting[0]
-    const own = Math.min(
+    const first = this.#queued[0]
+    const nextEventMs = Math.min(
       this.sim.nextAtMs() ?? Infinity,
       first === undefined ? (this.#planned.nextAtMs(this.nowMs) ?? Infinity) : Infinity,
     )
-    const next = own <= Math.min(this.durableMs, first?.input.atMs ?? Infinity) ? own : Infinity
+    const next = nextEventMs <= Math.min(this.durableMs, first?.input.atMs ?? Infinity) ? nextEventMs : Infinity
     const soonest = first?.durable === true ? Math.min(next, first.input.atMs) : next
     return soonest === Infinity ? Infinity : this.#delays.projectorAt(soonest, this.pace)
   }
@@ -364,7 +363,7 @@ export class Cluster {
   }
 
   /** Returns the time to show in the instructor view. It does not run ahead of the durable log. */
-  shownMs(wallMs: number): SimMs {
+  displayMs(wallMs: number): SimMs {
     return this.ended
       ? this.nowMs
       : Math.max(this.nowMs, Math.min(Math.floor(this.pace.simTimeAt(wallMs)), this.durableMs))

@@ -9,27 +9,27 @@ const FACTS_PER_MS = 0.05
 /** Spare capacity below which actions are refused: first for seats with more actions than average, then for all. */
 const SPARE_FACTS_MIN = { busiest: 100_000, all: 30_000 } as const
 /** The number of actions below which a seat is never refused. */
-const MOVES_FREE = 500
+const FREE_ACTIONS = 500
 
 /**
  * A cluster's usage so far. `actionCounts` has the student actions by seat, and `leftMs` is the round's remaining time.
  */
-export interface ReplayUse {
+export interface FactUsage {
   facts: number
-  moves: readonly number[]
+  actionCounts: readonly number[]
   leftMs: SimMs
 }
 
 /**
  * Returns whether a seat has used up its share. This can be temporary, because quiet periods free reserved capacity.
  */
-export function hasUsedShare({ facts, moves, leftMs }: ReplayUse, seat: number): boolean {
-  const own = moves[seat] ?? 0
-  const mean = moves.reduce((sum, one) => sum + one, 0) / moves.length
+export function hasUsedShare({ facts, actionCounts, leftMs }: FactUsage, seat: number): boolean {
+  const own = actionCounts[seat] ?? 0
+  const mean = actionCounts.reduce((sum, count) => sum + count, 0) / actionCounts.length
   const spare = REPLAY_FACTS_MAX - facts - leftMs * FACTS_PER_MS
-  return own >= MOVES_FREE && spare < SPARE_FACTS_MIN[own > mean ? 'busiest' : 'all']
+  return own >= FREE_ACTIONS && spare < SPARE_FACTS_MIN[own > mean ? 'busiest' : 'all']
 }
 
 /** Returns whether a replay can hold the existing facts plus the reserve for `leftMs` more. */
-export const hasRoomFor = ({ facts, leftMs }: Omit<ReplayUse, 'moves'>): boolean =>
+export const hasRoomFor = ({ facts, leftMs }: Omit<FactUsage, 'actionCounts'>): boolean =>
   facts + leftMs * FACTS_PER_MS <= REPLAY_FACTS_MAX

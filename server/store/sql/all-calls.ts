@@ -1,20 +1,23 @@
 import type { CallName, ClassRowText, RecordingText, ShareRow, StoredText } from '../calls.ts'
-import { RECORDINGS_TRIMMED, RECORDS_TRIMMED } from '../limits.ts'
-import { refusals, repeatedInput } from '../refusals.ts'
-import type { Home, RawRecord } from '../types.ts'
-import { openClass, ownedClass } from './fence.ts'
-import { CLASS, retentionCalls } from './keeping.ts'
-import { all, changes, one } from './steps.ts'
+import { RECORDINGS_PER_DELETE, RECORDS_PER_DELETE } from '../limits.ts'
+import { storeErrors, findDuplicateInput } from '../refusals.ts'
+import type { OwnerLocation, RawRecord } from '../types.ts'
+import { requireOpenClass, requireOwner } from './fence.ts'
+import { SELECT_CLASS, retentionCalls } from './keeping.ts'
+import { queryAll, changesRows, queryOne } from './steps.ts'
 import type { SqlCallsOf, Steps, Value } from './steps.ts'
-import { dropOneStudent, workCalls } from './work.ts'
+import { deleteOneStudentsWork, workCalls } from './work.ts'
 
-const RECORD = 'SELECT seq, round, cluster, author, client_seq AS "clientSeq", body FROM records'
-const RECORDING = 'SELECT recording_id AS "recordingId", class_id AS "classId", round, cluster, header FROM recordings'
-const SHARE = 'SELECT share_id AS "shareId", recording_id AS "recordingId", names, until_ms AS "untilMs" FROM shares'
+const SELECT_RECORD = 'SELECT seq, round, cluster, author, client_seq AS "clientSeq", body FROM records'
+const SELECT_RECORDING =
+  'SELECT recording_id AS "recordingId", class_id AS "classId", round, cluster, header FROM recordings'
+const SELECT_SHARE =
+  'SELECT share_id AS "shareId", recording_id AS "recordingId", names, until_ms AS "untilMs" FROM shares'
 
 function* lastSeqOf(classId: string): Steps<number> {
   return (
-    (yield* one<{ seq: number | null }>('SELECT max(seq) AS seq FROM records WHERE class_id = ?', classId))?.seq ?? 0
+    (yield* queryOne<{ seq: number | null }>('SELECT max(seq) AS seq FROM records WHERE class_id = ?', classId))?.seq ??
+    0
   )
 }
 
@@ -24,7 +27,7 @@ function* lastSeqOf(classId: string): Steps<number> {
  */
 const LEASE_MS_MAX = 60_000
 /** SQL condition: the server's lease is valid. */
-const RUNS = `until_ms > now_ms() AND until_ms <= now_ms() + ${LEASE_MS_MAX}`
+const LEASE_IS_VALID = `until_ms > now_ms() AND until_ms <= now_ms() + ${LEASE_MS_MAX}`
 
 /**
  * The SQL implementation of every store call. Each must run inside a transaction, because it may already have written
@@ -32,7 +35,7 @@ const RUNS = `until_ms > now_ms() AND until_ms <= now_ms() + ${LEASE_MS_MAX}`
  */
 export const sqlCalls: SqlCallsOf<CallName> = {
   *createClass(row, serverId) {
-    const created = yield* changes(
+    const created = yield* changesRows(
       `INSERT INTO classes (class_id, created_at_ms, host_secret_hash, body, owner_epoch, server_id)
       VALUES (?, ?, ?, ?, 1, ?) ON CONFLICT DO NOTHING RETURNING 1`,
       row.classId,
@@ -41,65 +44,66 @@ export const sqlCalls: SqlCallsOf<CallName> = {
       row.body,
       serverId,
     )
-    if (!created) throw refusals.classTaken(row.classId)
+    if (!created) throw storeErrors.classTaken(row.classId)
     return { ownerEpoch: 1 }
   },
   *claim(classId, serverId) {
-    const held = yield* one<{ by: string | null }>(
+    const owner = yield* queryOne<{ by: string | null }>(
       'SELECT server_id AS by FROM classes WHERE class_id = ? AND closed_at_ms IS NULL',
       classId,
     )
-    if (serverId !== null && held !== null && held.by !== null && held.by !== serverId) {
+    if (serverId !== null && owner !== null && owner.by !== null && owner.by !== serverId) {
       // This no-op update locks the lease row, which serialises this call with any renewal. An owner that renews
       // afterwards sees that it has lost the class.
-      const isOver = yield* changes(
-        `UPDATE servers SET until_ms = until_ms WHERE server_id = ? AND NOT (${RUNS}) RETURNING 1`,
-        held.by,
+      const isExpired = yield* changesRows(
+        `UPDATE servers SET until_ms = until_ms WHERE server_id = ? AND NOT (${LEASE_IS_VALID}) RETURNING 1`,
+        owner.by,
       )
-      if (!isOver) throw refusals.leased(classId)
+      if (!isExpired) throw storeErrors.leased(classId)
     }
-    const row = yield* one<{ ownerEpoch: number }>(
+    const row = yield* queryOne<{ ownerEpoch: number }>(
       'UPDATE classes SET owner_epoch = owner_epoch + 1, server_id = ? WHERE class_id = ? RETURNING owner_epoch AS "ownerEpoch"',
       serverId,
       classId,
     )
-    if (row === null) throw refusals.unknownClass(classId)
+    if (row === null) throw storeErrors.unknownClass(classId)
     return { ownerEpoch: row.ownerEpoch }
   },
   *renewLease({ serverId, address }, forMs) {
-    yield* all(
+    yield* queryAll(
       `INSERT INTO servers (server_id, address, until_ms) VALUES (?, ?, now_ms() + ?)
       ON CONFLICT (server_id) DO UPDATE SET address = excluded.address, until_ms = excluded.until_ms`,
       serverId,
       address,
       forMs,
     )
-    return yield* all<{ classId: string; ownerEpoch: number }>(
+    return yield* queryAll<{ classId: string; ownerEpoch: number }>(
       'SELECT class_id AS "classId", owner_epoch AS "ownerEpoch" FROM classes WHERE server_id = ? AND closed_at_ms IS NULL ORDER BY class_id',
       serverId,
     )
   },
   *endLease(serverId) {
-    yield* all('UPDATE servers SET until_ms = 0 WHERE server_id = ?', serverId)
+    yield* queryAll('UPDATE servers SET until_ms = 0 WHERE server_id = ?', serverId)
   },
   *freeClasses() {
-    const rows = yield* all<{
+    const rows = yield* queryAll<{
       classId: string
-    }>(`SELECT class_id AS "classId" FROM classes LEFT JOIN servers ON servers.server_id = classes.server_id AND ${RUNS}
+    }>(`SELECT class_id AS "classId" FROM classes LEFT JOIN servers ON servers.server_id = classes.server_id AND ${LEASE_IS_VALID}
       WHERE closed_at_ms IS NULL AND servers.server_id IS NULL ORDER BY created_at_ms, class_id`)
     return rows.map(({ classId }) => classId)
   },
   homeOf: classId =>
-    one<Home>(
-      `SELECT address FROM classes LEFT JOIN servers ON servers.server_id = classes.server_id AND ${RUNS}
+    queryOne<OwnerLocation>(
+      `SELECT address FROM classes LEFT JOIN servers ON servers.server_id = classes.server_id AND ${LEASE_IS_VALID}
     WHERE class_id = ? AND closed_at_ms IS NULL`,
       classId,
     ),
-  openClasses: () => all<ClassRowText>(`${CLASS} WHERE closed_at_ms IS NULL ORDER BY created_at_ms, class_id`),
-  readClass: classId => one<ClassRowText>(`${CLASS} WHERE class_id = ? AND binned_at_ms IS NULL`, classId),
+  openClasses: () =>
+    queryAll<ClassRowText>(`${SELECT_CLASS} WHERE closed_at_ms IS NULL ORDER BY created_at_ms, class_id`),
+  readClass: classId => queryOne<ClassRowText>(`${SELECT_CLASS} WHERE class_id = ? AND binned_at_ms IS NULL`, classId),
   *updateBody(classId, ownerEpoch, body, usedAtMs) {
-    yield* ownedClass(classId, ownerEpoch)
-    yield* all(
+    yield* requireOwner(classId, ownerEpoch)
+    yield* queryAll(
       'UPDATE classes SET body = ?, used_at_ms = COALESCE(?, used_at_ms) WHERE class_id = ?',
       body,
       usedAtMs,
@@ -107,46 +111,46 @@ export const sqlCalls: SqlCallsOf<CallName> = {
     )
   },
   *rewrite(classId, ownerEpoch, body, records) {
-    yield* ownedClass(classId, ownerEpoch)
-    yield* all('UPDATE classes SET body = ? WHERE class_id = ?', body, classId)
-    if (body === 'null') yield* all('DELETE FROM work WHERE class_id = ?', classId)
+    yield* requireOwner(classId, ownerEpoch)
+    yield* queryAll('UPDATE classes SET body = ? WHERE class_id = ?', body, classId)
+    if (body === 'null') yield* queryAll('DELETE FROM work WHERE class_id = ?', classId)
     yield {
       text: 'UPDATE records SET body = ? WHERE class_id = ? AND seq = ?',
-      runs: records.map(one => [one.body, classId, one.seq]),
+      runs: records.map(record => [record.body, classId, record.seq]),
     }
   },
   ...retentionCalls,
   ...workCalls,
   *trimClass(classId, ownerEpoch) {
-    yield* ownedClass(classId, ownerEpoch)
-    if (yield* dropOneStudent(classId, [])) return true
-    const trimmed = yield* changes(
-      `DELETE FROM recordings WHERE recording_id IN (SELECT recording_id FROM recordings WHERE class_id = ? LIMIT ${RECORDINGS_TRIMMED})
+    yield* requireOwner(classId, ownerEpoch)
+    if (yield* deleteOneStudentsWork(classId, [])) return true
+    const trimmed = yield* changesRows(
+      `DELETE FROM recordings WHERE recording_id IN (SELECT recording_id FROM recordings WHERE class_id = ? LIMIT ${RECORDINGS_PER_DELETE})
       RETURNING 1`,
       classId,
     )
     if (trimmed) return true
     const first =
-      (yield* one<{ seq: number | null }>('SELECT min(seq) AS seq FROM records WHERE class_id = ?', classId))?.seq ??
-      null
+      (yield* queryOne<{ seq: number | null }>('SELECT min(seq) AS seq FROM records WHERE class_id = ?', classId))
+        ?.seq ?? null
     if (first === null) return false
-    yield* all('DELETE FROM records WHERE class_id = ? AND seq < ?', classId, first + RECORDS_TRIMMED)
+    yield* queryAll('DELETE FROM records WHERE class_id = ? AND seq < ?', classId, first + RECORDS_PER_DELETE)
     return true
   },
   *closeClass(classId, ownerEpoch, atMs) {
-    yield* ownedClass(classId, ownerEpoch)
-    yield* all('UPDATE classes SET closed_at_ms = ? WHERE class_id = ? AND closed_at_ms IS NULL', atMs, classId)
+    yield* requireOwner(classId, ownerEpoch)
+    yield* queryAll('UPDATE classes SET closed_at_ms = ? WHERE class_id = ? AND closed_at_ms IS NULL', atMs, classId)
   },
   *deleteClass(classId, ownerEpoch) {
-    yield* ownedClass(classId, ownerEpoch)
-    yield* all('DELETE FROM classes WHERE class_id = ?', classId)
+    yield* requireOwner(classId, ownerEpoch)
+    yield* queryAll('DELETE FROM classes WHERE class_id = ?', classId)
   },
   *append(classId, ownerEpoch, firstSeq, records) {
-    yield* openClass(classId, ownerEpoch)
+    yield* requireOpenClass(classId, ownerEpoch)
     const nextSeq = (yield* lastSeqOf(classId)) + 1
-    if (firstSeq !== nextSeq) throw refusals.sequenceGap(classId, firstSeq, nextSeq)
-    const repeated = repeatedInput(records)
-    if (repeated !== null) throw refusals.duplicateInput(classId, repeated.author ?? '', repeated.clientSeq ?? 0)
+    if (firstSeq !== nextSeq) throw storeErrors.sequenceGap(classId, firstSeq, nextSeq)
+    const repeated = findDuplicateInput(records)
+    if (repeated !== null) throw storeErrors.duplicateInput(classId, repeated.author ?? '', repeated.clientSeq ?? 0)
     const stored = yield {
       text: `INSERT INTO records (class_id, seq, round, cluster, author, client_seq, body) VALUES (?, ?, ?, ?, ?, ?, ?)
         ON CONFLICT (class_id, author, client_seq) WHERE author IS NOT NULL AND client_seq IS NOT NULL DO NOTHING RETURNING 1`,
@@ -160,8 +164,9 @@ export const sqlCalls: SqlCallsOf<CallName> = {
         body,
       ]),
     }
-    const known = records.find((_, index) => stored[index]?.length === 0)
-    if (known !== undefined) throw refusals.duplicateInput(classId, known.author ?? '', known.clientSeq ?? 0)
+    const duplicate = records.find((_, index) => stored[index]?.length === 0)
+    if (duplicate !== undefined)
+      throw storeErrors.duplicateInput(classId, duplicate.author ?? '', duplicate.clientSeq ?? 0)
     return { lastSeq: firstSeq + records.length - 1 }
   },
   read(classId, { round, cluster, fromSeq = 0, limit = Number.MAX_SAFE_INTEGER }) {
@@ -176,16 +181,21 @@ export const sqlCalls: SqlCallsOf<CallName> = {
       conditions.push('cluster = ?')
       values.push(cluster)
     }
-    return all<StoredText>(`${RECORD} WHERE ${conditions.join(' AND ')} ORDER BY seq LIMIT ?`, ...values, limit)
+    return queryAll<StoredText>(
+      `${SELECT_RECORD} WHERE ${conditions.join(' AND ')} ORDER BY seq LIMIT ?`,
+      ...values,
+      limit,
+    )
   },
   *lastSeq(classId, ownerEpoch) {
-    if (ownerEpoch !== null) yield* ownedClass(classId, ownerEpoch)
-    if ((yield* one('SELECT 1 FROM classes WHERE class_id = ?', classId)) === null) throw refusals.unknownClass(classId)
+    if (ownerEpoch !== null) yield* requireOwner(classId, ownerEpoch)
+    if ((yield* queryOne('SELECT 1 FROM classes WHERE class_id = ?', classId)) === null)
+      throw storeErrors.unknownClass(classId)
     return yield* lastSeqOf(classId)
   },
   *createRecording({ recordingId, classId, round, cluster, header }, ownerEpoch) {
-    yield* openClass(classId, ownerEpoch)
-    const created = yield* changes(
+    yield* requireOpenClass(classId, ownerEpoch)
+    const created = yield* changesRows(
       `INSERT INTO recordings (recording_id, class_id, round, cluster, header) VALUES (?, ?, ?, ?, ?)
       ON CONFLICT DO NOTHING RETURNING 1`,
       recordingId,
@@ -194,17 +204,17 @@ export const sqlCalls: SqlCallsOf<CallName> = {
       cluster,
       header,
     )
-    if (!created) throw refusals.recordingTaken(recordingId)
+    if (!created) throw storeErrors.recordingTaken(recordingId)
   },
   readRecording: recordingId =>
-    one<RecordingText>(
-      `${RECORDING} WHERE recording_id = ? AND class_id IN (SELECT class_id FROM classes WHERE binned_at_ms IS NULL)`,
+    queryOne<RecordingText>(
+      `${SELECT_RECORDING} WHERE recording_id = ? AND class_id IN (SELECT class_id FROM classes WHERE binned_at_ms IS NULL)`,
       recordingId,
     ),
   *readRecorded(recordingId, fromSeq, limit) {
-    const recording = yield* one<RecordingText>(`${RECORDING} WHERE recording_id = ?`, recordingId)
-    if (recording === null) throw refusals.unknownRecording(recordingId)
-    return yield* all<RawRecord>(
+    const recording = yield* queryOne<RecordingText>(`${SELECT_RECORDING} WHERE recording_id = ?`, recordingId)
+    if (recording === null) throw storeErrors.unknownRecording(recordingId)
+    return yield* queryAll<RawRecord>(
       `SELECT seq, body FROM records
       WHERE class_id = ? AND round = ? AND (cluster IS NULL OR cluster = ?) AND seq >= ? ORDER BY seq LIMIT ?`,
       recording.classId,
@@ -215,40 +225,42 @@ export const sqlCalls: SqlCallsOf<CallName> = {
     )
   },
   *readFacts(recordingId) {
-    const row = yield* one<{ facts: Uint8Array | null }>(
+    const row = yield* queryOne<{ facts: Uint8Array | null }>(
       'SELECT facts FROM recordings WHERE recording_id = ?',
       recordingId,
     )
     return row?.facts ?? null
   },
-  listRecordings: classId => all<RecordingText>(`${RECORDING} WHERE class_id = ? ORDER BY round, cluster`, classId),
+  listRecordings: classId =>
+    queryAll<RecordingText>(`${SELECT_RECORDING} WHERE class_id = ? ORDER BY round, cluster`, classId),
   *saveFacts(recordingId, facts) {
-    const saved = yield* changes(
+    const saved = yield* changesRows(
       'UPDATE recordings SET facts = ? WHERE recording_id = ? RETURNING 1',
       facts,
       recordingId,
     )
-    if (!saved) throw refusals.unknownRecording(recordingId)
+    if (!saved) throw storeErrors.unknownRecording(recordingId)
   },
   *createShare({ shareId, recordingId, names, untilMs }) {
-    if ((yield* one('SELECT 1 FROM recordings WHERE recording_id = ?', recordingId)) === null)
-      throw refusals.unknownRecording(recordingId)
-    const created = yield* changes(
+    if ((yield* queryOne('SELECT 1 FROM recordings WHERE recording_id = ?', recordingId)) === null)
+      throw storeErrors.unknownRecording(recordingId)
+    const created = yield* changesRows(
       'INSERT INTO shares (share_id, recording_id, names, until_ms) VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING RETURNING 1',
       shareId,
       recordingId,
       names,
       untilMs,
     )
-    if (!created) throw refusals.shareTaken()
+    if (!created) throw storeErrors.shareTaken()
   },
-  readShare: shareId => one<ShareRow>(`${SHARE} WHERE share_id = ?`, shareId),
-  listShares: recordingId => all<ShareRow>(`${SHARE} WHERE recording_id = ? ORDER BY until_ms, share_id`, recordingId),
+  readShare: shareId => queryOne<ShareRow>(`${SELECT_SHARE} WHERE share_id = ?`, shareId),
+  listShares: recordingId =>
+    queryAll<ShareRow>(`${SELECT_SHARE} WHERE recording_id = ? ORDER BY until_ms, share_id`, recordingId),
   *removeShare(recordingId, shareId) {
-    yield* all('DELETE FROM shares WHERE share_id = ? AND recording_id = ?', shareId, recordingId)
+    yield* queryAll('DELETE FROM shares WHERE share_id = ? AND recording_id = ?', shareId, recordingId)
   },
   *removeSharesBefore(atMs) {
-    yield* all('DELETE FROM shares WHERE until_ms < ?', atMs)
+    yield* queryAll('DELETE FROM shares WHERE until_ms < ?', atMs)
   },
 }
 

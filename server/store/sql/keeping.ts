@@ -1,11 +1,11 @@
 import type { ClassRowText } from '../calls.ts'
-import { refusals } from '../refusals.ts'
-import type { RetentionState, RetentionStore, SeenDates } from '../types.ts'
-import { all, changes, one } from './steps.ts'
+import { storeErrors } from '../refusals.ts'
+import type { RetentionState, RetentionStore, ClockHistory } from '../types.ts'
+import { queryAll, changesRows, queryOne } from './steps.ts'
 import type { SqlCallsOf } from './steps.ts'
 
 /** Selects the columns of a `ClassRowText`. */
-export const CLASS = `SELECT class_id AS "classId", created_at_ms AS "createdAtMs", host_secret_hash AS "instructorSecretHash", body,
+export const SELECT_CLASS = `SELECT class_id AS "classId", created_at_ms AS "createdAtMs", host_secret_hash AS "instructorSecretHash", body,
   closed_at_ms AS "closedAtMs" FROM classes`
 
 const HAS_WORK = 'EXISTS (SELECT 1 FROM work WHERE work.class_id = classes.class_id AND handed_in > 0)'
@@ -18,24 +18,24 @@ const BINNED = `used_at_ms = 0 OR binned_at_ms <= ?`
 /** The calls for retention, the bin (soft deletion) and the clock history. */
 export const retentionCalls: SqlCallsOf<keyof RetentionStore> = {
   readKeeping: classId =>
-    one<RetentionState>(
+    queryOne<RetentionState>(
       `SELECT used_at_ms AS "usedAtMs", keep_until_ms AS "keepUntilMs", binned_at_ms AS "binnedAtMs"
       FROM classes WHERE class_id = ?`,
       classId,
     ),
   *keepClass(classId, untilMs) {
-    const updated = yield* changes(
+    const updated = yield* changesRows(
       'UPDATE classes SET keep_until_ms = ? WHERE class_id = ? RETURNING 1',
       untilMs,
       classId,
     )
-    if (!updated) throw refusals.unknownClass(classId)
+    if (!updated) throw storeErrors.unknownClass(classId)
   },
   *binUnused({ nowMs, closedBeforeMs, openBeforeMs, withWorkLongerMs = 0 }) {
-    yield* all('UPDATE classes SET used_at_ms = ? WHERE used_at_ms IS NULL', nowMs)
+    yield* queryAll('UPDATE classes SET used_at_ms = ? WHERE used_at_ms IS NULL', nowMs)
     const unused = [nowMs, withWorkLongerMs, closedBeforeMs, openBeforeMs]
     // The condition is repeated because another server may change the row while this statement waits for its lock.
-    const binned = yield* one<{ classId: string }>(
+    const binned = yield* queryOne<{ classId: string }>(
       `UPDATE classes SET binned_at_ms = ?, closed_at_ms = COALESCE(closed_at_ms, ?), owner_epoch = owner_epoch + 1
       WHERE class_id = (SELECT class_id FROM classes WHERE ${UNUSED} ORDER BY used_at_ms, class_id LIMIT 1) AND ${UNUSED}
       RETURNING class_id AS "classId"`,
@@ -47,18 +47,21 @@ export const retentionCalls: SqlCallsOf<keyof RetentionStore> = {
     return binned?.classId ?? null
   },
   readBinned: classId =>
-    one<ClassRowText>(`${CLASS} WHERE class_id = ? AND binned_at_ms IS NOT NULL AND used_at_ms > 0`, classId),
+    queryOne<ClassRowText>(
+      `${SELECT_CLASS} WHERE class_id = ? AND binned_at_ms IS NOT NULL AND used_at_ms > 0`,
+      classId,
+    ),
   *unbin(classId, nowMs) {
-    const isBack = yield* changes(
+    const isRestored = yield* changesRows(
       `UPDATE classes SET binned_at_ms = NULL, used_at_ms = ?
       WHERE class_id = ? AND binned_at_ms IS NOT NULL AND used_at_ms > 0 RETURNING 1`,
       nowMs,
       classId,
     )
-    if (!isBack) throw refusals.unknownClass(classId)
+    if (!isRestored) throw storeErrors.unknownClass(classId)
   },
   *takeBinned({ nowMs, binnedBeforeMs }) {
-    return yield* one<{ classId: string; ownerEpoch: number }>(
+    return yield* queryOne<{ classId: string; ownerEpoch: number }>(
       `UPDATE classes SET body = 'null', host_secret_hash = '', owner_epoch = owner_epoch + 1,
         closed_at_ms = COALESCE(closed_at_ms, ?), used_at_ms = 0
       WHERE class_id = (SELECT class_id FROM classes WHERE ${BINNED} ORDER BY used_at_ms, class_id LIMIT 1) AND (${BINNED})
@@ -69,11 +72,11 @@ export const retentionCalls: SqlCallsOf<keyof RetentionStore> = {
     )
   },
   readDates: () =>
-    one<SeenDates>(
+    queryOne<ClockHistory>(
       `SELECT ran_ms AS "ranMs", sure_ms AS "sureMs", day_ms AS "dayMs", doubted_days AS "doubtedDays" FROM seen_dates`,
     ),
   *noteDates({ ranMs, sureMs, dayMs, doubtedDays }) {
-    yield* all(
+    yield* queryAll(
       `INSERT INTO seen_dates (one, ran_ms, sure_ms, day_ms, doubted_days) VALUES (1, ?, ?, ?, ?)
       ON CONFLICT (one) DO UPDATE SET ran_ms = excluded.ran_ms, sure_ms = excluded.sure_ms, day_ms = excluded.day_ms,
         doubted_days = excluded.doubted_days`,
@@ -84,11 +87,11 @@ export const retentionCalls: SqlCallsOf<keyof RetentionStore> = {
     )
   },
   *mendDates(nowMs) {
-    yield* all('UPDATE classes SET used_at_ms = ? WHERE used_at_ms > ?', nowMs, nowMs)
-    const back = yield* all<{ classId: string }>(
+    yield* queryAll('UPDATE classes SET used_at_ms = ? WHERE used_at_ms > ?', nowMs, nowMs)
+    const restored = yield* queryAll<{ classId: string }>(
       'UPDATE classes SET binned_at_ms = NULL WHERE binned_at_ms > ? AND used_at_ms > 0 RETURNING class_id AS "classId"',
       nowMs,
     )
-    return back.map(({ classId }) => classId).toSorted()
+    return restored.map(({ classId }) => classId).toSorted()
   },
 }

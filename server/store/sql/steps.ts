@@ -20,14 +20,14 @@ export type SqlCallsOf<K extends CallName> = {
 }
 
 // Returns all rows of a query. The cast is unchecked: the query names the columns and the schema fixes their types.
-export function* all<T>(text: string, ...values: Value[]): Steps<T[]> {
+export function* queryAll<T>(text: string, ...values: Value[]): Steps<T[]> {
   const [rows = []] = yield { text, runs: [values] }
   return rows as T[]
 }
-export function* one<T>(text: string, ...values: Value[]): Steps<T | null> {
-  return (yield* all<T>(text, ...values))[0] ?? null
+export function* queryOne<T>(text: string, ...values: Value[]): Steps<T | null> {
+  return (yield* queryAll<T>(text, ...values))[0] ?? null
 }
 /** Runs a statement with a RETURNING clause, and returns whether it changed any row. */
-export function* changes(text: string, ...values: Value[]): Steps<boolean> {
-  return (yield* all(text, ...values)).length > 0
+export function* changesRows(text: string, ...values: Value[]): Steps<boolean> {
+  return (yield* queryAll(text, ...values)).length > 0
 }

@@ -11,7 +11,7 @@ import { loadFile, loadId } from '#client/pages/replay/load.ts'
 import type { Loading } from '#client/pages/replay/load.ts'
 import { ShareSheet } from '#client/pages/replay/panels/share.tsx'
 import { texts } from '#client/texts/replay.ts'
-import { keysShown } from '#server/http/bearer-keys.ts'
+import { readBearerKeys } from '#server/http/bearer-keys.ts'
 import { recordRound } from '#shared/recording/play-headless.ts'
 import { encodeRecording, RECORDING_CHARS_MAX } from '#shared/recording/format.ts'
 import { election } from '#shared/missions/election/index.ts'
@@ -67,7 +67,7 @@ describe('stored access keys', () => {
     storage.set('netsplit-theme', 'light')
     const authorization = keysHeld()[KEYS_HEADER]
     expect(authorization).toBe('Bearer ABC234.secret,XYZ789.abcdef123456.token')
-    expect(keysShown(keysHeld())).toEqual([
+    expect(readBearerKeys(keysHeld())).toEqual([
       { code: 'ABC234', key: 'secret' },
       { code: 'XYZ789', key: 'abcdef123456.token' },
     ])
@@ -79,7 +79,7 @@ describe('stored access keys', () => {
         `AB${String(n).padStart(2, '2').replaceAll(/[01]/g, 'X')}${'CDEFGHJK'[n % 8]}${'CDEFGHJK'[Math.floor(n / 8)]}`,
         { name: 'Ann', token: 'abcdef123456.token' },
       )
-    expect(keysShown(keysHeld())).toHaveLength(KEYS_PER_REQUEST_MAX)
+    expect(readBearerKeys(keysHeld())).toHaveLength(KEYS_PER_REQUEST_MAX)
     const no = (): never => {
       throw new Error('denied')
     }

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { markPiece, pieceWriter } from '#client/link/api/work.ts'
-import { idOf } from '#server/infra/secrets.ts'
+import { studentIdOf } from '#server/infra/secrets.ts'
 import { joinAt } from '../../server/harness/classroom.ts'
 import { playedClass } from '../../server/harness/shared-class.ts'
 import { aSheet } from '../../server/harness/sheet.ts'
@@ -21,7 +21,11 @@ describe('the term table', () => {
     await sure(pieceWriter({ code, key: tokens[0] ?? '' }, ITEM, 0).handIn(aSheet('This one waits for its mark.')))
     await sure(pieceWriter({ code, key: token }, ITEM, 0).handIn(aSheet('Copy first, split later.')))
     await sure(
-      markPiece({ code, key: secret }, { student: idOf(token), item: ITEM }, { of: 1, level: 'target', line: '' }),
+      markPiece(
+        { code, key: secret },
+        { student: studentIdOf(token), item: ITEM },
+        { of: 1, level: 'target', line: '' },
+      ),
     )
 
     const page = await at.visit(`/marks?class=${code}&tab=term#${secret}`)

@@ -9,7 +9,7 @@ import { joinByLink, joinFromStartPage, openClass, startIdleRound } from './step
 const DROP_MS = 600_000
 
 describe('a student', () => {
-  const at = site('student', () => ({ dropMs: DROP_MS }))
+  const at = site('student', () => ({ gracePeriodMs: DROP_MS }))
 
   test("wins an election with a classmate's vote, and opens the replay from the debrief", async () => {
     const opened = await openClass(at)
@@ -69,7 +69,7 @@ describe('a student', () => {
     await at.served.stop()
     await page.getByText('Your network is gone, or the server restarts.').waitFor()
     expect(await page.locator('.dock .key').first().getAttribute('aria-disabled')).toBe('true')
-    at.served = await serve({ folder: at.folder, port, dropMs: DROP_MS })
+    at.served = await serve({ folder: at.folder, port, gracePeriodMs: DROP_MS })
     await page.getByText('You are back. Nothing you did was lost.').waitFor()
     await page.getByText('The world stands still. Your instructor will set it going.').waitFor()
     await plate(page, 'Role').getByText('Candidate').waitFor()

@@ -10,7 +10,7 @@ import { annAt, back, inRound, seatOf } from './ann.ts'
 const sleep = (page: Page): Promise<void> => page.clock.fastForward('10:00')
 
 describe.skipIf(needs('chromium'))('a paused node', () => {
-  const at = site('asleep', () => ({ newSeed: () => 1, dropMs: 1_000 }))
+  const at = site('asleep', () => ({ newSeed: () => 1, gracePeriodMs: 1_000 }))
   const ann = annAt(at)
 
   test('keeps an action pending across a disconnect and a reload, and performs it once on resume', async () => {

@@ -12,7 +12,7 @@ import { firstOf } from '../../draws.ts'
 const SILENT_MS = 12_000
 
 describe.skipIf(needs('chromium'))('a disconnected or backgrounded page', () => {
-  const all = site('away', () => ({ dropMs: 1_000 }))
+  const all = site('away', () => ({ gracePeriodMs: 1_000 }))
   const playing = annAt(all)
   const isGone = (page: Page): Promise<void> => page.getByText('Your network is gone', { exact: true }).waitFor()
 

@@ -15,7 +15,7 @@ const lowScreens = [low, { width: 1024, height: 600 }]
 describe.skipIf(needs('chromium'))('a student', () => {
   /** Seed of the next rounds. */
   let seed = 1
-  const at = site('play', () => ({ dropMs: 60_000, newSeed: () => seed }))
+  const at = site('play', () => ({ gracePeriodMs: 60_000, newSeed: () => seed }))
 
   const joinFromStart = (page: Page, code: string, name: string, url = at.served.url): Promise<Page> =>
     joinFromStartPage(page, url, code, name)

@@ -21,7 +21,11 @@ describe('a returning student whose seat assignment is pending', () => {
   test('is refused if removed from the roster in the meantime', async () => {
     const removed = instructor.command({ kind: 'remove', student: eve.id })
     await expect(eve.comeBack()).rejects.toMatchObject({ code: JOIN_ERROR_CODES.badToken })
-    expect([await removed, seatOf(session.record, eve.id), session.here.has(eve.id)]).toEqual([null, null, false])
+    expect([await removed, seatOf(session.record, eve.id), session.connectedIds.has(eve.id)]).toEqual([
+      null,
+      null,
+      false,
+    ])
   })
 
   test('is refused if the class closed in the meantime', async () => {

@@ -187,7 +187,7 @@ describe('idle students', () => {
 
   test('applies two actions in order when they arrive together with the stand-in', async () => {
     const [ann] = await play(['Ann'])
-    session.seats.standIn(ann!.id)
+    session.seats.startStandIn(ann!.id)
     await Promise.all([ann!.act(setTimeoutTo(31_000)), ann!.act(setTimeoutTo(32_000))])
     await pass(1)
     expect(players()).toMatch(/^student/)

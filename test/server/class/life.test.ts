@@ -8,7 +8,7 @@ import type { Served, TestPage } from '../harness/classroom.ts'
 
 let served: Served
 beforeAll(async () => {
-  served = await serve({ dropMs: 150 })
+  served = await serve({ gracePeriodMs: 150 })
 })
 afterAll(() => served.stop())
 

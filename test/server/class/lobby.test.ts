@@ -22,7 +22,7 @@ test('updates the elapsed time every 10 s, and immediately on any other change o
     round.elapsedMs = elapsedMs
     writeLobby(
       lobby,
-      { id: 'K7QX2M', record, round, here, residency: { readback: '' } } as unknown as ClassSession,
+      { id: 'K7QX2M', record, round, connectedIds: here, roundLoader: { readback: '' } } as unknown as ClassSession,
       isRead,
     )
     return lobby.elapsedMs
@@ -38,7 +38,7 @@ test('updates the elapsed time every 10 s, and immediately on any other change o
 /** Creates a paused round with three nodes. `ports` receives its notifications. */
 async function roundOf(
   playedBy: 'student' | 'bot',
-  ports: { changed(): void; passed?: () => void; over?: () => void },
+  ports: { changed(): void; timeAdvanced?: () => void; over?: () => void },
 ): Promise<Round> {
   const store = memoryStore()
   const { ownerEpoch } = await store.createClass({
@@ -54,10 +54,10 @@ async function roundOf(
     log: new ClassLog(store, 'K7QX2M', ownerEpoch, { failed() {}, recovered() {}, lost() {} }),
     now: () => performance.now() - beganMs,
     pageAt: () => null,
-    passed() {},
-    handed() {},
+    timeAdvanced() {},
+    playerChanged() {},
     over() {},
-    broke: (_cluster, error) => {
+    failed: (_cluster, error) => {
       throw error
     },
     ...ports,
@@ -73,7 +73,7 @@ test('notifies the lobby as soon as a seat changes its player', async () => {
   })
   try {
     await round.run(null)
-    await round.hand(0, 0, 'bot')
+    await round.setPlayer(0, 0, 'bot')
     await until('the change', () => round.playedBy(0, 0) === 'bot')
     expect(shown.at(-1)).toBe('bot')
   } finally {
@@ -117,7 +117,7 @@ test('stops sending time updates once a round is over', async () => {
   }
   const round = await roundOf('bot', {
     changed: countNotification,
-    passed: countNotification,
+    timeAdvanced: countNotification,
     over: () => {
       isOver = true
     },

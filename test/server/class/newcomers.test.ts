@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import type { ClassSession } from '#server/class/class-session.ts'
 import { runCommand } from '#server/class/commands/run-command.ts'
-import type { Who } from '#server/class/attendance/admission.ts'
+import type { Identity } from '#server/class/attendance/admission.ts'
 import { lobbyClusters } from '#server/class/lobby.ts'
 import type { Page } from '#server/round/page.ts'
-import { remove } from '#server/class/commands/roster.ts'
+import { removeFromRoster } from '#server/class/commands/roster.ts'
 import { STUDENTS_MAX } from '#shared/classroom/limits.ts'
 import { sessionOf } from '../harness/session.ts'
 
@@ -18,7 +18,7 @@ const EVE = '10.0.0.66'
 describe('a class with a full roster', () => {
   let session: ClassSession
   let nowMs: number
-  const here = new Map<string, { who: Who; page: Page }>()
+  const here = new Map<string, { who: Identity; page: Page }>()
   const closed = new Map<string, number>()
   beforeEach(async () => {
     nowMs = 0
@@ -140,9 +140,11 @@ describe('a class with a full roster', () => {
     leave('Name 5')
     const { id } = session.record.students[3]!
     expect(session.newcomers.countAlike(id)).toEqual({ student: id, names: 6, connectedCount: 5 })
-    expect(await remove(session, { author: 'host', seq: 1 }, id, true)).toBeNull()
+    expect(await removeFromRoster(session, { author: 'host', seq: 1 }, id, true)).toBeNull()
     expect(names()).toEqual(['Name 0', 'Name 1', 'Name 2', 'Late'])
-    expect(await remove(session, { author: 'host', seq: 2 }, 'nobody', true)).toBe('That student is not in this class.')
+    expect(await removeFromRoster(session, { author: 'host', seq: 2 }, 'nobody', true)).toBe(
+      'That student is not in this class.',
+    )
   })
 
   test('does not count an invalid action as playing', async () => {
@@ -150,7 +152,7 @@ describe('a class with a full roster', () => {
     await play()
     for (const name of ['Name 2', 'Name 3', 'Name 5'])
       await act(name, { kind: name === 'Name 5' ? 'stand' : 'nonsense' })
-    expect(await remove(session, { author: 'host', seq: 9 }, session.record.students[2]!.id, true)).toBeNull()
+    expect(await removeFromRoster(session, { author: 'host', seq: 9 }, session.record.students[2]!.id, true)).toBeNull()
     expect(names()).toEqual(['Name 0', 'Name 1', 'Name 5'])
   })
 })

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { Cluster } from '#server/round/cluster/cluster.ts'
-import type { OwnPlan } from '#server/round/cluster/cluster-plans.ts'
-import { ownPlanOf } from '#server/class/commands/plan-commands.ts'
+import type { InitialPlan } from '#server/round/cluster/cluster-plans.ts'
+import { initialPlanOf } from '#server/class/commands/plan-commands.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
 import type { Entry } from '#shared/recording/format.ts'
 import { missionSteps } from '#shared/chaos/mission-plan.ts'
@@ -38,7 +38,7 @@ class Life {
   constructor(
     seed: number,
     log: readonly Entry[],
-    own: OwnPlan = { steps: mission.chaos, name: '', seed: null },
+    own: InitialPlan = { steps: mission.chaos, name: '', seed: null },
     durationMs = 300_000,
   ) {
     this.log = [...log]
@@ -57,7 +57,7 @@ class Life {
   }
 
   enter(input: Input): void {
-    const { settle } = this.cluster.prepare(input)
+    const { settle } = this.cluster.enqueue(input)
     this.#write({ t: 'input', input }, () => settle(true))
   }
 
@@ -65,7 +65,7 @@ class Life {
   /** Starts the plan a second time, as an instructor would. */
   begin(): void {
     this.hasStartedPlan = true
-    this.enter({ kind: 'plan', atMs: this.cluster.stamp(this.wallMs), id: 'p7', steps, seed: null })
+    this.enter({ kind: 'plan', atMs: this.cluster.nextTimestamp(this.wallMs), id: 'p7', steps, seed: null })
   }
 
   /** Makes the pending writes durable and advances the watermark by 500 ms. */
@@ -82,7 +82,7 @@ class Life {
   pass(ms: number): void {
     this.wallMs += ms
     this.cluster.advance(this.wallMs)
-    this.cluster.shown(this.wallMs)
+    this.cluster.markDisplayed(this.wallMs)
   }
 }
 
@@ -149,7 +149,7 @@ test("a cluster killed at any point of the mission's plan keeps its facts and ru
 
 test("the mission's plan repeats in a twelve-minute round and continues after a restore", () => {
   const durationMs = 720_000
-  const own = ownPlanOf({
+  const own = initialPlanOf({
     round: 1,
     setUp: { scenario: mission.id, level: 'L2', clusterSize: 5 },
     durationMs,
@@ -223,7 +223,7 @@ const steps: readonly PlanStep[] = [
   },
   { do: 'fault', id: 'last', atMs: 90_000, type: 'hold', params: { from: ['all'], to: ['leader'] }, durationMs: 9_000 },
 ]
-const own: OwnPlan = { steps, name: 'own', seed: 5 }
+const own: InitialPlan = { steps, name: 'own', seed: 5 }
 
 test('a cluster killed at any point of two conditional plans keeps its facts and runs each step once', () => {
   const names = ['own', 'p7'].flatMap(name => ['crash', 'cut', 'last', 'slow'].map(step => `${name}.${step}`))
@@ -268,7 +268,7 @@ test('a halt also cancels a fault that falls due while the halt is being persist
       life.pass(50)
     }
     life.pass(99)
-    life.enter({ kind: 'halt', atMs: life.cluster.stamp(life.wallMs - 20) })
+    life.enter({ kind: 'halt', atMs: life.cluster.nextTimestamp(life.wallMs - 20) })
     life.pass(lateMs)
     life.sync()
     for (let n = 0; n < 40; n++) {

@@ -6,8 +6,8 @@ import { gzipSync } from 'node:zlib'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { z } from 'zod'
 import { checkHelp } from '#server/cli/commands/check.ts'
-import { judge, reportLines } from '#server/cli/commands/check/report.ts'
-import { buildClientHistory, refusedMission } from '#server/cli/commands/check/source.ts'
+import { checkFile, formatFileReport } from '#server/cli/commands/check/report.ts'
+import { buildClientHistory, validateMission } from '#server/cli/commands/check/source.ts'
 import { escapeXml } from '#shared/consistency/draw/text.ts'
 import { checks } from '#shared/consistency/index.ts'
 import { models } from '#shared/consistency/models/index.ts'
@@ -227,8 +227,8 @@ describe('options', () => {
       history: { model: { type: 'register', init: 0 }, operations: [] },
     }
     const reportOf = (from: number[]): string[] =>
-      reportLines(
-        judge(
+      formatFileReport(
+        checkFile(
           'a',
           source,
           'all',
@@ -459,8 +459,10 @@ describe('a recording', () => {
     const options = { model: null, init: undefined, keyed: false, nil: 'unknown' } as const
     const linearizable = checks['linearizable']
     if (linearizable === undefined) throw new Error('linearizability is gone')
-    expect(refusedMission(shop, options)).toBeNull()
-    expect(refusedMission(shop, { ...options, model: 'kv' })).toMatch(/use an object of the model cas-register, not kv/)
+    expect(validateMission(shop, options)).toBeNull()
+    expect(validateMission(shop, { ...options, model: 'kv' })).toMatch(
+      /use an object of the model cas-register, not kv/,
+    )
     const verdicts = [1, 2, 3, 4].map(seed => {
       const source = buildClientHistory(
         { facts: wildRound(shop, seed).facts, divergedAtFact: null, damage: 'Line 9 is damaged.' },
@@ -471,7 +473,7 @@ describe('a recording', () => {
         ok: true,
         notes: ['What the customers of a round of shop did.', 'Damaged, and judged up to there: Line 9 is damaged.'],
       })
-      return judge('round.jsonl', source, 'linearizable', linearizable, 10_000, () => 0).report
+      return checkFile('round.jsonl', source, 'linearizable', linearizable, 10_000, () => 0).report
     })
     // The nodes of this mission never communicate, so their registers diverge.
     expect(verdicts.map(({ verdict }) => verdict)).toContain('violated')
@@ -517,7 +519,7 @@ test('truncates long lists of operations and states, and counts the rest', () =>
       },
     }),
   }
-  const lines = reportLines(judge('a', source, 'all', broken, 1, () => 0).report, 'All')
+  const lines = formatFileReport(checkFile('a', source, 'all', broken, 1, () => 0).report, 'All')
   expect(lines).toContain('  And 10 more operations, which --json lists.')
   expect(lines).toContain(
     '  Just before these, its state was 0, 1, 2, 3, 4, 5, 6, 7, or one of 42 more, which --json lists.',

@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { grouped } from '#server/cli/print.ts'
+import { formatInteger } from '#server/cli/print.ts'
 import { formats } from '#shared/export/index.ts'
 import { encodeLine } from '#shared/recording/format.ts'
 import type { Entry } from '#shared/recording/format.ts'
@@ -65,7 +65,7 @@ describe('netsplit export', () => {
       const { status, out, err } = await exported('round.jsonl', '--format', format, '--out', `round.${format}`)
       expect([status, out, err]).toEqual([
         0,
-        `${grouped(factsOf(recording).length)} facts, as ${format}, to round.${format}\n`,
+        `${formatInteger(factsOf(recording).length)} facts, as ${format}, to round.${format}\n`,
         '',
       ])
       expect(readFileSync(join(folder, `round.${format}`), 'utf8')).toBe(

@@ -6,7 +6,7 @@ import { parsePlan } from '#shared/chaos/validate-plan.ts'
 import { encodePlan, PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { netsplit } from './run.ts'
-import { catalogueLines } from '#server/cli/catalogue.ts'
+import { formatFaultCatalogue } from '#server/cli/catalogue.ts'
 import { faultRegistry } from '#shared/faults/index.ts'
 
 let folder = ''
@@ -173,7 +173,7 @@ describe('netsplit plan', () => {
 
 test('--faults lists every fault with its parameters, and all node selectors', async () => {
   const { status, out } = await netsplit(['plan', '--faults'])
-  expect([status, out]).toEqual([0, `${catalogueLines(faultRegistry).join('\n')}\n`])
+  expect([status, out]).toEqual([0, `${formatFaultCatalogue(faultRegistry).join('\n')}\n`])
   for (const [type, { fields, title }] of Object.entries(faultRegistry)) {
     const [, part = ''] = out.split(`\n${type}: ${title}. `)
     for (const name of Object.keys(fields)) expect(part.split('\n\n')[0]).toMatch(new RegExp(`^ {2}${name} `, 'm'))

@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process'
 import type { ChildProcessByStdio } from 'node:child_process'
 import { join } from 'node:path'
 import type { Readable } from 'node:stream'
-import { outcomeOf } from '#server/cli/command.ts'
+import { runCommandLine } from '#server/cli/command.ts'
 
 /** The exit status, stdout and stderr of a command. */
 export interface Ran {
@@ -31,7 +31,7 @@ function started(args: readonly string[], folder: string): ChildProcessByStdio<n
  */
 export async function netsplit(args: readonly string[], folder = ''): Promise<Ran> {
   process.env['INIT_CWD'] = folder
-  const outcome = await outcomeOf(args)
+  const outcome = await runCommandLine(args)
   if (outcome === null) throw new Error('this command goes on by itself')
   return { ...outcome, out: [...outcome.out].join('') }
 }

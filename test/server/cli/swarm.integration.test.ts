@@ -4,12 +4,12 @@ import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { z } from 'zod'
-import { Crew } from '#server/cli/swarm/worker-pool.ts'
+import { WorkerPool } from '#server/cli/swarm/worker-pool.ts'
 import { playSeeds } from '#server/cli/swarm/play-seeds.ts'
 import { Progress, progressLine, TERMINAL_EVERY_MS } from '#server/cli/swarm/progress.ts'
-import { requestOf } from '#server/cli/sim-request.ts'
-import { swarmJson, swarmLines } from '#server/cli/swarm/swarm-report.ts'
-import { tallyOf, Totals } from '#server/cli/swarm/tally.ts'
+import { parseSimRequest } from '#server/cli/sim-request.ts'
+import { swarmJson, formatSwarmReport } from '#server/cli/swarm/swarm-report.ts'
+import { runAndSummarize, Totals } from '#server/cli/swarm/tally.ts'
 import { UsageError } from '#server/cli/usage.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { scenarios } from '#shared/missions/index.ts'
@@ -101,9 +101,9 @@ describe('multi-seed results', () => {
     let facts = 0
     let failing = 0
     for (let seed = 1; seed <= 9; seed++) {
-      const tally = tallyOf(election, planOf('eager', seed))
+      const tally = runAndSummarize(election, planOf('eager', seed))
       facts += tally.facts
-      if (tally.broken.length > 0) failing++
+      if (tally.violated.length > 0) failing++
     }
     expect(parsed(out)).toMatchObject({ facts, failingSeeds: failing })
     expect(failing).toBeGreaterThan(0)
@@ -157,7 +157,7 @@ describe('the first failure', () => {
     const { out } = await swarm('--seeds', '1..4', '--rules', 'double-voter', '--no-shrink', '--out', 'whole.jsonl')
     expect(parsed(out).first?.shrunk).toBeNull()
     const whole = replayed.parse(JSON.parse((await netsplit(['replay', 'whole.jsonl', '--json'], folder)).out))
-    expect(whole.facts).toBe(tallyOf(election, planOf('double-voter', parsed(out).first?.seed ?? 0)).facts)
+    expect(whole.facts).toBe(runAndSummarize(election, planOf('double-voter', parsed(out).first?.seed ?? 0)).facts)
   })
 
   test('is reported even if its file cannot be written', async () => {
@@ -215,9 +215,9 @@ describe('arguments', () => {
     ['too many threads', ['--jobs', '65'], '--jobs must be a whole number from 1 to 64, not "65".'],
     ['one file for all rules', ['--rules', 'all', '--out', 'a.jsonl'], '--out names one file'],
   ])('rejects %s with a one-line error', (_, args, text) => {
-    expect(() => requestOf(args)).toThrow(UsageError)
-    expect(() => requestOf(args)).toThrow(text)
-    expect(() => requestOf(args)).not.toThrow('\n')
+    expect(() => parseSimRequest(args)).toThrow(UsageError)
+    expect(() => parseSimRequest(args)).toThrow(text)
+    expect(() => parseSimRequest(args)).not.toThrow('\n')
   })
 
   test('treats a range of one seed as a single run with a full report', async () => {
@@ -316,25 +316,25 @@ describe('a seed whose simulation throws', () => {
 
   test('is reported with the command that reproduces it, and the other seeds still count', () => {
     const totals = new Totals(cracked, 'good')
-    for (let seed = 1; seed <= 20; seed++) totals.add(seed, tallyOf(cracked, planOf('good', seed)))
+    for (let seed = 1; seed <= 20; seed++) totals.add(seed, runAndSummarize(cracked, planOf('good', seed)))
     const [first] = totals.errors
     expect(totals.seeds).toBe(20)
     expect(totals.errors.length).toBeGreaterThan(0)
     expect(totals.errors.length).toBeLessThan(20)
     expect(totals.facts).toBeGreaterThan(0)
-    const request = requestOf(['--seeds', '1..20', '--chaos', 'monkey'])
+    const request = parseSimRequest(['--seeds', '1..20', '--chaos', 'monkey'])
     if (request === null || first === undefined) throw new Error('there is a request and an error')
-    const lines = swarmLines(request, { totals, found: null, elapsedMs: 1 })
+    const lines = formatSwarmReport(request, { totals, failureReport: null, elapsedMs: 1 })
     expect(lines).toContain(`  seed ${first.seed}: the stamp is broken`)
     expect(lines.join('\n')).toContain(`sim --scenario election --seed ${first.seed} --rules good --chaos monkey`)
-    expect(parsed(swarmJson(request, [{ totals, found: null, elapsedMs: 1 }])).errors[0]).toMatchObject({
+    expect(parsed(swarmJson(request, [{ totals, failureReport: null, elapsedMs: 1 }])).errors[0]).toMatchObject({
       seed: first.seed,
       message: 'the stamp is broken',
     })
   })
 
   test('does not break the worker pool for later jobs', async () => {
-    const crew = new Crew(2)
+    const crew = new WorkerPool(2)
     try {
       const lost = await playSeeds(crew, { ...election, id: 'nowhere' }, planOf('good', 1), 20)
       expect(lost.errors.map(({ seed }) => seed)).toEqual(Array.from({ length: 20 }, (_, n) => n + 1))
@@ -350,7 +350,7 @@ describe('a seed whose simulation throws', () => {
 describe('progress', () => {
   test('reports the seeds done, the rate, the violations and the time left', () => {
     const totals = new Totals(election, 'eager')
-    for (let seed = 1; seed <= 10; seed++) totals.add(seed, tallyOf(election, planOf('eager', seed)))
+    for (let seed = 1; seed <= 10; seed++) totals.add(seed, runAndSummarize(election, planOf('eager', seed)))
     const violations = totals.invariants.get('quorum-to-lead')?.violations ?? 0
     expect(progressLine(totals, 1_010, 500)).toMatch(
       new RegExp(`^eager: 10 of 1,010 seeds, 20 a second, .*quorum-to-lead ${violations}.*, 50 s left$`),

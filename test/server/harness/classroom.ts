@@ -9,7 +9,7 @@ import './frames.ts'
 import { Client } from '@colyseus/sdk'
 import type { Room } from '@colyseus/sdk'
 import { startServer } from '#server/start.ts'
-import type { Running, StartOptions } from '#server/start.ts'
+import type { RunningServer, StartOptions } from '#server/start.ts'
 import { unpackFacts } from '#shared/recording/compact-facts.ts'
 import type { Lobby } from '#shared/wire/lobby.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -169,7 +169,7 @@ export async function done(answer: Promise<Answer>): Promise<void> {
 
 export interface Served {
   url: string
-  running: Running
+  running: RunningServer
   folder: string
   stop(): Promise<void>
 }

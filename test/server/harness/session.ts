@@ -1,9 +1,9 @@
 import { ClassSession } from '#server/class/class-session.ts'
-import type { ClassParts } from '#server/class/class-session.ts'
-import type { Who } from '#server/class/attendance/admission.ts'
-import { diskLimits } from '#server/class/resources/disk-quota.ts'
+import type { ClassSessionOptions } from '#server/class/class-session.ts'
+import type { Identity } from '#server/class/attendance/admission.ts'
+import { createDiskLimits } from '#server/class/resources/disk-quota.ts'
 import { MemoryBudget } from '#server/class/resources/memory-budget.ts'
-import { hashOf } from '#server/infra/secrets.ts'
+import { hashSecret } from '#server/infra/secrets.ts'
 import type { Page } from '#server/round/page.ts'
 import { newClass } from '#shared/classroom/class-record.ts'
 import type { InstructorCommand, ToClient } from '#shared/wire/messages.ts'
@@ -15,24 +15,24 @@ const CODE = 'K7QX2M'
 const SECRET = 'secret'
 
 /** Creates a class in this process. */
-export async function sessionOf(parts: Partial<ClassParts> = {}): Promise<ClassSession> {
+export async function sessionOf(parts: Partial<ClassSessionOptions> = {}): Promise<ClassSession> {
   const store = parts.store ?? memoryStore()
   const record = newClass('Thursday group')
   const { ownerEpoch } = await store.createClass({
     classId: CODE,
     createdAtMs: 1,
-    instructorSecretHash: hashOf(SECRET),
+    instructorSecretHash: hashSecret(SECRET),
     body: record,
   })
   return new ClassSession({
     classId: CODE,
     ownerEpoch,
-    instructorSecretHash: hashOf(SECRET),
+    instructorSecretHash: hashSecret(SECRET),
     record,
     memory: new MemoryBudget(),
-    disk: diskLimits(),
+    disk: createDiskLimits(),
     now: () => performance.now(),
-    dropMs: 10_000,
+    gracePeriodMs: 10_000,
     ...parts,
     store,
   })
@@ -44,7 +44,7 @@ export class Visitor implements Page {
   closed: number | null = null
   readonly heard: { [K in keyof ToClient]?: ToClient[K][] } = {}
   readonly #session: ClassSession
-  #who: Who | null = null
+  #who: Identity | null = null
   #seq = 0
 
   private constructor(session: ClassSession, network: string) {

@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { gunzipSync, gzipSync } from 'node:zlib'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { app } from '#server/http/app.ts'
-import { Classes } from '#server/ownership/classes.ts'
+import { createApp } from '#server/http/app.ts'
+import { ClassRegistry } from '#server/ownership/classes.ts'
 import { memoryStore } from '../store/memory.ts'
 
 const script = 'export const words = "lorem ipsum"\n'.repeat(100)
@@ -18,8 +18,8 @@ describe('assets', () => {
   async function serve(dist: string): Promise<number> {
     const store = memoryStore()
     const http = createServer(
-      app({
-        classes: new Classes(store, { now: () => 0, dropMs: 0 }),
+      createApp({
+        classes: new ClassRegistry(store, { now: () => 0, gracePeriodMs: 0 }),
         store,
         dist,
         host: '127.0.0.1',

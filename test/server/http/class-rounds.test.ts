@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { hashOf, idOf } from '#server/infra/secrets.ts'
+import { hashSecret, studentIdOf } from '#server/infra/secrets.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import type { PlayedRounds, SeatedRounds } from '#shared/wire/rounds.ts'
 import { done, joinAt, serve, until } from '../harness/classroom.ts'
@@ -17,7 +17,7 @@ let other: Played
 /** The token of a student who joined after the first round. */
 let late = ''
 beforeAll(async () => {
-  served = await serve({ store, dropMs: 100 })
+  served = await serve({ store, gracePeriodMs: 100 })
   one = await playedClass(served.url, 4)
   other = await playedClass(served.url, 1)
   late = (await (await joinAt(served.url, one.opened.code, { role: 'student', name: 'Late Lia' })).first('welcome'))
@@ -65,21 +65,21 @@ describe('the rounds of a class', () => {
     ])
     expect(first.text).not.toContain(one.recordings[1])
     expect(roundLabels(await rounds(one.opened.code, late))).toEqual(['2: Heron'])
-    for (const hidden of [...one.tokens, ...one.tokens.map(hashOf), one.opened.secret, 'Student'])
+    for (const hidden of [...one.tokens, ...one.tokens.map(hashSecret), one.opened.secret, 'Student'])
       expect(first.text + second.text).not.toContain(hidden)
   })
 
   test('lists seatings only for instructors, oldest first', async () => {
     const seatings = (...keys: string[]): Promise<Answered<SeatedRounds>> =>
       httpRequest(served.url, `/api/classes/${one.opened.code}/seatings`, { keys })
-    const [a, b, c, d] = one.tokens.map(idOf)
+    const [a, b, c, d] = one.tokens.map(studentIdOf)
     const { rounds: all } = (await seatings(one.co)).body
     expect(all.map(({ round }) => round)).toEqual([1, 2])
     expect(all[0]?.clusters.map(({ id, seats }) => [id, seats])).toEqual([
       [one.recordings[0], [a, c, null]],
       [one.recordings[1], [b, d, null]],
     ])
-    expect(all[1]?.clusters[0]?.seats).toContain(idOf(late))
+    expect(all[1]?.clusters[0]?.seats).toContain(studentIdOf(late))
     for (const keys of [[], [one.tokens[0]!], [other.opened.secret]]) {
       const { status, text } = await seatings(...keys)
       expect([status, text.includes(one.recordings[0]!)]).toEqual([JOIN_ERROR_CODES.badSecret, false])
@@ -91,7 +91,7 @@ describe('the rounds of a class', () => {
     for (const keys of [
       [],
       [one.projector],
-      [hashOf(one.opened.secret)],
+      [hashSecret(one.opened.secret)],
       [`${other.opened.code}.${other.opened.secret}`],
       [other.tokens[0]!],
       [one.recordings[0]!],

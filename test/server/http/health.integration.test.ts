@@ -2,8 +2,8 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { once } from 'node:events'
 import express from 'express'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
-import { Classes } from '#server/ownership/classes.ts'
-import { operationRoutes } from '#server/http/health.ts'
+import { ClassRegistry } from '#server/ownership/classes.ts'
+import { healthRoutes } from '#server/http/health.ts'
 import type { Store } from '#server/store/types.ts'
 import { classOf, done, serve, startRound, until } from '../harness/classroom.ts'
 import type { Served } from '../harness/classroom.ts'
@@ -108,7 +108,7 @@ describe('/healthz and /readyz', () => {
 
   test('is not ready before classes are restored, and serves metrics only with the right token', async () => {
     const web = express()
-    operationRoutes(web, new Classes(memory, { now: () => 0, dropMs: 1 }), memory, 'a-token-of-the-test')
+    healthRoutes(web, new ClassRegistry(memory, { now: () => 0, gracePeriodMs: 1 }), memory, 'a-token-of-the-test')
     const http = web.listen(0, '127.0.0.1')
     await once(http, 'listening')
     const address = http.address()

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { aboutFor } from '#server/http/recording-info.ts'
-import { hashOf } from '#server/infra/secrets.ts'
+import { metadataFor } from '#server/http/recording-info.ts'
+import { hashSecret } from '#server/infra/secrets.ts'
 import type { Header } from '#shared/recording/format.ts'
 import { newClass } from '#shared/classroom/class-record.ts'
 import { KEYS_PER_REQUEST_MAX } from '#shared/wire/share.ts'
@@ -15,7 +15,7 @@ let served: Served
 let one: Played
 let other: Played
 beforeAll(async () => {
-  served = await serve({ store, dropMs: 100 })
+  served = await serve({ store, gracePeriodMs: 100 })
   one = await playedClass(served.url, 4)
   other = await playedClass(served.url, 1)
 })
@@ -33,7 +33,7 @@ test('flags clusters with the same seed, and gives no name to a seat that is not
     header: { ...header, cluster: recordingId, seed },
   })
   const round = [stored, sibling('same', 1, header.seed), sibling('other', 2, header.seed + 1)]
-  const info = aboutFor({ stored, record: newClass('A class'), round }, { role: 'instructor', rank: 'host' })
+  const info = metadataFor({ stored, record: newClass('A class'), round }, { role: 'instructor', rank: 'host' })
   expect(info.clusters).toEqual([
     { id: stored.recordingId, name: 'Heron', sameSeed: true },
     { id: 'same', name: 'same', sameSeed: true },
@@ -89,8 +89,8 @@ describe('recording metadata', () => {
     const noKeys = [
       [],
       [one.projector],
-      [hashOf(one.opened.secret)],
-      [hashOf(one.tokens[0]!)],
+      [hashSecret(one.opened.secret)],
+      [hashSecret(one.tokens[0]!)],
       [one.tokens[0]!.split('.')[0]!],
       [one.opened.code],
       [`${other.opened.code}.${other.opened.secret}`],
@@ -142,11 +142,11 @@ describe('recording metadata', () => {
       one.opened.secret,
       one.co,
       one.projector,
-      hashOf(one.opened.secret),
-      hashOf(one.co),
+      hashSecret(one.opened.secret),
+      hashSecret(one.co),
       one.recordings[1]!,
       ...one.tokens,
-      ...one.tokens.map(hashOf),
+      ...one.tokens.map(hashSecret),
       ...ids,
     ]
     const names = ['Student 1', 'Student 2', 'Student 3', 'Student 4']

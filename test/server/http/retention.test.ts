@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { DatabaseSync } from 'node:sqlite'
 import { gunzipSync } from 'node:zlib'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
-import { hashOf } from '#server/infra/secrets.ts'
+import { hashSecret } from '#server/infra/secrets.ts'
 import { parseRecording, replay } from '#shared/recording/replay.ts'
 import type { ClassRetention, RetentionOption } from '#shared/wire/keeping.ts'
 import type { PlayedRounds } from '#shared/wire/rounds.ts'
@@ -119,7 +119,7 @@ test('the startup sweep deletes only classes that have been unused for too long'
     await store.createClass({
       classId: id,
       createdAtMs: now - days * DAY_MS,
-      instructorSecretHash: hashOf(id),
+      instructorSecretHash: hashSecret(id),
       body: { names: ['Ada'] },
     })
     await store.updateBody(id, 1, { names: ['Ada'] }, now - days * DAY_MS)
@@ -143,7 +143,12 @@ test('concurrent requests to restore a class all succeed', async () => {
   const store = memoryStore()
   const secret = 'a secret of a host'
   const usedAtMs = Date.now() - 40 * DAY_MS
-  await store.createClass({ classId: 'AGED22', createdAtMs: usedAtMs, instructorSecretHash: hashOf(secret), body: {} })
+  await store.createClass({
+    classId: 'AGED22',
+    createdAtMs: usedAtMs,
+    instructorSecretHash: hashSecret(secret),
+    body: {},
+  })
   await store.updateBody('AGED22', 1, {}, usedAtMs)
   await store.closeClass('AGED22', 1, usedAtMs)
   // Let all three requests find the class in the bin before any restores it.
@@ -206,7 +211,7 @@ describe('deleting a class', () => {
       [one.tokens[0]!],
       [one.co],
       [one.projector],
-      [hashOf(secret)],
+      [hashSecret(secret)],
       [other.opened.secret],
       [`${other.opened.code}.${secret}`],
       [`${other.opened.code}.${other.opened.secret}`],

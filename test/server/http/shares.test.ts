@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { hashOf } from '#server/infra/secrets.ts'
+import { hashSecret } from '#server/infra/secrets.ts'
 import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { SHARE_DAYS_MAX, SHARES_MAX } from '#shared/wire/share.ts'
 import type { RecordingShare } from '#shared/wire/share.ts'
@@ -84,10 +84,10 @@ describe('a share link', () => {
       one.opened.secret,
       one.co,
       one.projector,
-      hashOf(one.opened.secret),
-      hashOf(one.co),
+      hashSecret(one.opened.secret),
+      hashSecret(one.co),
       ...one.tokens,
-      ...one.tokens.map(hashOf),
+      ...one.tokens.map(hashSecret),
       ...ids,
     ]
     for (const keys of [[], [one.tokens[0]!], [one.opened.secret]]) {
@@ -111,7 +111,7 @@ describe('a share link', () => {
       `${other.opened.code}.${other.opened.secret}`,
       'guess',
       made.id,
-      hashOf(one.co),
+      hashSecret(one.co),
     ]
     for (const key of strangers) {
       const keys = key === '' ? [] : [key]

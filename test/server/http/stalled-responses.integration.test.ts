@@ -6,7 +6,7 @@ import type { AddressInfo, Socket } from 'node:net'
 import { setTimeout as wait } from 'node:timers/promises'
 import express from 'express'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { patience } from '#server/http/stalled-responses.ts'
+import { closeStalledConnections } from '#server/http/stalled-responses.ts'
 
 /** More than the socket buffers at both ends can hold. */
 const LONG_BYTES = 32 * 2 ** 20
@@ -17,7 +17,7 @@ let server: Server
 const lines: Socket[] = []
 beforeEach(async () => {
   const web = express()
-  web.use(patience(STALLED_MS))
+  web.use(closeStalledConnections(STALLED_MS))
   web.get('/long', (_request, response) => {
     response.send(Buffer.alloc(LONG_BYTES))
   })

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { newSeatToken, newSecret } from '#server/infra/secrets.ts'
-import { createLogger, readable } from '#server/infra/journal.ts'
-import type { About } from '#server/infra/journal.ts'
+import { createLogger, formatForTerminal } from '#server/infra/journal.ts'
+import type { LogFields } from '#server/infra/journal.ts'
 
 const captureLog = (write: (logger: ReturnType<typeof createLogger>) => void, level = 'info'): string => {
   let lines = ''
@@ -37,7 +37,7 @@ describe('the logger', () => {
       body: { name: 'Ada' },
       cause: token,
     })
-    const careless = { secret: 'plain', student: { name: 'Ada', token: 'plain' }, err: error } as About
+    const careless = { secret: 'plain', student: { name: 'Ada', token: 'plain' }, err: error } as LogFields
     const lines = captureLog(logger => {
       logger.error(careless, `Asked with ${token} at postgres://me:${password}@db/netsplit`)
       logger.error({ err: `two lines:\n${secret}\t${secret}` }, `and\n${secret}`)
@@ -49,6 +49,8 @@ describe('the logger', () => {
 
   test("formats a line for a terminal, with the error's stack below it", () => {
     const line = captureLog(logger => logger.error({ class: 'ABC234', seat: 2, err: new Error('no') }, 'It failed.'))
-    expect(readable(line)).toMatch(/^\d\d:\d\d:\d\d error class ABC234, seat 2: It failed\.\nError: no\n {4}at /)
+    expect(formatForTerminal(line)).toMatch(
+      /^\d\d:\d\d:\d\d error class ABC234, seat 2: It failed\.\nError: no\n {4}at /,
+    )
   })
 })

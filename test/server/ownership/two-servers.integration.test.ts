@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { keysOf } from '#server/infra/secrets.ts'
+import { deriveKeys } from '#server/infra/secrets.ts'
 import { KEYS_HEADER } from '#shared/wire/headers.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import { needs } from '../../needs.ts'
@@ -52,7 +52,7 @@ describe.skipIf(needs('postgres'))('two servers on one database', () => {
       (await fetch(`${other.url}/api/${path}`, { headers })).status
     expect(await statusOf(`classes/${code}`)).toBe(200)
     for (const header of ['authorization', KEYS_HEADER])
-      expect(await statusOf(`wall/${code}`, { [header]: `Bearer ${keysOf(secret).projector}` })).toBe(200)
+      expect(await statusOf(`wall/${code}`, { [header]: `Bearer ${deriveKeys(secret).projector}` })).toBe(200)
     expect(await statusOf(`wall/${code}`)).toBe(JOIN_ERROR_CODES.badSecret)
     const student = await joinAt(other.url, code, { role: 'student', name: 'Ana' })
     expect(student.all('welcome')).toHaveLength(1)

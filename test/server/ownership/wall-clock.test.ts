@@ -1,17 +1,17 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import type { SeenDates } from '#server/store/types.ts'
-import { DAY_MS, seen, sentenceOf, WallClock } from '#server/ownership/wall-clock.ts'
+import type { ClockHistory } from '#server/store/types.ts'
+import { DAY_MS, updateClockHistory, formatClockWarning, WallClock } from '#server/ownership/wall-clock.ts'
 import { memoryStore } from '../store/memory.ts'
 
 /**
  * Returns the clock history after a server has run at each of these times, in days, and the times that it distrusted.
  */
-function after(days: readonly number[]): { dates: SeenDates; doubted: number[] } {
-  let dates: SeenDates | null = null
+function after(days: readonly number[]): { dates: ClockHistory; doubted: number[] } {
+  let dates: ClockHistory | null = null
   const doubted: number[] = []
   for (const day of days) {
-    dates = seen(dates, day * DAY_MS)
+    dates = updateClockHistory(dates, day * DAY_MS)
     if (dates.doubtedDays > 0) doubted.push(day)
   }
   return { dates: dates!, doubted }
@@ -83,14 +83,14 @@ test('a backward jump is distrusted at once, and timestamps stay at the last run
   const ranMs = Date.UTC(2026, 9, 8)
   let nowMs = ranMs
   const clock = new WallClock(store, () => nowMs)
-  await clock.look()
+  await clock.check()
   expect([clock.doubt, clock.nowMs()]).toEqual([null, ranMs])
   nowMs = ranMs - 400 * DAY_MS
   expect([clock.doubt, clock.nowMs()]).toEqual([{ clockMs: nowMs, lastRunMs: ranMs }, ranMs])
-  expect(sentenceOf(clock.doubt!)).toContain('says 2025-09-03, but Netsplit last ran on 2026-10-08')
+  expect(formatClockWarning(clock.doubt!)).toContain('says 2025-09-03, but Netsplit last ran on 2026-10-08')
   // A server that is started by the same clock knows it too.
   const other = new WallClock(store, () => nowMs)
-  await other.look()
+  await other.check()
   expect(other.doubt).toEqual({ clockMs: nowMs, lastRunMs: ranMs })
   nowMs = ranMs + DAY_MS
   expect([other.doubt, other.nowMs()]).toEqual([null, nowMs])

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import { deleteNow, forgetOldClasses } from '#server/ownership/retention.ts'
+import { deleteClassNow, deleteExpiredClasses } from '#server/ownership/retention.ts'
 import { DAY_MS, WallClock } from '#server/ownership/wall-clock.ts'
 import type { Store } from '#server/store/types.ts'
 import type { ClassSummary, CreatedClass } from '#shared/wire/messages.ts'
@@ -99,12 +99,12 @@ describe('a server that starts with a wrong date', () => {
     for (days of [40, 400, -40, -400]) {
       const served = await start()
       expect([days, await found(served.url, opened)]).toEqual([days, allFound('number')])
-      expect(served.running.doubt).toContain(sentence(days))
+      expect(served.running.clockWarning).toContain(sentence(days))
       await served.stop()
     }
     days = 0
     const last = await start()
-    expect([last.running.doubt, await found(last.url, opened)]).toEqual([null, allFound('undefined')])
+    expect([last.running.clockWarning, await found(last.url, opened)]).toEqual([null, allFound('undefined')])
     await last.stop()
   })
 })
@@ -128,8 +128,8 @@ describe('an expired class', () => {
   /** Runs the sweep on the given day, counted from `startMs`. */
   async function sweepOn(day: number): Promise<void> {
     nowMs = startMs + day * DAY_MS
-    await clock.look()
-    await forgetOldClasses(store, 30, clock)
+    await clock.check()
+    await deleteExpiredClasses(store, 30, clock)
   }
   async function closedOn(classId: string, day: number): Promise<void> {
     const atMs = startMs + day * DAY_MS
@@ -238,7 +238,7 @@ describe('an expired class', () => {
     await store.append('MINE22', 1, 1, [{ round: 1, cluster: 0, author: null, clientSeq: null, body: 'typed words' }])
     await sweepOn(-2_400)
     const broken = { ...store, trimClass: () => Promise.reject(new Error('The power is gone.')) }
-    await expect(deleteNow(broken, 'MINE22', 1, clock.nowMs())).rejects.toThrow('The power is gone.')
+    await expect(deleteClassNow(broken, 'MINE22', 1, clock.nowMs())).rejects.toThrow('The power is gone.')
     expect(await store.read('MINE22')).toHaveLength(1)
     clock = new WallClock(store, () => nowMs)
     await sweepOn(-2_400)
@@ -251,7 +251,7 @@ describe('an expired class', () => {
       await sweepOn(0)
       return store.trimClass(classId, ownerEpoch)
     }
-    await deleteNow({ ...store, trimClass }, 'MINE22', 1, nowMs)
+    await deleteClassNow({ ...store, trimClass }, 'MINE22', 1, nowMs)
     expect(await where('MINE22')).toBe('gone')
   })
 })

@@ -1,13 +1,13 @@
 import { PassThrough } from 'node:stream'
 import { once } from 'node:events'
 import { expect, test } from 'vitest'
-import { diskLimits, DiskQuota } from '#server/class/resources/disk-quota.ts'
+import { createDiskLimits, DiskQuota } from '#server/class/resources/disk-quota.ts'
 import { Downloads } from '#server/http/reading/downloads.ts'
-import { whoGivesWay } from '#server/ownership/giving-way.ts'
+import { chooseClassToEvict } from '#server/ownership/giving-way.ts'
 import { memoryStore } from '../store/memory.ts'
 
 test("limits fault plans per class and per network, exempting each class's first MB and other inputs", () => {
-  const limits = diskLimits()
+  const limits = createDiskLimits()
   const record = (input: object) => ({
     round: 1,
     cluster: 0,
@@ -32,12 +32,12 @@ test('evicts an idle class first, then from the largest network, and never an ac
   const unplayed = { ...over, hasPlayed: false }
   const heldOpen = { ...unplayed, isIdle: false }
   const greedy = { ...lesson, network: 'greedy' }
-  expect(whoGivesWay([lesson, heldOpen, over, unplayed], 'school')).toBe(unplayed)
-  expect(whoGivesWay([lesson, heldOpen, over], 'school')).toBe(over)
-  expect(whoGivesWay([lesson, heldOpen], 'school')).toBe(heldOpen)
-  expect(whoGivesWay([heldOpen, greedy, greedy, greedy], 'school')).toBe(greedy)
-  expect(whoGivesWay([heldOpen, greedy, greedy, greedy], 'greedy')).toBeNull()
-  expect(whoGivesWay([lesson, lesson], 'school')).toBeNull()
+  expect(chooseClassToEvict([lesson, heldOpen, over, unplayed], 'school')).toBe(unplayed)
+  expect(chooseClassToEvict([lesson, heldOpen, over], 'school')).toBe(over)
+  expect(chooseClassToEvict([lesson, heldOpen], 'school')).toBe(heldOpen)
+  expect(chooseClassToEvict([heldOpen, greedy, greedy, greedy], 'school')).toBe(greedy)
+  expect(chooseClassToEvict([heldOpen, greedy, greedy, greedy], 'greedy')).toBeNull()
+  expect(chooseClassToEvict([lesson, lesson], 'school')).toBeNull()
 })
 
 test('evicts a recently requested class only within the largest network, and after unrequested ones', () => {
@@ -45,9 +45,9 @@ test('evicts a recently requested class only within the largest network, and aft
   const forgotten = { ...knockedAt, isRecentlyRequested: false, hasPlayed: true }
   const polled = { ...knockedAt, network: 'greedy', hasPlayed: true }
   const heldOpen = { ...polled, isIdle: false }
-  expect(whoGivesWay([knockedAt, polled, polled, forgotten], 'greedy')).toBe(forgotten)
-  expect(whoGivesWay([knockedAt, heldOpen, polled], 'greedy')).toBe(polled)
-  expect(whoGivesWay([knockedAt, heldOpen, heldOpen], 'greedy')).toBeNull()
+  expect(chooseClassToEvict([knockedAt, polled, polled, forgotten], 'greedy')).toBe(forgotten)
+  expect(chooseClassToEvict([knockedAt, heldOpen, polled], 'greedy')).toBe(polled)
+  expect(chooseClassToEvict([knockedAt, heldOpen, heldOpen], 'greedy')).toBeNull()
 })
 
 test('reads a download once for all requesters, skips closed ones, and isolates classes', async () => {

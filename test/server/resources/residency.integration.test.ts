@@ -1,15 +1,15 @@
 import { queryObjects } from 'node:v8'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import type { ClassSession } from '#server/class/class-session.ts'
-import { diskLimits } from '#server/class/resources/disk-quota.ts'
+import { createDiskLimits } from '#server/class/resources/disk-quota.ts'
 import { MemoryBudget } from '#server/class/resources/memory-budget.ts'
 import type { Tenant } from '#server/class/resources/memory-budget.ts'
-import { DESERTED_MS, LINGER_MS } from '#server/class/resources/residency.ts'
+import { UNWATCHED_MS, LINGER_MS } from '#server/class/resources/residency.ts'
 import { buildProjectorView } from '#server/http/wall.ts'
 import { restoreClass } from '#server/ownership/restore.ts'
 import { Cluster } from '#server/round/cluster/cluster.ts'
-import { RECORDS_READ } from '#server/store/limits.ts'
-import { refusals } from '#server/store/refusals.ts'
+import { RECORDS_PER_READ } from '#server/store/limits.ts'
+import { storeErrors } from '#server/store/refusals.ts'
 import { until } from '../harness/classroom.ts'
 import { LONG_PLAN } from '../harness/long-plan.ts'
 import { sessionOf, Visitor } from '../harness/session.ts'
@@ -17,10 +17,10 @@ import { sessionOf, Visitor } from '../harness/session.ts'
 const BUDGET_BYTES = 10_000_000
 
 /** Creates a class with a running round that already has some facts, on a fake clock. */
-async function playing(disk = diskLimits()) {
+async function playing(disk = createDiskLimits()) {
   let nowMs = 0
   const memory = new MemoryBudget(BUDGET_BYTES)
-  const parts = { memory, disk, now: () => nowMs, dropMs: 10_000 }
+  const parts = { memory, disk, now: () => nowMs, gracePeriodMs: 10_000 }
   const session = await sessionOf(parts)
   const instructor = await Visitor.instructor(session)
   const ana = await Visitor.student(session, 'Ana')
@@ -38,7 +38,7 @@ async function playing(disk = diskLimits()) {
     memory,
     pass: (ms: number): void => {
       nowMs += ms
-      memory.look()
+      memory.check()
     },
     end: async (): Promise<void> => {
       await instructor.command({ kind: 'pause' })
@@ -55,7 +55,7 @@ async function playing(disk = diskLimits()) {
 }
 
 function tenant(network: string, heapBytes: number, isInUse = true): Tenant {
-  const made = { network, heapBytes, isInUse, look() {}, evict: () => void (made.heapBytes = 0) }
+  const made = { network, heapBytes, isInUse, check() {}, evict: () => void (made.heapBytes = 0) }
   return made
 }
 
@@ -65,15 +65,15 @@ test('keeps a round through a one-minute outage, unloads an unwatched one and re
   const { session, instructor, ana, memory, pass } = await playing()
   const shown = factsIn(session)
   instructor.leave()
-  pass(2 * DESERTED_MS)
+  pass(2 * UNWATCHED_MS)
   ana.leave()
   pass(65_000)
   expect(session.round?.running).toBe(true)
-  pass(DESERTED_MS)
+  pass(UNWATCHED_MS)
   expect([session.round, memory.freeBytes]).toEqual([null, BUDGET_BYTES])
   await ana.comeBack()
-  await session.residency.reading
-  expect(session.round?.why).toMatch(/^Nobody was here/)
+  await session.roundLoader.loading
+  expect(session.round?.pauseReason).toMatch(/^Nobody was here/)
   expect(factsIn(session).slice(0, shown.length)).toEqual(shown)
   expect(await instructor.command({ kind: 'resume' })).toBeNull()
 })
@@ -88,14 +88,14 @@ test('unloads a finished round, retains its scores, and reloads it for an instru
   expect(queryObjects(Cluster, { format: 'count' })).toBeLessThan(clustersInHeap)
   ana.leave()
   await ana.comeBack()
-  expect([buildProjectorView(session).clusters, session.round, session.residency.reading]).toEqual([
+  expect([buildProjectorView(session).clusters, session.round, session.roundLoader.loading]).toEqual([
     projector,
     null,
     null,
   ])
   expect(ana.heard.score).toEqual([projector[0]!.score, projector[0]!.score])
   const instructorView = await Visitor.instructor(session)
-  await session.residency.reading
+  await session.roundLoader.loading
   expect([factsIn(session), instructorView.heard.cockpit?.length]).toEqual([facts, 1])
 })
 
@@ -109,7 +109,7 @@ test('evicts from the network that uses the most memory: unused rounds first, th
     tenant('greedy', 5, false),
   ]
   for (const one of all) memory.add(one)
-  memory.look()
+  memory.check()
   expect(all.map(({ heapBytes }) => heapBytes)).toEqual([45, 2, 30, 0, 0])
 })
 
@@ -118,7 +118,7 @@ test.each(['waits', 'is ended'])(
   async how => {
     const { session, instructor, memory, pass } = await playing()
     const other = tenant('other', BUDGET_BYTES)
-    session.residency.evict()
+    session.roundLoader.evict()
     memory.add(other)
     pass(1)
     expect(buildProjectorView(session)).toMatchObject({ loadState: 'no-room', paused: true })
@@ -126,31 +126,31 @@ test.each(['waits', 'is ended'])(
     if (how === 'is ended') await instructor.command({ kind: 'end' })
     memory.delete(other)
     pass(1)
-    await session.residency.reading
+    await session.roundLoader.loading
     expect([session.record.phase, session.round?.over]).toEqual(how === 'waits' ? ['round', false] : ['debrief', true])
   },
 )
 
 test('reads no log at startup, loads a round in batches and retries after a store error', async () => {
   const { session, instructor, pass, end, restart } = await playing()
-  for (let n = 0; n < RECORDS_READ; n++) await instructor.command({ kind: 'speed', speed: 1 })
+  for (let n = 0; n < RECORDS_PER_READ; n++) await instructor.command({ kind: 'speed', speed: 1 })
   await end()
   const read = vi.spyOn(session.store, 'read')
   const facts = factsIn(session)
   const again = await restart()
   expect(read).not.toHaveBeenCalled()
-  read.mockRejectedValueOnce(refusals.overloaded())
+  read.mockRejectedValueOnce(storeErrors.overloaded())
   expect(buildProjectorView(again).loadState).toBe('reading')
-  await again.residency.reading
+  await again.roundLoader.loading
   expect(buildProjectorView(again).loadState).toBe('reading')
   pass(1_000)
-  await again.residency.reading
+  await again.roundLoader.loading
   expect([buildProjectorView(again).loadState, factsIn(again), again.log.lastSeq]).toEqual([
     '',
     facts,
     session.log.lastSeq,
   ])
-  expect(read.mock.calls.filter(([, filter]) => filter?.limit !== RECORDS_READ)).toEqual([])
+  expect(read.mock.calls.filter(([, filter]) => filter?.limit !== RECORDS_PER_READ)).toEqual([])
 })
 
 test('reports a debrief of another version as unreadable', async () => {
@@ -160,12 +160,12 @@ test('reports a debrief of another version as unreadable', async () => {
   vi.spyOn(session.store, 'listRecordings').mockResolvedValue([{ ...stored!, header: { simVersion: 0 } }])
   const again = await restart()
   buildProjectorView(again)
-  await again.residency.reading
+  await again.roundLoader.loading
   expect(buildProjectorView(again).loadState).toBe('unreadable')
 })
 
 test('warns near the disk quota, then ends the round and refuses new ones, even after a restart', async () => {
-  const { session, instructor, ana, restart } = await playing(diskLimits(100_000))
+  const { session, instructor, ana, restart } = await playing(createDiskLimits(100_000))
   await instructor.command({ kind: 'pause' })
   for (let n = 0; n < 40; n++) await instructor.command(LONG_PLAN)
   await until('the debrief', () => ana.heard.score)

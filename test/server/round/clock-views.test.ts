@@ -174,10 +174,10 @@ test('timestamps past facts with the clock at that time when a round is restored
       now: () => 0,
       pageAt: () => null,
       changed() {},
-      passed() {},
-      handed() {},
+      timeAdvanced() {},
+      playerChanged() {},
       over() {},
-      broke: (_cluster, error) => {
+      failed: (_cluster, error) => {
         throw error
       },
     })
@@ -188,7 +188,7 @@ test('timestamps past facts with the clock at that time when a round is restored
         if (type === 'self') sent.push(body)
       },
     }
-    round.seatPages.show(0, 0, page)
+    round.seatPages.sendSnapshot(0, 0, page)
     expect(live[0]?.snapshot().visibleFacts.length).toBeGreaterThan(5)
     expect(sent).toEqual([live[0]?.snapshot()])
     round.dispose()

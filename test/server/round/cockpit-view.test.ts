@@ -18,14 +18,14 @@ test('sends at most one snapshot every 5 s, and none after the page has left', (
     },
   } as unknown as Page
   const beganMs = performance.now()
-  const requestSnapshot = (): void => view.show(page, performance.now())
+  const requestSnapshot = (): void => view.sendSnapshot(page, performance.now())
   for (let n = 0; n < 60; n++) {
     requestSnapshot()
     vi.advanceTimersByTime(200)
   }
   expect(shown.map(atMs => Math.round(atMs - beganMs))).toEqual([0, 5_000, 10_000])
   requestSnapshot()
-  view.forget(page)
+  view.unsubscribe(page)
   vi.advanceTimersByTime(60_000)
   expect(shown).toHaveLength(3)
 })

@@ -130,10 +130,10 @@ function roundOn(log: ClassLog, stored: readonly StoredRecord[], seed: number, s
       now: () => performance.now(),
       pageAt: () => null,
       changed() {},
-      passed() {},
-      handed() {},
+      timeAdvanced() {},
+      playerChanged() {},
       over() {},
-      broke: (_, error) => {
+      failed: (_, error) => {
         throw error
       },
     },
@@ -161,7 +161,7 @@ async function playUntilKilled(seed: number, honesty: Honesty, stored: readonly 
   const draw = createRng(seed + stored.length)
   const { store, durable, underWay } = slowStore(draw, honesty, stored)
   const log = new ClassLog(store, 'CLASS2', 1, { failed() {}, recovered() {}, lost() {} })
-  log.recall(stored)
+  log.load(stored)
   const shown: Fact[] = []
   const round = roundOn(log, stored, seed, shown)
   const acknowledged: number[] = []
@@ -186,7 +186,7 @@ async function playUntilKilled(seed: number, honesty: Honesty, stored: readonly 
       () => submit(requestId => round.act(0, seat, { kind: 'grant', letter: 1 + draw(12) }, requestId)),
       () =>
         submit(requestId =>
-          round.enter(
+          round.submit(
             round.clusters,
             atMs => ({
               kind: 'fault',
@@ -317,7 +317,7 @@ describe('durability of a round', () => {
     await vi.advanceTimersByTimeAsync(500)
     requestId.push(round.act(0, 0, { kind: 'stand' }, null), round.pause(null))
     requestId.push(
-      round.enter(
+      round.submit(
         round.clusters,
         atMs => ({ kind: 'fault', atMs, id: 'h1', type: 'crash', params: { nodes: ['A'] }, durationMs: 5_000 }),
         null,

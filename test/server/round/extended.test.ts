@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { extend } from '#server/class/commands/extend-round.ts'
+import { extendRound } from '#server/class/commands/extend-round.ts'
 import type { ClassSession } from '#server/class/class-session.ts'
 import { lobbyFields } from '#server/class/lobby.ts'
 import { entriesOf } from '#server/class/resources/stored-round.ts'
@@ -78,7 +78,7 @@ test('restores a round within its extra minute and ends it at the new time', () 
 test('applies an extension at the last millisecond only if it is persisted', () => {
   for (const isDurable of [true, false]) {
     const { cluster, due } = restored({ t: 'watermark', toMs: 59_999 })
-    const place = cluster.prepare({ ...EXTENDED, atMs: 60_000 })
+    const place = cluster.enqueue({ ...EXTENDED, atMs: 60_000 })
     cluster.durableMs = 60_000
     cluster.pace.set(60_000, 0)
     cluster.advance(0)
@@ -119,10 +119,10 @@ test('refuses to extend past the maximum length or the replay limit, or once a c
   const second = round.clusters[1] as Cluster
   const { length } = second.facts
   second.facts.length = REPLAY_FACTS_MAX - 1_000
-  expect(await extend(round, null)).toBe('The replay of this round has no room for one more minute.')
+  expect(await extendRound(round, null)).toBe('The replay of this round has no room for one more minute.')
   second.facts.length = length
-  second.prepare({ kind: 'end', atMs: 60_000 })
-  expect(await extend(round, null)).toBe('The round is over.')
+  second.enqueue({ kind: 'end', atMs: 60_000 })
+  expect(await extendRound(round, null)).toBe('The round is over.')
   expect(round.clusters.map(({ durationMs }) => durationMs)).toEqual([60_000, 60_000])
   await session.dispose()
 })

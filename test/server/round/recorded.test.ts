@@ -7,7 +7,7 @@ import type { Served, TestPage } from '../harness/classroom.ts'
 
 let served: Served
 beforeAll(async () => {
-  served = await serve({ dropMs: 100 })
+  served = await serve({ gracePeriodMs: 100 })
 })
 afterAll(async () => {
   await served.stop()

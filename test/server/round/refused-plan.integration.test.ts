@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import { afterEach, expect, test } from 'vitest'
-import type { OwnPlan } from '#server/round/cluster/cluster-plans.ts'
+import type { InitialPlan } from '#server/round/cluster/cluster-plans.ts'
 import { ClassLog } from '#server/round/class-log.ts'
 import { Round } from '#server/round/round.ts'
 import { StoreError } from '#server/store/types.ts'
@@ -17,7 +17,7 @@ import { memoryStore } from '../store/memory.ts'
 
 const mission = scenarios['election'] as Mission
 const ID = 'K7QX2M'
-const own: OwnPlan = {
+const own: InitialPlan = {
   steps: [{ do: 'fault', id: 'cut', atMs: 100, type: 'partition', params: { side: ['A'] }, durationMs: null }],
   name: 'own',
   seed: 1,
@@ -56,10 +56,10 @@ async function played(isFull: () => boolean): Promise<{ log: ClassLog; round: Ro
     now: () => performance.now(),
     pageAt: () => null,
     changed() {},
-    passed() {},
-    handed() {},
+    timeAdvanced() {},
+    playerChanged() {},
     over() {},
-    broke: (_cluster, error) => {
+    failed: (_cluster, error) => {
       throw error
     },
   })

@@ -9,5 +9,5 @@ test.each([
   ['all who flood in step', 480_000, 0, [9_000, 9_000, 9_000], [0, 1, 2]],
   ['nobody, where faults filled it', 490_000, 0, [40, 3, 0], []],
 ])('a nearly full replay blocks %s', (_, facts, leftMs, moves, stopped) => {
-  expect([0, 1, 2].filter(seat => hasUsedShare({ facts, moves, leftMs }, seat))).toEqual(stopped)
+  expect([0, 1, 2].filter(seat => hasUsedShare({ facts, actionCounts: moves, leftMs }, seat))).toEqual(stopped)
 })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { broken, explain, paused, running, still } from '#server/round/round-state.ts'
+import { broken, explain, paused, running, pauseWithReason } from '#server/round/round-state.ts'
 import type { RoundState } from '#server/round/round-state.ts'
 
 const disposed: RoundState = { is: 'disposed' }
@@ -11,13 +11,13 @@ test('only a paused round can start running', () => {
 })
 
 test('pausing leaves a failed round failed and a disposed round disposed', () => {
-  expect(still(broken(running(paused())), 'why')).toEqual({ is: 'broken', why: 'why' })
-  expect([still(disposed, 'why'), broken(disposed)]).toEqual([disposed, disposed])
+  expect(pauseWithReason(broken(running(paused())), 'why')).toEqual({ is: 'broken', why: 'why' })
+  expect([pauseWithReason(disposed, 'why'), broken(disposed)]).toEqual([disposed, disposed])
 })
 
 test("changing the reason keeps the state's identity, and pausing again does not", () => {
-  const state = still(running(paused()), 'The disk fails.')
+  const state = pauseWithReason(running(paused()), 'The disk fails.')
   explain(state, 'The disk works again.')
   expect(state).toEqual({ is: 'still', why: 'The disk works again.' })
-  expect(still(state, '')).not.toBe(state)
+  expect(pauseWithReason(state, '')).not.toBe(state)
 })

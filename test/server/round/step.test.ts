@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { OwnPlan } from '#server/round/cluster/cluster-plans.ts'
+import type { InitialPlan } from '#server/round/cluster/cluster-plans.ts'
 import { NO_PLAN } from '#server/round/cluster/cluster-plans.ts'
 import { Cluster } from '#server/round/cluster/cluster.ts'
 import { ClassLog } from '#server/round/class-log.ts'
@@ -16,7 +16,7 @@ import { memoryStore } from '../store/memory.ts'
 const mission = scenarios['election'] as Mission
 const ID = 'K7QX2M'
 /** A plan whose condition, that there is no leader, becomes true in the middle of the first step. */
-const own: OwnPlan = {
+const own: InitialPlan = {
   steps: [
     {
       do: 'fault',
@@ -52,15 +52,15 @@ test("a step reaches its target and updates the student's clock even if a plan's
     now: () => performance.now(),
     pageAt: (_cluster, seat) => (seat === 0 ? page : null),
     changed() {},
-    passed() {},
-    handed() {},
+    timeAdvanced() {},
+    playerChanged() {},
     over() {},
-    broke: (_cluster, error) => {
+    failed: (_cluster, error) => {
       throw error
     },
   })
   const cluster = round.clusters[0]!
-  round.seatPages.show(0, 0, page)
+  round.seatPages.sendSnapshot(0, 0, page)
   const toMs = cluster.stepMs() ?? 0
   expect([cluster.nowMs, toMs > 1_500]).toEqual([0, true])
   await round.step(round.clusters, null)
@@ -102,8 +102,8 @@ test('healing a hold while paused delivers its messages at once, and the next st
     due() {},
   }
   const cluster = new Cluster(0, header, entries, 1, NO_PLAN, take)
-  const heal = { t: 'input', input: { kind: 'heal', atMs: cluster.stamp(0), id: 'h1' } } as const
-  cluster.prepare(heal.input).settle(true)
+  const heal = { t: 'input', input: { kind: 'heal', atMs: cluster.nextTimestamp(0), id: 'h1' } } as const
+  cluster.enqueue(heal.input).settle(true)
   cluster.advance(0)
   expect(facts.flatMap(({ kind, atMs }) => (kind === 'delivered' ? [atMs] : []))).toEqual([3_000, 3_000])
   expect(cluster.stepMs()).toBeGreaterThan(3_000)

@@ -31,7 +31,7 @@ function played(seed: number, speed: number, tells: boolean, stallMsMax = 60): S
       fresh.push(fact)
     },
     entry() {},
-    due: input => cluster.prepare(input).settle(true),
+    due: input => cluster.enqueue(input).settle(true),
   })
   cluster.durableMs = SECONDS * 1_000
   cluster.pace.run(0)
@@ -41,7 +41,7 @@ function played(seed: number, speed: number, tells: boolean, stallMsMax = 60): S
     wallMs = Math.max(wallMs, Math.ceil(nextMs)) + (isStall ? drawBetween(seed, 'stall', stalls, 0, 5, stallMsMax) : 0)
     cluster.advance(wallMs)
     for (const fact of fresh.splice(0)) shown.push({ fact, wallMs })
-    if (tells) cluster.shown(wallMs)
+    if (tells) cluster.markDisplayed(wallMs)
   }
   return shown
 }
@@ -107,14 +107,14 @@ function quiet(latencyMs: number): { cluster: Cluster; timesOf(kind: Fact['kind'
   cluster.durableMs = 60_000
   cluster.pace.run(0)
   cluster.advance(900)
-  cluster.prepare({ kind: 'act', atMs: 1_000, seat: 0, action: { kind: 'stand' } }).settle(true)
+  cluster.enqueue({ kind: 'act', atMs: 1_000, seat: 0, action: { kind: 'stand' } }).settle(true)
   return { cluster, timesOf: kind => facts.flatMap(fact => (fact.kind === kind ? [fact.atMs] : [])) }
 }
 
 test('a message sent and delivered within one advance causes no delay', () => {
   const { cluster, timesOf } = quiet(40)
   cluster.advance(1_090)
-  cluster.shown(1_090)
+  cluster.markDisplayed(1_090)
   expect([timesOf('sent'), timesOf('delivered')]).toEqual([
     [1_030, 1_030],
     [1_070, 1_070],
@@ -127,7 +127,7 @@ test('a wait for the disk clears earlier arrival delays', () => {
   const { cluster, timesOf } = quiet(600)
   cluster.durableMs = 1_200
   cluster.advance(1_090)
-  cluster.shown(1_090)
+  cluster.markDisplayed(1_090)
   expect(timesOf('sent')).toEqual([1_030, 1_030])
   // The disk recovers after 400 ms, and time continues from where it stopped.
   cluster.advance(1_600)

@@ -63,7 +63,7 @@ describe('reconnecting', () => {
   let served: Served
   let laptops: Laptops | null = null
   beforeAll(async () => {
-    served = await serve({ dropMs: 1_000 })
+    served = await serve({ gracePeriodMs: 1_000 })
   })
   afterEach(() => {
     laptops?.end()

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { Packr, unpack } from 'msgpackr'
 import { describe, expect, test } from 'vitest'
-import { isPlain } from '#server/socket/msgpack-guard.ts'
+import { isPlainMsgpack } from '#server/socket/msgpack-guard.ts'
 
 /** Encodes messages as the Colyseus SDK does. */
 const sdk = new Packr()
@@ -21,14 +21,14 @@ describe('isPlainMsgpack', () => {
   test('accepts every JSON value', () => {
     fc.assert(
       fc.property(fc.jsonValue({ maxDepth: 5 }), value => {
-        expect(isPlain(sdk.pack(value))).toBe(true)
+        expect(isPlainMsgpack(sdk.pack(value))).toBe(true)
       }),
       { numRuns: 2_000 },
     )
     // Many objects of one shape, a record with more than 15 fields, and an undefined field.
     const wide = Object.fromEntries(Array.from({ length: 40 }, (_, n) => [`field ${n}`, n * 1e6]))
     expect(
-      isPlain(
+      isPlainMsgpack(
         sdk.pack({
           seq: 70_000,
           command: {
@@ -54,7 +54,7 @@ describe('isPlainMsgpack', () => {
     ['two values', bytes(1, 2)],
     ['a list of more than there is', bytes(0xdc, 255, 255, 1)],
     ['a record whose fields are no texts', bytes(0xd4, 0x72, 0x40, 0x91, 0x91, 0x40, 1)],
-  ])('rejects %s', (_, all) => expect(isPlain(all)).toBe(false))
+  ])('rejects %s', (_, all) => expect(isPlainMsgpack(all)).toBe(false))
 
   test('accepts only inputs that decode to no more values than they have bytes', () => {
     const first = fc.constantFrom(
@@ -87,7 +87,7 @@ describe('isPlainMsgpack', () => {
           fc.array(first, { maxLength: 40 }).map(all => Uint8Array.from(all)),
         ),
         all => {
-          if (!isPlain(all)) return
+          if (!isPlainMsgpack(all)) return
           plain++
           let value: unknown
           try {

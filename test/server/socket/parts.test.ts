@@ -4,7 +4,7 @@ import patches from 'fast-json-patch'
 import type { Operation } from 'fast-json-patch'
 import { describe, expect, test } from 'vitest'
 import { reachableAddresses } from '#server/infra/reachable-hosts.ts'
-import { fits, hashOf, idOf, newCode, newSeatToken } from '#server/infra/secrets.ts'
+import { matchesHash, hashSecret, studentIdOf, newCode, newSeatToken } from '#server/infra/secrets.ts'
 import { networkOf } from '#server/infra/networks.ts'
 import { TokenBucket, WindowCounter } from '#server/infra/rate-limits.ts'
 import { isPageFrame } from '#server/socket/upgrade-guard.ts'
@@ -102,11 +102,11 @@ describe('codes and tokens', () => {
 
   test("a token contains its student's id and matches only its own hash", () => {
     const { id, token } = newSeatToken()
-    expect(idOf(token)).toBe(id)
-    expect(fits(token, hashOf(token))).toBe(true)
-    expect(hashOf(token)).not.toContain(token)
+    expect(studentIdOf(token)).toBe(id)
+    expect(matchesHash(token, hashSecret(token))).toBe(true)
+    expect(hashSecret(token)).not.toContain(token)
     for (const other of ['', id, token.slice(1), `${token} `, newSeatToken().token])
-      expect(fits(other, hashOf(token))).toBe(false)
+      expect(matchesHash(other, hashSecret(token))).toBe(false)
   })
 })
 
@@ -114,12 +114,12 @@ describe('rate limits', () => {
   test('WindowCounter limits each network per window and then resets', () => {
     const tally = new WindowCounter(3, 1_000)
     for (let n = 0; n < 3; n++) {
-      expect(tally.isOver('a', n)).toBe(false)
-      tally.note('a', n)
+      expect(tally.isLimitReached('a', n)).toBe(false)
+      tally.record('a', n)
     }
-    expect(tally.isOver('a', 900)).toBe(true)
-    expect(tally.isOver('b', 900)).toBe(false)
-    expect(tally.isOver('a', 1_001)).toBe(false)
+    expect(tally.isLimitReached('a', 900)).toBe(true)
+    expect(tally.isLimitReached('b', 900)).toBe(false)
+    expect(tally.isLimitReached('a', 1_001)).toBe(false)
     expect(networkOf('::ffff:10.0.0.7')).toBe('10.0.0.7')
     expect(networkOf('2001:db8:1:2:aaaa::1')).toBe(networkOf('2001:db8:1:2:bbbb::9'))
   })
@@ -174,8 +174,8 @@ describe('ClassLog', () => {
     expect((await memory.read('CLASS2')).map(one => one.clientSeq)).toEqual(Array.from({ length: 20 }, (_, n) => n + 1))
     expect(log.nextSeq('host')).toBe(21)
     expect(log.nextSeq('student:x')).toBe(1)
-    await expect(log.sent('host', 20)).resolves.toBeUndefined()
-    expect(log.sent('host', 21)).toBeUndefined()
+    await expect(log.priorAppend('host', 20)).resolves.toBeUndefined()
+    expect(log.priorAppend('host', 21)).toBeUndefined()
   })
 
   test('lets a refused input be resent with the same sequence number, without a gap', async () => {
@@ -189,7 +189,7 @@ describe('ClassLog', () => {
       },
     })
     await expect(log.append([record(1)])).rejects.toBeInstanceOf(NotStored)
-    expect(log.sent('host', 1)).toBeUndefined()
+    expect(log.priorAppend('host', 1)).toBeUndefined()
     full = false
     await log.append([record(1)])
     expect(await memory.lastSeq('CLASS2')).toBe(1)

@@ -1,4 +1,4 @@
-import { storeOver } from '#server/store/as-text.ts'
+import { createStore } from '#server/store/as-text.ts'
 import { groupCommit } from '#server/store/groups.ts'
 import { sqliteConnection } from '#server/store/sqlite-connection.ts'
 import type { Store } from '#server/store/types.ts'
@@ -9,7 +9,7 @@ import type { Store } from '#server/store/types.ts'
  */
 export function memoryStore(): Store {
   const connection = sqliteConnection({ file: ':memory:', databaseBytesMax: null })
-  return storeOver(
+  return createStore(
     groupCommit({
       // The clone stands in for the worker's postMessage, which turns SQLite's prototype-less rows into plain objects.
       run: async calls => structuredClone(connection.runGroup(calls)),

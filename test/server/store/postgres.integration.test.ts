@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
-import { forgetOldClasses } from '#server/ownership/retention.ts'
+import { deleteExpiredClasses } from '#server/ownership/retention.ts'
 import { DAY_MS, WallClock } from '#server/ownership/wall-clock.ts'
 import { openPostgresStore } from '#server/store/postgres.ts'
 import { needs } from '../../needs.ts'
@@ -102,8 +102,8 @@ describe.skipIf(needs('postgres'))('with PostgreSQL', () => {
     }
     const clocks = stores.map(store => new WallClock(store, () => nowMs))
     const sweep = async (): Promise<void> => {
-      for (const clock of clocks) await clock.look()
-      await Promise.all(stores.map((store, n) => forgetOldClasses(store, 30, clocks[n]!)))
+      for (const clock of clocks) await clock.check()
+      await Promise.all(stores.map((store, n) => deleteExpiredClasses(store, 30, clocks[n]!)))
     }
     await sweep()
     expect(await Promise.all(ids.map(async id => (await second.readBinned(id)) !== null))).toEqual(

@@ -8,7 +8,7 @@ import { changeExercise, openExercise, setExercise } from '#client/link/api/home
 import { fetchClassRetention, setClassRetention, eraseClass, eraseNames } from '#client/link/api/retention.ts'
 import * as api from '#client/link/api/work.ts'
 import { fetchOwnWork } from '#client/link/api/own-work.ts'
-import { Replays } from '#server/work/replays.ts'
+import { ReplayQueue } from '#server/work/replays.ts'
 import type { ExerciseSpec } from '#shared/classroom/exercises.ts'
 import { sheetItemOf } from '#shared/wire/homework.ts'
 import { itemKey } from '#shared/wire/work.ts'
@@ -65,7 +65,7 @@ test.for([
 })
 
 test('replays run one at a time, and a heavy sender delays mostly its own requests', async () => {
-  const replays = new Replays()
+  const replays = new ReplayQueue()
   const order: string[] = []
   function* steps(code: string): Generator<void, void> {
     order.push(code)

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { fetchClassWork, pieceWriter } from '#client/link/api/work.ts'
-import { hashOf, newSeatToken } from '#server/infra/secrets.ts'
+import { hashSecret, newSeatToken } from '#server/infra/secrets.ts'
 import { newClass } from '#shared/classroom/class-record.ts'
 import { serve } from '../harness/classroom.ts'
 import { aSheet } from '../harness/sheet.ts'
@@ -10,11 +10,11 @@ import { ITEM, routeFetchTo, sure } from './class-at-work.ts'
 
 const DAY_MS = 86_400_000
 const { id, token } = newSeatToken()
-const body = { ...newClass('Term'), students: [{ id, name: 'Ada', tokenHash: hashOf(token) }] }
+const body = { ...newClass('Term'), students: [{ id, name: 'Ada', tokenHash: hashSecret(token) }] }
 const aClass = (classId: string, createdAtMs: number) => ({
   classId,
   createdAtMs,
-  instructorSecretHash: hashOf('key'),
+  instructorSecretHash: hashSecret('key'),
   body,
 })
 

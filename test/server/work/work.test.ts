@@ -2,7 +2,7 @@ import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import { fetchClassRetention, eraseClass, eraseNames } from '#client/link/api/retention.ts'
 import * as api from '#client/link/api/work.ts'
 import { fetchOwnWork } from '#client/link/api/own-work.ts'
-import { refusals } from '#server/store/refusals.ts'
+import { storeErrors } from '#server/store/refusals.ts'
 import type { Store } from '#server/store/types.ts'
 import { WorkQuota } from '#server/work/quota.ts'
 import { STUDENTS_MAX } from '#shared/classroom/limits.ts'
@@ -25,7 +25,7 @@ const store: Store = {
     await memory.putWork(...args)
     if (answersToLose === 0) return
     answersToLose--
-    throw refusals.storageFailed('the answer is lost')
+    throw storeErrors.storageFailed('the answer is lost')
   },
 }
 let served: Served

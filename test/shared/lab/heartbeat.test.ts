@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { outcomeOf } from '#server/cli/command.ts'
+import { runCommandLine } from '#server/cli/command.ts'
 import {
   expectedSuspicionRate,
   createGapGenerator,
@@ -128,7 +128,7 @@ describe('the heartbeat experiment', () => {
 
 describe('netsplit lab', () => {
   const run = async (line: string): Promise<{ status: number; out: string; err: string }> => {
-    const outcome = await outcomeOf(line.split(' '))
+    const outcome = await runCommandLine(line.split(' '))
     return { status: outcome?.status ?? -1, out: [...(outcome?.out ?? [])].join(''), err: outcome?.err ?? '' }
   }
 

@@ -7,8 +7,8 @@ import { selectForDisplay } from '#shared/consistency/verdict.ts'
 import type { Check, Witness } from '#shared/consistency/verdict.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import type { Json } from '#shared/sim/model/json.ts'
-import { count, indented, table } from '../../print.ts'
-import type { Source } from './source.ts'
+import { formatCount, indented, formatTable } from '../../print.ts'
+import type { HistorySource } from './source.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 
 /** An operation of a witness, prepared for printing. */
@@ -25,7 +25,7 @@ interface WitnessOperation {
   call: number
   ret: number | null
   /** The file's original `call` and `ret`, if they were timestamps and not positions. */
-  stamps: Operation['timestamps']
+  timestamps: Operation['timestamps']
   /** Times in ms, or null if unknown. */
   callMs: number | null
   retMs: number | null
@@ -61,22 +61,22 @@ const PRINTED_MAX = 40
 const STATES_PRINTED_MAX = 8
 
 /** A report and, for a violation, the data needed to draw it. */
-export interface Judged {
+export interface CheckedFile {
   report: FileReport
-  broken: { history: History; witness: Witness } | null
+  violation: { history: History; witness: Witness } | null
 }
 
 /** Checks one history within `budgetMs`. `nowMs` must be a monotonic clock. */
-export function judge(
+export function checkFile(
   file: string,
-  source: Source,
+  source: HistorySource,
   name: string,
   check: Check,
   budgetMs: number,
   nowMs: () => number,
-): Judged {
+): CheckedFile {
   if (!source.ok)
-    return { report: { file, verdict: 'unreadable', line: source.line, error: source.error }, broken: null }
+    return { report: { file, verdict: 'unreadable', line: source.line, error: source.error }, violation: null }
   const { history, notes } = source
   const startMs = nowMs()
   // No step limit: the user set a time budget and expects the search to use all of it.
@@ -93,13 +93,13 @@ export function judge(
   }
   switch (verdict.verdict) {
     case 'fine':
-      return { report: { ...common, verdict: 'fine' }, broken: null }
+      return { report: { ...common, verdict: 'fine' }, violation: null }
     case 'unknown':
-      return { report: { ...common, verdict: 'unknown', why: verdict.why }, broken: null }
+      return { report: { ...common, verdict: 'unknown', why: verdict.why }, violation: null }
     case 'violated': {
       const witness = withFailedOperations(verdict.witness, history)
       return {
-        broken: { history, witness },
+        violation: { history, witness },
         report: {
           ...common,
           verdict: 'violated',
@@ -135,7 +135,7 @@ function operationsOf(witness: Witness, history: History, lineOf: (id: number) =
       status,
       call,
       ret: original.ret,
-      stamps: original.timestamps,
+      timestamps: original.timestamps,
       callMs: original.atMs?.[0] ?? null,
       retMs: original.atMs?.[1] ?? null,
       relaxed: original.ret !== null && operation.ret === null,
@@ -145,22 +145,22 @@ function operationsOf(witness: Witness, history: History, lineOf: (id: number) =
 }
 
 /** Formats a report as text. Returns no lines for an unreadable file, whose error goes to stderr. */
-export function reportLines(report: FileReport, title: string): string[] {
+export function formatFileReport(report: FileReport, title: string): string[] {
   if (report.verdict === 'unreadable') return []
-  const about = `${title}, model ${report.model}, ${count(report.operations, 'operation')}, ${report.ms.toFixed(1)} ms.`
+  const summary = `${title}, model ${report.model}, ${formatCount(report.operations, 'operation')}, ${report.ms.toFixed(1)} ms.`
   const notes = report.notes.map(note => `Note: ${note}`)
   switch (report.verdict) {
     case 'fine':
-      return [`${report.file}: fine. ${about}`, ...indented(notes)]
+      return [`${report.file}: fine. ${summary}`, ...indented(notes)]
     case 'unknown':
-      return [`${report.file}: unknown. ${about}`, ...indented([report.why, ...notes])]
+      return [`${report.file}: unknown. ${summary}`, ...indented([report.why, ...notes])]
     case 'violated': {
       // If the violation is not confined to one key, show each operation's key.
       const keyed = report.key === null && report.witness.some(({ key }) => key !== null)
       const numbers = new Map(report.witness.map(({ id }, n) => [id, n + 1]))
       const printed = selectForDisplay(report.witness, PRINTED_MAX)
       return [
-        `${report.file}: violated. ${about}`,
+        `${report.file}: violated. ${summary}`,
         ...indented([
           report.sentence,
           ...(report.key === null || report.key === ''
@@ -169,22 +169,22 @@ export function reportLines(report: FileReport, title: string): string[] {
           ...(isInitialState(report.from, report.init) || report.from.length === 0
             ? []
             : [`Just before these, its state was ${formatStates(report.from)}.`]),
-          ...table(
+          ...formatTable(
             [
               ['', 'client', ...(keyed ? ['key'] : []), 'operation', 'from', 'to', ''],
-              ...printed.map(({ operation: one, number }) => [
+              ...printed.map(({ operation: op, number }) => [
                 String(number),
-                String(one.client),
-                ...(keyed ? [one.key ?? ''] : []),
-                one.description,
-                moment(one.stamps?.[0] ?? one.call, one.callMs),
-                one.ret === null ? 'no answer' : moment(one.stamps?.[1] ?? one.ret, one.retMs),
+                String(op.client),
+                ...(keyed ? [op.key ?? ''] : []),
+                op.description,
+                formatPosition(op.timestamps?.[0] ?? op.call, op.callMs),
+                op.ret === null ? 'no answer' : formatPosition(op.timestamps?.[1] ?? op.ret, op.retMs),
                 [
-                  one.line === null ? '' : `line ${one.line}`,
-                  one.relaxed ? 'may as well happen later' : '',
-                  one.status === 'fail' ? 'failed' : '',
+                  op.line === null ? '' : `line ${op.line}`,
+                  op.relaxed ? 'may as well happen later' : '',
+                  op.status === 'fail' ? 'failed' : '',
                 ]
-                  .filter(word => word !== '')
+                  .filter(note => note !== '')
                   .join(', '),
               ]),
             ],
@@ -192,7 +192,7 @@ export function reportLines(report: FileReport, title: string): string[] {
           ),
           ...(report.witness.length > printed.length
             ? [
-                `And ${count(report.witness.length - printed.length, 'more operation', 'more operations')}, which --json lists.`,
+                `And ${formatCount(report.witness.length - printed.length, 'more operation', 'more operations')}, which --json lists.`,
               ]
             : []),
           ...report.edges.map(
@@ -216,5 +216,5 @@ function formatStates(states: readonly Json[]): string {
 }
 
 /** Formats a position in the event order, with its time if known. */
-const moment = (position: number | string, ms: number | null): string =>
+const formatPosition = (position: number | string, ms: number | null): string =>
   ms === null ? String(position) : `${position} (${formatClock(ms)})`

@@ -8,38 +8,38 @@ import type { ReplayResult } from '#shared/recording/replay.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { readInput } from '../../files.ts'
-import { grouped } from '../../print.ts'
+import { formatInteger } from '../../print.ts'
 
 /** A history with notes about it, or the reason why it could not be read. */
-export type Source =
+export type HistorySource =
   | { ok: true; history: History; lineOf(id: number): number | null; notes: readonly string[] }
   /** `line` is null if the error concerns the whole file. */
   | { ok: false; line: number | null; error: string }
 
 /** Matches the start of a recording: a checksum followed by a header. */
-const RECORDING = /^\["[0-9a-f]+",\{/
+const RECORDING_START = /^\["[0-9a-f]+",\{/
 
 /** Reads a history from a file, or from stdin for `-`. A recording is replayed to obtain its clients' operations. */
-export async function sourceOf(file: string, options: ReadOptions): Promise<Source> {
+export async function readHistorySource(file: string, options: ReadOptions): Promise<HistorySource> {
   const input = await readInput(file)
   if (!input.ok) return { ok: false, line: null, error: `cannot be read: ${input.why}.` }
-  if (!RECORDING.test(input.text)) return readHistory(input.text, options)
+  if (!RECORDING_START.test(input.text)) return readHistory(input.text, options)
   // Imported lazily, because it loads all missions.
-  const { missionOf, parseRecording: readRecording, replay } = await import('#shared/recording/replay.ts')
-  const read = readRecording(input.text)
+  const { missionOf, parseRecording, replay } = await import('#shared/recording/replay.ts')
+  const read = parseRecording(input.text)
   if (!read.ok) return { ok: false, line: null, error: read.error }
   const mission = missionOf(read.recording.header)
-  const refused = refusedMission(mission, options)
-  return refused === null
+  const missionError = validateMission(mission, options)
+  return missionError === null
     ? buildClientHistory(replay(read.recording, read.damage), mission, options)
-    : { ok: false, line: null, error: refused }
+    : { ok: false, line: null, error: missionError }
 }
 
 /**
  * Returns an error message if the mission produces no history, or one of a different model than requested. Otherwise
  * returns null.
  */
-export function refusedMission({ id, history: spec }: Mission, options: ReadOptions): string | null {
+export function validateMission({ id, history: spec }: Mission, options: ReadOptions): string | null {
   if (spec === undefined)
     return `the customers of the mission ${id} use no object that a check knows; netsplit replay says which claims broke.`
   return options.model === null || options.model === spec.model
@@ -52,19 +52,23 @@ export function buildClientHistory(
   round: Pick<ReplayResult, 'facts' | 'divergedAtFact' | 'damage'>,
   { id, history: spec }: Mission,
   options: ReadOptions,
-): Source {
+): HistorySource {
   assert(spec !== undefined, `the mission ${id} says how its customers' operations read`)
   if (round.divergedAtFact !== null)
     return {
       ok: false,
       line: null,
-      error: `this replay differs from the recording at fact ${grouped(round.divergedAtFact)} or soon after: it is not what was recorded.`,
+      error: `this replay differs from the recording at fact ${formatInteger(round.divergedAtFact)} or soon after: it is not what was recorded.`,
     }
   const history = historyOf(round.facts, spec)
   const init = options.init === undefined ? spec.init : parseInit(options.init, spec.model, 'json')
-  const wrong = models[spec.model]?.validateInit(init) ?? null
-  if (wrong !== null)
-    return { ok: false, line: null, error: `the state at the start does not fit the model ${spec.model}: ${wrong}.` }
+  const initError = models[spec.model]?.validateInit(init) ?? null
+  if (initError !== null)
+    return {
+      ok: false,
+      line: null,
+      error: `the state at the start does not fit the model ${spec.model}: ${initError}.`,
+    }
   const notes = [
     `What the customers of a round of ${id} did.`,
     ...(round.damage === null ? [] : [`Damaged, and judged up to there: ${round.damage}`]),

@@ -1,4 +1,4 @@
-import { keysOf } from '#server/infra/secrets.ts'
+import { deriveKeys } from '#server/infra/secrets.ts'
 import { aSheet } from '../../../server/harness/sheet.ts'
 import { foiled } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
@@ -16,7 +16,7 @@ export const othersWork: Attack = {
     await at(ada.token, 'PUT', `/own/${SHEET}`, { ...writeOf(aSheet('Quartermain'), false), count: 2 })
     const paths = ['', '/own', `/own/${SHEET}?student=${id}`, `/own/${SHEET}/${id}`, `/handed/${SHEET}/${id}`]
     const withHerId = id + eve.token.slice(id.length)
-    for (const key of ['', eve.token, withHerId, keysOf(secret).projector, stranger.secret, stranger.ada.token]) {
+    for (const key of ['', eve.token, withHerId, deriveKeys(secret).projector, stranger.secret, stranger.ada.token]) {
       for (const path of paths) {
         const { text } = await at(key, 'GET', path)
         foiled(!/Zebulon|Quartermain|"Ada"/.test(text), `${path} told of Ada: ${text}`)

@@ -3,7 +3,7 @@ import { pieceWriter } from '#client/link/api/work.ts'
 import type { DraftSlot } from '#client/link/storage/drafts.ts'
 import { RETRY_EVERY_MS, SAVE_EVERY_MS, SheetKeeper } from '#client/model/sheets/keeper.ts'
 import { roundMeant } from '#client/model/sheets/occasion.ts'
-import { drafted, handedIn, ownHead, ownPiece, pieceOf, standingOfWrite } from '#server/work/piece.ts'
+import { withDraft, withSubmission, ownHead, ownPiece, pieceOf, classifyWrite } from '#server/work/piece.ts'
 import { createSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import type { WorkItem, PieceWrite } from '#shared/wire/work.ts'
@@ -18,11 +18,11 @@ function answer(_path: string, { body }: { body: string }): Promise<Response> {
   if (server.line === 'deaf') return Promise.reject(new TypeError('no line'))
   const write = JSON.parse(body) as PieceWrite
   const text = JSON.stringify(write.content)
-  const standing = standingOfWrite(server.piece, write, text)
+  const standing = classifyWrite(server.piece, write, text)
   server.writes++
-  if (standing === 'next') server.piece = drafted(server.piece, write, text)
+  if (standing === 'next') server.piece = withDraft(server.piece, write, text)
   if (standing === 'next' && write.submit)
-    server.piece = handedIn(server.piece, text, { atMs: 1, by: 'student', found: null })
+    server.piece = withSubmission(server.piece, text, { atMs: 1, by: 'student', found: null })
   if (server.line === 'mute') return Promise.reject(new TypeError('no answer'))
   return Promise.resolve(
     Response.json(

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { requestOf } from '#server/cli/sim-request.ts'
+import { parseSimRequest } from '#server/cli/sim-request.ts'
 import { pinned } from './pinned.ts'
 import { goodPlan, inWords, playWatched, repeat, missionOf, sharedMetrics } from './rounds.ts'
 
@@ -23,6 +23,6 @@ test('the command that a failure prints is one that the command line understands
     const plan = goodPlan(missionOf('election'), seed)
     const words = repeat('election', plan).split(' ')
     expect(words.slice(0, 6).join(' ')).toBe('npm run -s netsplit -- sim')
-    expect(requestOf(words.slice(6))?.plan).toEqual(plan)
+    expect(parseSimRequest(words.slice(6))?.plan).toEqual(plan)
   }
 })

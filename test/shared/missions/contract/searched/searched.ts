@@ -1,7 +1,7 @@
 import { afterAll, expect } from 'vitest'
-import { Crew } from '#server/cli/swarm/worker-pool.ts'
+import { WorkerPool } from '#server/cli/swarm/worker-pool.ts'
 import { playSeeds } from '#server/cli/swarm/play-seeds.ts'
-import { table } from '#server/cli/print.ts'
+import { formatTable } from '#server/cli/print.ts'
 import type { Totals } from '#server/cli/swarm/tally.ts'
 import type { Failure } from '#shared/shrink/failure.ts'
 import { withStartPosition } from '#shared/recording/play-headless.ts'
@@ -34,14 +34,14 @@ const planOf = (id: string, rules: string): HeadlessOptions =>
  * One crew for the tests of the file that calls this: a new thread loads all missions, and is slow for its first
  * seconds.
  */
-export function crewOfFile(threads: number): Crew {
-  const crew = new Crew(threads)
+export function crewOfFile(threads: number): WorkerPool {
+  const crew = new WorkerPool(threads)
   afterAll(() => crew.close())
   return crew
 }
 
 /** Plays rounds of good rules from seed 1 on. None may break a claim, and the simulation may not stumble over any. */
-export async function searchGood(crew: Crew, id: string, seeds: number): Promise<void> {
+export async function searchGood(crew: WorkerPool, id: string, seeds: number): Promise<void> {
   const plan = planOf(id, 'good')
   const totals = await playSeeds(crew, missionOf(id), plan, seeds)
   const first = [...totals.invariants.values()]
@@ -62,7 +62,7 @@ export interface Hunted {
 }
 
 const firstSeed = (totals: Totals, { kind, id }: Failure): Seed | null =>
-  kind === 'claim' ? (totals.invariants.get(id)?.first?.seed ?? null) : (totals.found?.seed ?? null)
+  kind === 'claim' ? (totals.invariants.get(id)?.first?.seed ?? null) : (totals.expectedFailure?.seed ?? null)
 
 /**
  * Where several faults must meet to do harm, a round shrinks to no fewer than those: up to six and the end of the
@@ -75,7 +75,7 @@ const INPUTS_FEW = 7
  * a few. `ideasMax`: only for the first few, since some show in one round of a hundred, and to shrink one takes as long
  * as hundreds.
  */
-export async function searchMisconceptions(crew: Crew, id: string, ideasMax = Infinity): Promise<Hunted[]> {
+export async function searchMisconceptions(crew: WorkerPool, id: string, ideasMax = Infinity): Promise<Hunted[]> {
   const mission = missionOf(id)
   const hunted: Hunted[] = []
   for (const rules of Object.keys(mission.misconceptions).slice(0, ideasMax)) {
@@ -108,7 +108,7 @@ export async function searchMisconceptions(crew: Crew, id: string, ideasMax = In
 
 /** What was found, for people. */
 export function huntedLines(hunted: readonly Hunted[]): string[] {
-  return table(
+  return formatTable(
     [
       ['rules', 'shows', 'first seed', 'inputs', 'nodes', 'seconds', 'facts', 'runs'],
       ...hunted.map(({ rules, failure, seed, shrunk: { before, after, runs } }) => [
