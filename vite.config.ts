@@ -5,8 +5,8 @@ import { fileURLToPath } from 'node:url'
 import { gzipSync } from 'node:zlib'
 import { build, defineConfig } from 'vite'
 import type { CSSOptions, Plugin, Rolldown } from 'vite'
-import { withoutHas } from './client/boot/has-selector.ts'
-import { OLDEST } from './client/boot/oldest.ts'
+import { replaceHasSelectors } from './client/boot/has-selector.ts'
+import { BROWSER_VERSIONS_MIN } from './client/boot/oldest.ts'
 
 const client = fileURLToPath(new URL('./client', import.meta.url))
 const server = `http://127.0.0.1:${process.env['PORT'] ?? '2567'}`
@@ -166,7 +166,7 @@ const postcss: CSSOptions['postcss'] = {
       postcssPlugin: 'twins-without-has',
       OnceExit(root, { atRule }) {
         root.walkRules(/:has\(/, rule => {
-          const twin = rule.clone({ selector: withoutHas(rule.selector) })
+          const twin = rule.clone({ selector: replaceHasSelectors(rule.selector) })
           rule.after(atRule({ name: 'supports', params: 'not selector(:has(a))' }).append(twin))
         })
       },
@@ -261,7 +261,7 @@ export default defineConfig(({ command }) => ({
   build: {
     outDir: fileURLToPath(new URL('./dist', import.meta.url)),
     emptyOutDir: true,
-    target: Object.entries(OLDEST).map(([browser, version]) => `${browser}${version}`),
+    target: Object.entries(BROWSER_VERSIONS_MIN).map(([browser, version]) => `${browser}${version}`),
     assetsDir: 'assets',
     chunkSizeWarningLimit: 1200,
     // Browsers without `modulepreload` just load the same files a little later.

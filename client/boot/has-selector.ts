@@ -4,50 +4,52 @@
  * element against every rule on each change, which is too slow for old laptops.
  */
 
-const MARK = 'data-has'
-const HAS = /:has\(((?:[^()]|\([^()]*\))*)\)/g
-const MARKED = /\[data-has~="?([^"\]]+)/g
+const ATTRIBUTE = 'data-has'
+const HAS_PATTERN = /:has\(((?:[^()]|\([^()]*\))*)\)/g
+const ATTRIBUTE_PATTERN = /\[data-has~="?([^"\]]+)/g
 
 /**
  * Replaces each `:has()` in a selector with an attribute selector. Throws unless the argument is a descendant, a list
  * of descendants or one child, the only forms that `emulateHas` supports.
  */
-export const withoutHas = (selector: string): string =>
-  selector.replace(HAS, (_all, inner: string) => {
+export const replaceHasSelectors = (selector: string): string =>
+  selector.replace(HAS_PATTERN, (_all, inner: string) => {
     if (!/^(?:> ?[^\s>+~,]+|[^\s>+~,]+(?:, ?[^\s>+~,]+)*)$/.test(inner))
       throw new Error(`:has(${inner}) does not work in Firefox 115. Expected :has(.a), :has(.a, .b) or :has(> .a).`)
-    return `[${MARK}~="${encodeURIComponent(inner)}"]`
+    return `[${ATTRIBUTE}~="${encodeURIComponent(inner)}"]`
   })
 
 /** Returns the encoded `:has()` arguments that the page's own style sheets use. */
 function findEmulatedSelectors(): Set<string> {
-  const twins = [...document.styleSheets]
+  const ruleTexts = [...document.styleSheets]
     .filter(({ href }) => href === null || href.startsWith(location.origin))
     .flatMap(sheet => [...sheet.cssRules].map(rule => rule.cssText))
-  return new Set([...twins.join().matchAll(MARKED)].map(found => found[1] ?? ''))
+  return new Set([...ruleTexts.join().matchAll(ATTRIBUTE_PATTERN)].map(match => match[1] ?? ''))
 }
 
-function mark(names: ReadonlySet<string>): void {
-  const marks = new Map([...document.querySelectorAll(`[${MARK}]`)].map(element => [element, new Set<string>()]))
+function updateAttributes(names: ReadonlySet<string>): void {
+  const namesByElement = new Map(
+    [...document.querySelectorAll(`[${ATTRIBUTE}]`)].map(element => [element, new Set<string>()]),
+  )
   for (const name of names) {
     const inner = decodeURIComponent(name)
     const isChild = inner.startsWith('>')
-    for (const found of document.querySelectorAll(isChild ? inner.slice(1) : inner))
-      for (let up = found.parentElement; up !== null; up = isChild ? null : up.parentElement)
-        marks.set(up, (marks.get(up) ?? new Set<string>()).add(name))
+    for (const matched of document.querySelectorAll(isChild ? inner.slice(1) : inner))
+      for (let ancestor = matched.parentElement; ancestor !== null; ancestor = isChild ? null : ancestor.parentElement)
+        namesByElement.set(ancestor, (namesByElement.get(ancestor) ?? new Set<string>()).add(name))
   }
-  for (const [element, has] of marks) {
+  for (const [element, has] of namesByElement) {
     const value = [...has].join(' ')
-    if (element.getAttribute(MARK) !== value) element.setAttribute(MARK, value)
+    if (element.getAttribute(ATTRIBUTE) !== value) element.setAttribute(ATTRIBUTE, value)
   }
 }
 
 /** Starts keeping the attributes up to date, including for style sheets that load later. */
 export function emulateHas(): void {
   let names = findEmulatedSelectors()
-  mark(names)
-  document.head.addEventListener('load', () => mark((names = findEmulatedSelectors())), true)
-  new MutationObserver(() => mark(names)).observe(document.body, {
+  updateAttributes(names)
+  document.head.addEventListener('load', () => updateAttributes((names = findEmulatedSelectors())), true)
+  new MutationObserver(() => updateAttributes(names)).observe(document.body, {
     subtree: true,
     childList: true,
     attributeFilter: ['class', 'aria-current'],

@@ -1,5 +1,5 @@
 /** The required features that old browsers are most likely to lack, under names that an administrator can look up. */
-const NEEDED: readonly (readonly [name: string, find: () => unknown])[] = [
+const REQUIRED_FEATURES: readonly (readonly [name: string, detect: () => unknown])[] = [
   ['WebSocket', () => WebSocket],
   ['Worker', () => Worker],
   ['ResizeObserver', () => ResizeObserver],
@@ -13,10 +13,10 @@ const NEEDED: readonly (readonly [name: string, find: () => unknown])[] = [
 ]
 
 /** Returns the names of the required features that this browser lacks or has disabled. */
-export const lacking = (): string[] =>
-  NEEDED.filter(([, find]) => {
+export const findMissingFeatures = (): string[] =>
+  REQUIRED_FEATURES.filter(([, detect]) => {
     try {
-      return !find()
+      return !detect()
     } catch {
       return true
     }

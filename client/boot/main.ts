@@ -6,14 +6,14 @@
 import './polyfills.ts'
 import { texts } from '../texts/boot.ts'
 import { emulateHas } from './has-selector.ts'
-import { lacking } from './lacking.ts'
-import { OLDEST } from './oldest.ts'
+import { findMissingFeatures } from './lacking.ts'
+import { BROWSER_VERSIONS_MIN } from './oldest.ts'
 
 const DETAIL_LENGTH_MAX = 200
 /** Errors already reported. An error can recur on every frame, and must not reappear once dismissed. */
 const reportedDetails = new Set<string>()
 
-function add(parent: Element, tag: string, text: string, className = ''): HTMLElement {
+function appendElement(parent: Element, tag: string, text: string, className = ''): HTMLElement {
   return parent.appendChild(Object.assign(document.createElement(tag), { textContent: text, className }))
 }
 
@@ -22,33 +22,38 @@ function showError(sentence: string, detail: string, doesReloadHelp = true): voi
   if (reportedDetails.has(detail) || document.querySelector('.trouble') !== null) return
   reportedDetails.add(detail)
   document.querySelector('#app > .not-running')?.remove()
-  const box = add(document.body, 'div', '', 'trouble')
+  const box = appendElement(document.body, 'div', '', 'trouble')
   box.setAttribute('role', 'alert')
-  add(add(box, 'p', `${sentence} `), 'b', detail.slice(0, DETAIL_LENGTH_MAX))
-  if (doesReloadHelp) add(box, 'button', texts.reload, 'button button-primary').onclick = () => location.reload()
-  add(box, 'button', texts.close, 'button button-plain').onclick = () => box.remove()
+  appendElement(appendElement(box, 'p', `${sentence} `), 'b', detail.slice(0, DETAIL_LENGTH_MAX))
+  if (doesReloadHelp)
+    appendElement(box, 'button', texts.reload, 'button button-primary').onclick = () => location.reload()
+  appendElement(box, 'button', texts.close, 'button button-plain').onclick = () => box.remove()
 }
 
-const lacks = lacking()
-if (lacks.length > 0)
-  showError(texts.lacks(lacks.join(', ')), texts.take(OLDEST.chrome, OLDEST.firefox, OLDEST.safari), false)
+const missingFeatures = findMissingFeatures()
+if (missingFeatures.length > 0)
+  showError(
+    texts.missingFeatures(missingFeatures.join(', ')),
+    texts.supportedBrowsers(BROWSER_VERSIONS_MIN.chrome, BROWSER_VERSIONS_MIN.firefox, BROWSER_VERSIONS_MIN.safari),
+    false,
+  )
 
 /** Tests whether a URL or stack trace refers to this origin. Extensions and translators inject their own scripts. */
-const isOurs = (place: unknown): boolean => String(place).includes(location.origin)
+const isSameOrigin = (source: unknown): boolean => String(source).includes(location.origin)
 
 addEventListener(
   'error',
   ({ target, error, filename, message }) => {
-    if (target instanceof HTMLScriptElement && isOurs(target.src)) showError(texts.missing, '')
+    if (target instanceof HTMLScriptElement && isSameOrigin(target.src)) showError(texts.missing, '')
     // Browsers report a resize that is deferred to the next frame as an error. It is harmless.
-    else if (isOurs(filename) && !message.includes('ResizeObserver loop'))
+    else if (isSameOrigin(filename) && !message.includes('ResizeObserver loop'))
       showError(texts.failed, String(error ?? message))
   },
   true,
 )
 addEventListener('unhandledrejection', ({ reason }: { reason?: Partial<Error> }) => {
-  const isForeign = reason?.stack?.includes('://') === true && !isOurs(reason.stack)
+  const isForeign = reason?.stack?.includes('://') === true && !isSameOrigin(reason.stack)
   if (reason instanceof Error && reason.name !== 'AbortError' && !isForeign) showError(texts.failed, String(reason))
 })
 
-if (lacks.length === 0 && !CSS.supports('selector(:has(a))')) addEventListener('load', emulateHas)
+if (missingFeatures.length === 0 && !CSS.supports('selector(:has(a))')) addEventListener('load', emulateHas)

@@ -12,7 +12,7 @@ export interface ButtonProps {
   kind?: 'plain' | 'primary' | 'halt' | 'light' | 'quiet'
   type?: 'button' | 'submit'
   /** Why the button is disabled. Used as its tooltip and read by screen readers. */
-  refusal?: string | null
+  disabledReason?: string | null
   pressed?: boolean
   label?: string
   /** Tooltip, such as the keyboard shortcut. `disabledReason` overrides it. */
@@ -21,31 +21,31 @@ export interface ButtonProps {
 
 /** A button that stays in the tab order when disabled, so that the reason can be read. */
 export function Button(props: ButtonProps) {
-  const { kind = 'plain', type = 'button', refusal = null } = props
+  const { kind = 'plain', type = 'button', disabledReason = null } = props
   return (
     <button
       type={type}
       class={`button button-${kind}`}
-      aria-disabled={refusal ? true : undefined}
+      aria-disabled={disabledReason ? true : undefined}
       aria-pressed={props.pressed}
       aria-label={props.label}
-      title={refusal ?? props.title}
+      title={disabledReason ?? props.title}
       onClick={event => {
-        if (refusal) event.preventDefault()
+        if (disabledReason) event.preventDefault()
         else props.onClick?.()
       }}
     >
       {props.icon && <Icon name={props.icon} />}
       <span>{props.children}</span>
       {props.iconAfter && <Icon name={props.iconAfter} />}
-      {refusal && <span class="sr-only">{refusal}</span>}
+      {disabledReason && <span class="sr-only">{disabledReason}</span>}
     </button>
   )
 }
 
-export interface KeyButtonProps {
+export interface ActionButtonProps {
   /** Keyboard shortcut: 1 to 9 or a letter. Null for none. */
-  number: number | string | null
+  shortcut: number | string | null
   label: string
   /** A short description of the effect, such as "to A" or "starts term 3". */
   consequence?: string | null
@@ -58,32 +58,32 @@ export interface KeyButtonProps {
 }
 
 /**
- * A button styled as a keyboard key. In state `warned` the next press confirms the action. In state `refused` the
+ * A button styled as a keyboard key. In state `warned` the next press confirms the action. In state `isDisabled` the
  * action is impossible and `reason` says why.
  */
-export function KeyButton({
-  number,
+export function ShortcutButton({
+  shortcut,
   label,
   consequence = null,
   state = 'rest',
   reason = null,
   inRow = false,
   onPress,
-}: KeyButtonProps) {
-  const refused = state === 'refused'
+}: ActionButtonProps) {
+  const isDisabled = state === 'refused'
   return (
     <button
       type="button"
       class={inRow ? `key key-in-row key-${state}` : `key key-${state}`}
-      aria-disabled={refused || undefined}
-      aria-keyshortcuts={number === null ? undefined : String(number)}
+      aria-disabled={isDisabled || undefined}
+      aria-keyshortcuts={shortcut === null ? undefined : String(shortcut)}
       onClick={event => {
-        if (!refused) onPress(event.detail > 1)
+        if (!isDisabled) onPress(event.detail > 1)
       }}
     >
-      {number !== null && (
+      {shortcut !== null && (
         <span class="key-cap" aria-hidden="true">
-          {number}
+          {shortcut}
         </span>
       )}
       <span class="key-words">
@@ -121,7 +121,7 @@ export function Segmented<T extends string | number>({ label, options, value, on
     buttons[options.indexOf(next)]?.focus()
   }
   // If nothing is selected, the first option is the tab stop.
-  const reachable = options.some(option => option.value === value) ? value : options[0]?.value
+  const tabStopValue = options.some(option => option.value === value) ? value : options[0]?.value
   return (
     <div class="segmented" role="radiogroup" aria-label={label} onKeyDown={move}>
       {options.map(option => (
@@ -129,7 +129,7 @@ export function Segmented<T extends string | number>({ label, options, value, on
           type="button"
           role="radio"
           aria-checked={option.value === value}
-          tabIndex={option.value === reachable ? 0 : -1}
+          tabIndex={option.value === tabStopValue ? 0 : -1}
           onClick={() => onChange(option.value)}
         >
           {option.label}
@@ -150,7 +150,7 @@ export interface SliderProps {
   onInput: (value: number) => void
 }
 
-const filled = (value: number, min: number, max: number): { '--fill': string } => ({
+const fillStyle = (value: number, min: number, max: number): { '--fill': string } => ({
   '--fill': `${Math.max(0, Math.min(1, (value - min) / Math.max(1e-9, max - min))) * 100}%`,
 })
 
@@ -166,7 +166,7 @@ export function Slider({ label, min, max, step = 1, value, text, onInput }: Slid
         step={step}
         value={value}
         aria-valuetext={text}
-        style={filled(value, min, max)}
+        style={fillStyle(value, min, max)}
         onInput={event => onInput(event.currentTarget.valueAsNumber)}
       />
       <output class="mono">{text}</output>
@@ -174,44 +174,48 @@ export function Slider({ label, min, max, step = 1, value, text, onInput }: Slid
   )
 }
 
-export interface OpenSliderProps extends SliderProps {
+export interface InlineSliderProps extends SliderProps {
   /** Keyboard shortcut that focuses the slider, 1 to 6. Null for none. */
-  number: number | null
+  shortcut: number | null
   /** A description, or the reason why the slider is disabled. */
   note: string | null
   /** The state of the value, for example that a change is pending. */
-  becomes: string | null
+  statusText: string | null
   /**
    * Turns the value into a button that returns control to whatever set it before. `text` is the visible caption and
    * `label` the full accessible name.
    */
-  giveBack?: { text: string; label: string; onPress: () => void } | null
-  refused: boolean
+  reset?: { text: string; label: string; onPress: () => void } | null
+  isDisabled: boolean
 }
 
-function OpenValue({ text, becomes, giveBack = null }: Pick<OpenSliderProps, 'text' | 'becomes' | 'giveBack'>) {
+function InlineSliderValue({
+  text,
+  statusText,
+  reset = null,
+}: Pick<InlineSliderProps, 'text' | 'statusText' | 'reset'>) {
   const valueOutput = (
     <output class="mono" aria-live="off">
       {text}
     </output>
   )
-  if (giveBack === null || becomes !== null)
+  if (reset === null || statusText !== null)
     return (
       <span class="open-slider-value">
         {valueOutput}
-        {becomes !== null && <small>{becomes}</small>}
+        {statusText !== null && <small>{statusText}</small>}
       </span>
     )
   const press = (event: MouseEvent): void => {
     // The button disappears after the reset, so move the focus to the slider.
     if (event.currentTarget instanceof HTMLElement)
       event.currentTarget.closest('label')?.querySelector('input')?.focus()
-    giveBack.onPress()
+    reset.onPress()
   }
   return (
-    <button type="button" class="open-slider-value" aria-label={giveBack.label} title={giveBack.label} onClick={press}>
+    <button type="button" class="open-slider-value" aria-label={reset.label} title={reset.label} onClick={press}>
       {valueOutput}
-      <small>{giveBack.text}</small>
+      <small>{reset.text}</small>
     </button>
   )
 }
@@ -220,7 +224,7 @@ function OpenValue({ text, becomes, giveBack = null }: Pick<OpenSliderProps, 'te
  * A slider that is always expanded and as tall as an `ActionButton`. Screen readers announce the value when the user
  * moves it, but not when it changes automatically.
  */
-export function OpenSlider({
+export function InlineSlider({
   label,
   min,
   max,
@@ -228,18 +232,18 @@ export function OpenSlider({
   value,
   text,
   onInput,
-  number,
+  shortcut,
   note,
-  becomes,
-  giveBack = null,
-  refused,
-}: OpenSliderProps) {
+  statusText,
+  reset = null,
+  isDisabled,
+}: InlineSliderProps) {
   const noteId = useId()
   return (
-    <label class={refused ? 'open-slider is-refused' : 'open-slider'}>
-      {number !== null && (
+    <label class={isDisabled ? 'open-slider is-refused' : 'open-slider'}>
+      {shortcut !== null && (
         <span class="key-cap" aria-hidden="true">
-          {number}
+          {shortcut}
         </span>
       )}
       <span class="open-slider-words">
@@ -255,14 +259,14 @@ export function OpenSlider({
         aria-label={label}
         aria-valuetext={text}
         aria-describedby={noteId}
-        aria-disabled={refused || undefined}
-        aria-keyshortcuts={number === null ? undefined : String(number)}
-        style={filled(value, min, max)}
+        aria-disabled={isDisabled || undefined}
+        aria-keyshortcuts={shortcut === null ? undefined : String(shortcut)}
+        style={fillStyle(value, min, max)}
         onInput={event => onInput(event.currentTarget.valueAsNumber)}
       />
-      <OpenValue text={text} becomes={becomes} giveBack={refused ? null : giveBack} />
+      <InlineSliderValue text={text} statusText={statusText} reset={isDisabled ? null : reset} />
       <span class="sr-only" id={noteId}>
-        {[note, becomes].filter(part => part !== null).join(', ')}
+        {[note, statusText].filter(part => part !== null).join(', ')}
       </span>
     </label>
   )

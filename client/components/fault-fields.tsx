@@ -1,14 +1,14 @@
 import { isNodeSelector } from '#shared/chaos/targets.ts'
 import type { FaultField } from '#shared/sim/model/fault.ts'
 import { Slider } from './controls.tsx'
-import { formatNumber, numberText, targetSelectorsFor } from '../model/faults/form.ts'
+import { formatNumber, formatFieldValue, targetSelectorsFor } from '../model/faults/form.ts'
 import type { FormValue } from '../model/faults/form.ts'
 import { targetName } from '../model/faults/groups.ts'
 import { texts } from '../texts/cockpit.ts'
 
 /** Target selectors that resolve to exactly one node. */
-const oneNode: readonly string[] = ['leader', 'any', 'any-other']
-const these = 'these'
+const SINGLE_NODE_SELECTORS: readonly string[] = ['leader', 'any', 'any-other']
+const EXPLICIT_NODES = 'these'
 
 export interface FormFieldProps {
   field: FaultField
@@ -17,22 +17,22 @@ export interface FormFieldProps {
   /** The nodes that the selectors in `value` currently resolve to. */
   resolved: readonly string[]
   /** Whether the mission has no leader. */
-  unled: boolean
+  isLeaderless: boolean
   onChange: (value: FormValue) => void
 }
 
 /** Renders the form control for one fault parameter. */
-export function FormField({ field, value, nodes, resolved, unled, onChange }: FormFieldProps) {
+export function FormField({ field, value, nodes, resolved, isLeaderless, onChange }: FormFieldProps) {
   switch (field.type) {
     case 'nodes':
       return (
         <NodesField
           label={field.label}
-          proper={field.proper}
-          chosen={typeof value === 'object' ? value : []}
+          isProperSubset={field.proper}
+          selected={typeof value === 'object' ? value : []}
           nodes={nodes}
           resolved={resolved}
-          unled={unled}
+          isLeaderless={isLeaderless}
           onChange={onChange}
         />
       )
@@ -41,9 +41,12 @@ export function FormField({ field, value, nodes, resolved, unled, onChange }: Fo
         <label class="palette-field">
           <span>{field.label}</span>
           <select value={String(value)} onChange={event => onChange(event.currentTarget.value)}>
-            {[...targetSelectorsFor(unled).filter(one => oneNode.includes(one)), ...nodes].map(one => (
-              <option key={one} value={one}>
-                {targetName(one, unled)}
+            {[
+              ...targetSelectorsFor(isLeaderless).filter(option => SINGLE_NODE_SELECTORS.includes(option)),
+              ...nodes,
+            ].map(option => (
+              <option key={option} value={option}>
+                {targetName(option, isLeaderless)}
               </option>
             ))}
           </select>
@@ -57,7 +60,7 @@ export function FormField({ field, value, nodes, resolved, unled, onChange }: Fo
           max={field.max}
           step={field.step}
           value={Number(value)}
-          text={field.unit === '' ? formatNumber(Number(value)) : numberText(field, Number(value))}
+          text={field.unit === '' ? formatNumber(Number(value)) : formatFieldValue(field, Number(value))}
           onInput={onChange}
         />
       )
@@ -66,9 +69,9 @@ export function FormField({ field, value, nodes, resolved, unled, onChange }: Fo
         <label class="palette-field">
           <span>{field.label}</span>
           <select value={String(value)} onChange={event => onChange(event.currentTarget.value)}>
-            {field.options.map(one => (
-              <option key={one} value={one}>
-                {field.names?.[one] ?? one}
+            {field.options.map(option => (
+              <option key={option} value={option}>
+                {field.names?.[option] ?? option}
               </option>
             ))}
           </select>
@@ -79,46 +82,55 @@ export function FormField({ field, value, nodes, resolved, unled, onChange }: Fo
 
 interface NodesFieldProps {
   label: string
-  proper: boolean
-  chosen: readonly string[]
+  isProperSubset: boolean
+  selected: readonly string[]
   nodes: readonly string[]
   resolved: readonly string[]
-  unled: boolean
+  isLeaderless: boolean
   onChange: (value: readonly string[]) => void
 }
 
 /** Selects a set of nodes: either a selector that is resolved when the fault starts, or an explicit list. */
-function NodesField({ label, proper, chosen, nodes, resolved, unled, onChange }: NodesFieldProps) {
-  const [first = ''] = chosen
+function NodesField({ label, isProperSubset, selected, nodes, resolved, isLeaderless, onChange }: NodesFieldProps) {
+  const [first = ''] = selected
   // In a leaderless mission 'leader' also means any node, and is the option that the list offers.
-  const word = chosen.length !== 1 || !isNodeSelector(first) ? these : unled && first === 'any' ? 'leader' : first
+  const selector =
+    selected.length !== 1 || !isNodeSelector(first)
+      ? EXPLICIT_NODES
+      : isLeaderless && first === 'any'
+        ? 'leader'
+        : first
   return (
     <div class="nodes-field">
       <label class="palette-field">
         <span>{label}</span>
         <select
-          value={word}
-          onChange={event => onChange(event.currentTarget.value === these ? resolved : [event.currentTarget.value])}
+          value={selector}
+          onChange={event =>
+            onChange(event.currentTarget.value === EXPLICIT_NODES ? resolved : [event.currentTarget.value])
+          }
         >
-          {targetSelectorsFor(unled)
-            .filter(one => !proper || one !== 'all')
-            .map(one => (
-              <option key={one} value={one}>
-                {targetName(one, unled)}
+          {targetSelectorsFor(isLeaderless)
+            .filter(option => !isProperSubset || option !== 'all')
+            .map(option => (
+              <option key={option} value={option}>
+                {targetName(option, isLeaderless)}
               </option>
             ))}
-          <option value={these}>{texts.faults.these}</option>
+          <option value={EXPLICIT_NODES}>{texts.faults.these}</option>
         </select>
       </label>
-      {word === these && (
+      {selector === EXPLICIT_NODES && (
         <div class="node-chips" role="group" aria-label={label}>
           {nodes.map(node => (
             <button
               type="button"
               key={node}
-              aria-pressed={chosen.includes(node)}
+              aria-pressed={selected.includes(node)}
               onClick={() =>
-                onChange(nodes.filter(one => (one === node ? !chosen.includes(one) : chosen.includes(one))))
+                onChange(
+                  nodes.filter(option => (option === node ? !selected.includes(option) : selected.includes(option))),
+                )
               }
             >
               {node}

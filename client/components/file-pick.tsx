@@ -1,7 +1,7 @@
 import { Icon } from './icon.tsx'
 import type { IconName } from './icon.tsx'
 
-export interface FilePickProps {
+export interface FilePickerProps {
   label: string
   /** CSS classes of the button. */
   kind: string
@@ -13,9 +13,9 @@ export interface FilePickProps {
 }
 
 /** A button that opens the file dialog. */
-export function FilePick({ label, kind, icon, accept, multiple = false, onFile }: FilePickProps) {
+export function FilePicker({ label, kind: className, icon, accept, multiple = false, onFile }: FilePickerProps) {
   return (
-    <label class={`${kind} file-pick`}>
+    <label class={`${className} file-pick`}>
       {icon !== undefined && <Icon name={icon} />}
       <span>{label}</span>
       <input

@@ -67,9 +67,9 @@ export interface IconProps {
 /** Renders an icon in the current text colour. */
 export function Icon({ name, sizePx = 18, label }: IconProps) {
   const solid = name === 'play' || name === 'step' || name === 'stepBack'
-  const spoken = label ? { role: 'img' as const, 'aria-label': label } : { 'aria-hidden': 'true' as const }
+  const ariaProps = label ? { role: 'img' as const, 'aria-label': label } : { 'aria-hidden': 'true' as const }
   return (
-    <svg class={`icon icon-${name}`} width={sizePx} height={sizePx} viewBox="0 0 20 20" {...spoken}>
+    <svg class={`icon icon-${name}`} width={sizePx} height={sizePx} viewBox="0 0 20 20" {...ariaProps}>
       <path
         d={paths[name]}
         fill={solid ? 'currentColor' : 'none'}

@@ -1,21 +1,30 @@
 /** The components that pages share. */
-export { Blocked } from './class/blocked.tsx'
+export { BlockedNotice } from './class/blocked.tsx'
 export { Icon } from './icon.tsx'
 export type { IconName } from './icon.tsx'
-export { Mark, Wordmark } from './stage/brand.tsx'
+export { Logo, Wordmark } from './stage/brand.tsx'
 export { MiniTopology, NodeGlyph, PacketGlyph } from './stage/glyphs.tsx'
 export type { NodeGlyphProps } from './stage/glyphs.tsx'
-export { Button, KeyButton, Segmented, Slider } from './controls.tsx'
-export { ViolationItem, Card, Notice, RequestTicket } from './slips.tsx'
-export { ClockDigits, FaultChip, Lamp, LampGlyph, LinkBadge, Meter, Plate, TopBar } from './panels.tsx'
-export { CodeBoxes, spaced } from './class/code-boxes.tsx'
+export { Button, ShortcutButton, Segmented, Slider } from './controls.tsx'
+export { ViolationItem, InboxCard, Notice, RequestTicket } from './slips.tsx'
+export {
+  ClockDigits,
+  FaultChip,
+  InvariantStatus,
+  InvariantStatusIcon,
+  ConnectionBadge,
+  Meter,
+  StatePanel,
+  TopBar,
+} from './panels.tsx'
+export { CodeBoxes, formatClassCode } from './class/code-boxes.tsx'
 export { CopyLink } from './class/copy-link.tsx'
 export { QrCode } from './class/qr-code.tsx'
 export { Timeline } from './timeline/timeline.tsx'
 export type { TimelineBand } from './timeline/timeline-band.tsx'
-export { FilePick } from './file-pick.tsx'
-export { Rift } from './stage/rift.tsx'
-export { Sheet } from './sheet.tsx'
+export { FilePicker } from './file-pick.tsx'
+export { PartitionGlyph } from './stage/rift.tsx'
+export { Dialog } from './sheet.tsx'
 export { Tally } from './tally.tsx'
 export { Verdict } from './verdict.tsx'
 export { FogPanel } from './stage/fog-panel.tsx'

@@ -6,17 +6,17 @@ import { reloadForMissingFile } from '../link/page/updates.ts'
 let root: HTMLElement | null = null
 
 /** Prepares the `#app` element and removes its static "not running" message. */
-function takeOver(): HTMLElement | null {
-  const found = document.getElementById('app')
-  if (found === null) return null
+function initRoot(): HTMLElement | null {
+  const element = document.getElementById('app')
+  if (element === null) return null
   addEventListener('vite:preloadError', reloadForMissingFile)
-  guardTranslation(found)
-  found.replaceChildren()
-  return found
+  guardTranslation(element)
+  element.replaceChildren()
+  return element
 }
 
 /** Renders a page, replacing the previous one. */
 export function mount(page: ComponentChildren): void {
-  root ??= takeOver()
+  root ??= initRoot()
   if (root !== null) render(page, root)
 }

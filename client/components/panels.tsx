@@ -24,7 +24,7 @@ export function TopBar({ left, right, tall = false }: TopBarProps) {
   )
 }
 
-export interface PlateProps {
+export interface StatePanelProps {
   items: readonly {
     label: ComponentChildren
     value: ComponentChildren
@@ -34,7 +34,7 @@ export interface PlateProps {
 }
 
 /** Lists a node's own state, and marks each item as on disk or in memory. */
-export function Plate({ items }: PlateProps) {
+export function StatePanel({ items }: StatePanelProps) {
   return (
     <dl class="plate">
       {items.map(item => (
@@ -70,7 +70,7 @@ export function Meter({ label, value, title }: MeterProps) {
   )
 }
 
-export interface LampProps {
+export interface InvariantStatusProps {
   state: InvariantOutcome['state']
   invariant: string
   /** The status as text, for readers who do not know the icon. */
@@ -78,10 +78,10 @@ export interface LampProps {
 }
 
 /** Shows an invariant's status. The icon is lit only if the invariant was exercised and held. */
-export function Lamp({ state, invariant, note }: LampProps) {
+export function InvariantStatus({ state, invariant, note }: InvariantStatusProps) {
   return (
     <div class={`lamp lamp-${state}`}>
-      <LampGlyph state={state} />
+      <InvariantStatusIcon state={state} />
       <span class="mono">{invariant}</span>
       <span>{note}</span>
     </div>
@@ -89,7 +89,7 @@ export function Lamp({ state, invariant, note }: LampProps) {
 }
 
 /** The status icon: a tick (held), a crack (violated), a dashed ring (pending) or a plain ring (not exercised). */
-export function LampGlyph({ state, sizePx = 20 }: { state: LampProps['state']; sizePx?: number }) {
+export function InvariantStatusIcon({ state, sizePx = 20 }: { state: InvariantStatusProps['state']; sizePx?: number }) {
   return (
     <svg width={sizePx} height={sizePx} viewBox="-10 -10 20 20" aria-hidden="true">
       {state === 'kept' && (
@@ -138,13 +138,13 @@ export function FaultChip({ icon, title, detail, secondsLeft, secondsTotal, onSt
   )
 }
 
-export interface LinkBadgeProps {
+export interface ConnectionBadgeProps {
   state: 'fine' | 'slow' | 'gone' | 'blocked'
   latencyMs?: number | null
 }
 
 /** Shows the state of the real connection to the server. The plug icon is never used for simulated faults. */
-export function LinkBadge({ state, latencyMs = null }: LinkBadgeProps) {
+export function ConnectionBadge({ state, latencyMs = null }: ConnectionBadgeProps) {
   return (
     <span class={`link-badge link-${state}`}>
       <Icon name="plug" />

@@ -2,7 +2,7 @@ import { useEffect, useRef } from 'preact/hooks'
 import type { ComponentChildren } from 'preact'
 import { Icon } from './icon.tsx'
 
-export interface SheetProps {
+export interface DialogProps {
   title: string
   /** Accessible name of the close button. */
   closeLabel: string
@@ -11,25 +11,25 @@ export interface SheetProps {
 }
 
 /** A modal dialog. It traps the focus, closes on Escape or a click outside, and then restores the focus. */
-export function Sheet({ title, closeLabel, onClose, children }: SheetProps) {
-  const sheet = useRef<HTMLDialogElement>(null)
+export function Dialog({ title, closeLabel, onClose, children }: DialogProps) {
+  const dialogRef = useRef<HTMLDialogElement>(null)
   useEffect(() => {
-    sheet.current?.showModal()
+    dialogRef.current?.showModal()
   }, [])
   return (
     <dialog
       class="sheet"
-      ref={sheet}
+      ref={dialogRef}
       aria-label={title}
       onClose={onClose}
       onClick={event => {
-        if (event.target === sheet.current) sheet.current?.close()
+        if (event.target === dialogRef.current) dialogRef.current?.close()
       }}
     >
       <div class="sheet-body">
         <header class="sheet-head">
           <h2>{title}</h2>
-          <button type="button" class="sheet-close" aria-label={closeLabel} onClick={() => sheet.current?.close()}>
+          <button type="button" class="sheet-close" aria-label={closeLabel} onClick={() => dialogRef.current?.close()}>
             <Icon name="cross" />
           </button>
         </header>

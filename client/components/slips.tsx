@@ -4,11 +4,11 @@ import { PacketGlyph } from './stage/glyphs.tsx'
 import type { PacketFamily } from './stage/glyphs.tsx'
 import { texts } from '../texts/common.ts'
 
-export interface CardProps {
+export interface InboxCardProps {
   packet: { family: PacketFamily; letter: string; hollow?: boolean }
   /** The message as a sentence: "D asks for your vote in term 3." */
   sentence: ComponentChildren
-  why?: ComponentChildren
+  explanation?: ComponentChildren
   /** The message's protocol name, such as `REQUEST_VOTE`. */
   kind: string
   age: string
@@ -19,14 +19,23 @@ export interface CardProps {
   children?: ComponentChildren
 }
 
-/** One card of the inbox. At most one card in a column is active (`hot`). */
-export function Card({ packet, sentence, why = null, kind, age, state, onPick, children }: CardProps) {
+/** One card of the inbox. At most one card in a column is active (`isActive`). */
+export function InboxCard({
+  packet,
+  sentence,
+  explanation = null,
+  kind,
+  age,
+  state,
+  onPick,
+  children,
+}: InboxCardProps) {
   const head = (
     <>
       <PacketGlyph {...packet} dim={state === 'old'} />
       <span class="slip-words">
         <b>{sentence}</b>
-        {why && <span class="slip-why">{why}</span>}
+        {explanation && <span class="slip-why">{explanation}</span>}
         <span class="slip-foot mono">
           <span>{kind}</span>
           <span>{age}</span>
@@ -54,16 +63,24 @@ export interface RequestTicketProps {
   /** The request's timeout. Drawn as one pip per second, up to 24. */
   secondsTotal: number
   /** What the node stores and believes about the request. */
-  hold: ComponentChildren
-  hot: boolean
+  localState: ComponentChildren
+  isActive: boolean
   onPick?: () => void
   children?: ComponentChildren
 }
 
 /** A client's request with its countdown, which turns bold under five seconds. */
-export function RequestTicket({ command, secondsLeft, secondsTotal, hold, hot, onPick, children }: RequestTicketProps) {
+export function RequestTicket({
+  command,
+  secondsLeft,
+  secondsTotal,
+  localState,
+  isActive,
+  onPick,
+  children,
+}: RequestTicketProps) {
   const count = Math.min(24, Math.max(1, Math.ceil(secondsTotal)))
-  const lit = Math.ceil((Math.max(0, secondsLeft) / Math.max(1, secondsTotal)) * count)
+  const litCount = Math.ceil((Math.max(0, secondsLeft) / Math.max(1, secondsTotal)) * count)
   const head = (
     <>
       <span class="ticket-head">
@@ -74,22 +91,22 @@ export function RequestTicket({ command, secondsLeft, secondsTotal, hold, hot, o
       </span>
       <span class="pips" aria-hidden="true">
         {Array.from({ length: count }, (_, index) => (
-          <i class={index < lit ? 'is-lit' : ''} />
+          <i class={index < litCount ? 'is-lit' : ''} />
         ))}
       </span>
-      <span class="ticket-hold">{hold}</span>
+      <span class="ticket-hold">{localState}</span>
     </>
   )
   return (
-    <article class={hot ? 'ticket ticket-hot' : 'ticket'} aria-current={hot ? 'true' : undefined}>
-      {onPick && !hot ? (
+    <article class={isActive ? 'ticket ticket-hot' : 'ticket'} aria-current={isActive ? 'true' : undefined}>
+      {onPick && !isActive ? (
         <button type="button" class="ticket-body" onClick={onPick}>
           {head}
         </button>
       ) : (
         <div class="ticket-body">{head}</div>
       )}
-      {hot && children && <div class="slip-keys">{children}</div>}
+      {isActive && children && <div class="slip-keys">{children}</div>}
     </article>
   )
 }

@@ -5,7 +5,7 @@ export interface TallyProps {
 
 /** A bar chart of the answers to a question, with counts. The viewer's own choice is highlighted. */
 export function Tally({ label, options }: TallyProps) {
-  const all = Math.max(
+  const total = Math.max(
     1,
     options.reduce((sum, option) => sum + option.count, 0),
   )
@@ -15,7 +15,7 @@ export function Tally({ label, options }: TallyProps) {
         <li class={option.own ? 'is-own' : ''}>
           <b>{option.label}</b>
           <span class="tally-bar" aria-hidden="true">
-            <i style={{ width: `${(option.count / all) * 100}%` }} />
+            <i style={{ width: `${(option.count / total) * 100}%` }} />
           </span>
           <span class="tally-count">{option.count}</span>
           {option.note !== null && <small>{option.note}</small>}

@@ -4,7 +4,7 @@ import type { VNode } from 'preact'
 /**
  * Block elements that hold sentences. Browser translators copy and reorder inline content but leave blocks in place.
  */
-const PROSE = new Set(['p', 'h1', 'h2', 'h3', 'h4', 'li', 'dt', 'dd', 'blockquote', 'figcaption'])
+const PROSE_TAGS = new Set(['p', 'h1', 'h2', 'h3', 'h4', 'li', 'dt', 'dd', 'blockquote', 'figcaption'])
 
 interface Props {
   children?: unknown
@@ -16,8 +16,8 @@ interface Props {
 /**
  * Makes a text-only block translatable. Setting `textContent` discards any nodes that the translator inserted earlier.
  */
-function offer({ type, props }: VNode<Props>): void {
-  if (typeof type !== 'string' || !PROSE.has(type)) return
+function allowTranslation({ type, props }: VNode<Props>): void {
+  if (typeof type !== 'string' || !PROSE_TAGS.has(type)) return
   // Do not translate codes and URLs.
   if (props.translate !== undefined || props.class?.includes('mono') === true) return
   const parts = [props.children].flat()
@@ -33,9 +33,9 @@ function offer({ type, props }: VNode<Props>): void {
  */
 export function guardTranslation(root: HTMLElement): void {
   root.setAttribute('translate', 'no')
-  const before = options.vnode?.bind(options)
+  const previousHook = options.vnode?.bind(options)
   options.vnode = node => {
-    offer(node)
-    before?.(node)
+    allowTranslation(node)
+    previousHook?.(node)
   }
 }

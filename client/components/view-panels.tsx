@@ -63,23 +63,23 @@ function TablePanel({ panel: { title, head, rows, empty } }: { panel: Extract<Pa
         <caption>{title}</caption>
         <thead>
           <tr>
-            {head.map(one => (
-              <th key={one} scope="col">
-                {one}
+            {head.map(heading => (
+              <th key={heading} scope="col">
+                {heading}
               </th>
             ))}
           </tr>
         </thead>
         <tbody>
-          {rows.map(({ key, cells, highlighted: mark }) => (
-            <tr key={key} class={mark === true ? 'is-marked' : ''}>
-              {cells.map((cell, at) =>
-                at === 0 ? (
-                  <th key={at} scope="row">
+          {rows.map(({ key, cells, highlighted }) => (
+            <tr key={key} class={highlighted === true ? 'is-marked' : ''}>
+              {cells.map((cell, index) =>
+                index === 0 ? (
+                  <th key={index} scope="row">
                     {cell}
                   </th>
                 ) : (
-                  <td key={at} class="mono">
+                  <td key={index} class="mono">
                     {cell}
                   </td>
                 ),
@@ -114,16 +114,19 @@ function IntervalsPanel({ panel: { title, fromMs, toMs, of } }: { panel: Extract
     <section class="view-panel">
       <h3>{title}</h3>
       <ul class="intervals">
-        {of.map(one => (
-          <li key={one.key} class={one.own ? 'is-own' : ''}>
-            <b>{one.label}</b>
+        {of.map(interval => (
+          <li key={interval.key} class={interval.own ? 'is-own' : ''}>
+            <b>{interval.label}</b>
             <span class="interval-line">
               <i
-                style={{ insetInlineStart: percent(one.fromMs), insetInlineEnd: `calc(100% - ${percent(one.toMs)})` }}
+                style={{
+                  insetInlineStart: percent(interval.fromMs),
+                  insetInlineEnd: `calc(100% - ${percent(interval.toMs)})`,
+                }}
               />
             </span>
             <span class="mono">
-              {formatClock(one.fromMs)} - {formatClock(one.toMs)}
+              {formatClock(interval.fromMs)} - {formatClock(interval.toMs)}
             </span>
           </li>
         ))}

@@ -1,4 +1,4 @@
-import { loadAll } from './missions.ts'
+import { loadAllMissions } from './missions.ts'
 
 /** All missions, for pages that offer a choice of them. */
-export const allMissions = await loadAll()
+export const allMissions = await loadAllMissions()

@@ -11,13 +11,13 @@ export const deck: Deck =
     : (await import('#shared/lesson/cards/deck/es.ts')).spanish
 
 /** A concept card with its text. */
-export interface Card extends CardText {
+export interface LocalizedCard extends CardText {
   id: CardId
   title: string
   minutes: number
 }
 
-export const cardOf = (id: CardId): Card => ({
+export const getCard = (id: CardId): LocalizedCard => ({
   ...deck[id],
   id,
   title: cardRegistry[id][language].title,

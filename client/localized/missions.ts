@@ -18,38 +18,39 @@ async function load(id: string): Promise<Mission | null> {
 
 /** Loads a mission, or resolves to null for an unknown id. Rejects on a network error, and can then be called again. */
 export function loadMission(id: string): Promise<Mission | null> {
-  const begun = loading.get(id) ?? load(id)
-  loading.set(id, begun)
-  begun.catch(() => loading.delete(id))
-  return begun
+  const pending = loading.get(id) ?? load(id)
+  loading.set(id, pending)
+  pending.catch(() => loading.delete(id))
+  return pending
 }
 
 /** Returns a mission, or null while it starts loading. Components that call this re-render when it has loaded. */
-export function missionNow(id: string): Mission | null {
-  const known = Object.hasOwn(loaded.value, id) ? (loaded.value[id] ?? null) : null
-  if (known === null)
+export function getMissionIfLoaded(id: string): Mission | null {
+  const cached = Object.hasOwn(loaded.value, id) ? (loaded.value[id] ?? null) : null
+  if (cached === null)
     loadMission(id).catch(() => {
       /* The page reports the lost connection separately. */
     })
-  return known
+  return cached
 }
 
 /** Delay before a failed load is retried. */
-const loadAgainMs = 1_000
-const insist = (id: string): Promise<unknown> =>
+const RETRY_DELAY_MS = 1_000
+const loadWithRetry = (id: string): Promise<unknown> =>
   loadMission(id).catch(() =>
-    new Promise(done => {
-      setTimeout(done, loadAgainMs)
-    }).then(() => insist(id)),
+    new Promise(resolve => {
+      setTimeout(resolve, RETRY_DELAY_MS)
+    }).then(() => loadWithRetry(id)),
   )
 
 /**
  * Returns a promise that resolves once the mission has loaded and never rejects. Returns null if it is already loaded.
  */
-export const missionToCome = (id: string): Promise<unknown> | null => (missionNow(id) === null ? insist(id) : null)
+export const waitForMission = (id: string): Promise<unknown> | null =>
+  getMissionIfLoaded(id) === null ? loadWithRetry(id) : null
 
 /** Loads all missions, keyed by id in registry order. */
-export async function loadAll(): Promise<{ readonly [id: string]: Mission }> {
-  const all = await Promise.all(Object.keys(missionRegistry).map(async id => [id, await loadMission(id)] as const))
-  return Object.fromEntries(all.flatMap(([id, mission]) => (mission === null ? [] : [[id, mission]])))
+export async function loadAllMissions(): Promise<{ readonly [id: string]: Mission }> {
+  const entries = await Promise.all(Object.keys(missionRegistry).map(async id => [id, await loadMission(id)] as const))
+  return Object.fromEntries(entries.flatMap(([id, mission]) => (mission === null ? [] : [[id, mission]])))
 }

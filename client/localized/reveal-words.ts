@@ -11,7 +11,7 @@ import { isLinkBlocked } from '#shared/reveal/truth.ts'
 /** Builds the sentences of a debrief in the page's language. */
 
 /** Returns the headline's lines, which contrast what the node believed with what was true. */
-export function headlineOf({ error, peers }: BeliefSnapshot): readonly string[] {
+export function getDebriefHeadline({ error, peers }: BeliefSnapshot): readonly string[] {
   const t = texts.headline
   if (error === null) return [peers.length === 0 ? t.stopped : peers.some(({ differs }) => differs) ? t.nearly : t.none]
   switch (error.kind) {
@@ -21,56 +21,56 @@ export function headlineOf({ error, peers }: BeliefSnapshot): readonly string[] 
     case 'unheard':
       return t[error.kind]
     case 'hidden':
-      return [t.hidden(error.nodes), t.behindCut]
+      return [t.hidden(error.nodes), t.partitioned]
     case 'dead':
       return [t.trusted(error.nodes), t.dead(error.nodes)]
   }
 }
 
 /** Returns the snapshot's time and one fact about the round. */
-export function captionOf({ atMs, partition: cut, error }: BeliefSnapshot, { endMs, inbound: post }: Debrief): string {
+export function getDebriefCaption({ atMs, partition, error }: BeliefSnapshot, { endMs, inbound }: Debrief): string {
   const t = texts.sight
   if (error?.kind === 'mission' && error.scene !== undefined)
     return t.scene(formatClock(atMs, 'm:ss'), error.scene.caption)
-  return `${atMs === endMs ? t.atEnd : t.at(formatClock(atMs, 'm:ss'))} ${cut === null ? t.post(post.sent, post.lost) : t.cut(formatClock(cut.sinceMs, 'm:ss'), cut.lost)}`
+  return `${atMs === endMs ? t.atEnd : t.at(formatClock(atMs, 'm:ss'))} ${partition === null ? t.post(inbound.sent, inbound.lost) : t.cut(formatClock(partition.sinceMs, 'm:ss'), partition.lost)}`
 }
 
 /** Describes what `ownNode` believed about a peer, and the peer's true state. */
 export function describePeerBelief(
-  sight: BeliefSnapshot,
-  own: NodeId,
-  { id, believed, silentMs, stateText: held }: PeerBelief,
+  snapshot: BeliefSnapshot,
+  ownNode: NodeId,
+  { id, believed, silentMs, stateText }: PeerBelief,
 ): [believed: string, was: string] {
   const t = texts.sight
-  const state = sight.nodes.find(node => node.id === id)?.state ?? 'ok'
-  const how =
-    state !== 'ok' || sight.error?.kind === 'alone'
+  const state = snapshot.nodes.find(node => node.id === id)?.state ?? 'ok'
+  const peerStatus =
+    state !== 'ok' || snapshot.error?.kind === 'alone'
       ? state
-      : isLinkBlocked(sight, id, own)
+      : isLinkBlocked(snapshot, id, ownNode)
         ? 'cutOff'
-        : isLinkBlocked(sight, own, id)
+        : isLinkBlocked(snapshot, ownNode, id)
           ? 'deaf'
           : 'ok'
   return [
     silentMs === null
       ? t.never(id)
       : t[believed.belief === 'suspected' ? 'suspected' : 'heard'](id, formatSecondsWithUnit(silentMs, 'whole')),
-    `${t[how](id)} ${held ?? ''}`.trim(),
+    `${t[peerStatus](id)} ${stateText ?? ''}`.trim(),
   ]
 }
 
-const verdictOf = ({ verdict, isByRule }: Extract<Moment, { kind: 'decision' }>): string =>
+const describeVerdict = ({ verdict, isByRule }: Extract<Moment, { kind: 'decision' }>): string =>
   verdict !== null ? texts.verdict[verdict] : isByRule ? texts.moment.byRule : ''
 
 /** Describes what happened at a key moment and why it mattered. */
 export function describeMoment(moment: Moment, mission: Mission): [what: string, why: string] {
   const t = texts.moment
-  const broke = moment.cost > 0 ? `${t.broke} ${t.cost(moment.cost)}` : t.broke
+  const violationText = moment.cost > 0 ? `${t.broke} ${t.cost(moment.cost)}` : t.broke
   switch (moment.kind) {
     case 'decision':
       return [
         moment.review.knowledge,
-        `${moment.review.actual} ${moment.violatedInvariant === null ? verdictOf(moment) : broke}`.trim(),
+        `${moment.review.actual} ${moment.violatedInvariant === null ? describeVerdict(moment) : violationText}`.trim(),
       ]
     case 'passed':
       return [t.passed(moment.subject), t.key(moment.buttonLabel)]
@@ -85,6 +85,6 @@ export function describeMoment(moment: Moment, mission: Mission): [what: string,
         t.unserved(moment.unserved, moment.unservedHere),
       ]
     case 'breach':
-      return [describeViolation(moment.violation, mission), broke]
+      return [describeViolation(moment.violation, mission), violationText]
   }
 }

@@ -3,9 +3,9 @@ import type { SurveySummary } from '#shared/wire/survey.ts'
 import { texts } from '../texts/survey.ts'
 
 /** Describes the status of a pre- or post-survey for the instructor. Null means that it has not started. */
-export function describeSurveyStatus(sitting: SurveySummary | null): string {
+export function describeSurveyStatus(summary: SurveySummary | null): string {
   const { instructor } = texts
-  if (sitting === null) return instructor.notBegun
-  const state = (sitting.open ? instructor.open : instructor.closed)(sitting.responseCount)
-  return sitting.counts === null ? `${state} ${instructor.tooFew(SURVEY_STUDENTS_MIN)}` : state
+  if (summary === null) return instructor.notBegun
+  const state = (summary.open ? instructor.open : instructor.closed)(summary.responseCount)
+  return summary.counts === null ? `${state} ${instructor.tooFew(SURVEY_STUDENTS_MIN)}` : state
 }

@@ -8,10 +8,10 @@ export interface TimeBand {
 }
 
 /** Width of a violation marker. */
-const markPx = 25
+const MARKER_PX = 25
 
 /** Assigns each band to the first row in which it overlaps no earlier band. */
-export function bandRows(bands: readonly Pick<TimeBand, 'fromMs' | 'toMs'>[]): number[] {
+export function assignBandRows(bands: readonly Pick<TimeBand, 'fromMs' | 'toMs'>[]): number[] {
   const ends: number[] = []
   return bands.map(band => {
     const free = ends.findIndex(endMs => endMs <= band.fromMs)
@@ -33,7 +33,7 @@ export function groupViolationMarkers<B extends { atMs: number }>(
     if (
       last !== undefined &&
       widthPx > 0 &&
-      ((violation.atMs - last.first.atMs) / Math.max(1, durationMs)) * widthPx < markPx
+      ((violation.atMs - last.first.atMs) / Math.max(1, durationMs)) * widthPx < MARKER_PX
     )
       last.more++
     else groups.push({ first: violation, more: 0 })

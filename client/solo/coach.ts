@@ -1,61 +1,82 @@
 import type { NodeId } from '#shared/sim/model/types.ts'
-import { PATIENCE_MS } from './tutorial-mission.ts'
+import { SUSPECT_AFTER_MS } from './tutorial-mission.ts'
 import type { HelloSelf } from './tutorial-mission.ts'
 
 /** The tutorial's steps, in order. */
-export const STEPS = ['send', 'wait', 'other', 'silence', 'doubt', 'late', 'trust', 'asked', 'answer', 'done'] as const
-type Step = (typeof STEPS)[number]
+export const TUTORIAL_STEPS = [
+  'send',
+  'wait',
+  'other',
+  'silence',
+  'doubt',
+  'late',
+  'trust',
+  'asked',
+  'answer',
+  'done',
+] as const
+type Step = (typeof TUTORIAL_STEPS)[number]
 
 /** The current step, the peer that was greeted first, and the other peer, which will be slow. */
-export interface Progress {
+export interface TutorialProgress {
   step: Step
   first: NodeId | null
   slow: NodeId | null
 }
 
-export const BEGIN: Progress = { step: 'send', first: null, slow: null }
+export const INITIAL_PROGRESS: TutorialProgress = { step: 'send', first: null, slow: null }
 
 /**
  * The scripted event on entering a step. The slow peer pauses at the first hello and resumes once it is suspected. The
  * first peer sends its own hello at the end.
  */
-export type Cue = { do: 'pause'; node: NodeId } | { do: 'wake' } | { do: 'greet'; from: NodeId } | null
+export type TutorialCue = { do: 'pause'; node: NodeId } | { do: 'wake' } | { do: 'greet'; from: NodeId } | null
 
 /**
  * Computes the next step from the state of the student's node, or returns the same step. It depends only on that state,
  * so actions out of order do no harm.
  */
-export function advance(before: Progress, self: HelloSelf): { now: Progress; cue: Cue } {
-  const of = (id: NodeId | null) => (id === null ? undefined : self.memory.of[id])
-  const stay = { now: before, cue: null }
-  const to = (step: Step, cue: Cue = null): { now: Progress; cue: Cue } => ({ now: { ...before, step }, cue })
-  const { first, slow } = before
-  const slowHelloSentAtMs = of(slow)?.helloSentAtMs ?? null
-  switch (before.step) {
+export function advanceTutorial(
+  current: TutorialProgress,
+  self: HelloSelf,
+): { progress: TutorialProgress; cue: TutorialCue } {
+  const peerState = (id: NodeId | null) => (id === null ? undefined : self.memory.of[id])
+  const unchanged = { progress: current, cue: null }
+  const goTo = (step: Step, cue: TutorialCue = null): { progress: TutorialProgress; cue: TutorialCue } => ({
+    progress: { ...current, step },
+    cue,
+  })
+  const { first, slow } = current
+  const slowHelloSentAtMs = peerState(slow)?.helloSentAtMs ?? null
+  switch (current.step) {
     case 'send': {
-      const greeted = self.peers.find(id => of(id)?.greeted === true) ?? null
+      const greeted = self.peers.find(id => peerState(id)?.greeted === true) ?? null
       const other = self.peers.find(id => id !== greeted) ?? null
       return greeted === null || other === null
-        ? stay
-        : { now: { step: 'wait', first: greeted, slow: other }, cue: { do: 'pause', node: other } }
+        ? unchanged
+        : { progress: { step: 'wait', first: greeted, slow: other }, cue: { do: 'pause', node: other } }
     }
     case 'wait':
-      return (of(first)?.heardAtMs ?? null) === null ? stay : to('other')
+      return (peerState(first)?.lastHeardAtMs ?? null) === null ? unchanged : goTo('other')
     case 'other':
-      return of(slow)?.greeted === true ? to('silence') : stay
+      return peerState(slow)?.greeted === true ? goTo('silence') : unchanged
     case 'silence':
-      return slowHelloSentAtMs !== null && self.clockMs - slowHelloSentAtMs >= PATIENCE_MS ? to('doubt') : stay
+      return slowHelloSentAtMs !== null && self.clockMs - slowHelloSentAtMs >= SUSPECT_AFTER_MS
+        ? goTo('doubt')
+        : unchanged
     case 'doubt':
-      return of(slow)?.belief === 'suspected' ? to('late', { do: 'wake' }) : stay
+      return peerState(slow)?.belief === 'suspected' ? goTo('late', { do: 'wake' }) : unchanged
     case 'late':
-      return (of(slow)?.heardAtMs ?? null) === null ? stay : to('trust')
+      return (peerState(slow)?.lastHeardAtMs ?? null) === null ? unchanged : goTo('trust')
     case 'trust':
-      return of(slow)?.belief === 'alive' ? to('asked', first === null ? null : { do: 'greet', from: first }) : stay
+      return peerState(slow)?.belief === 'alive'
+        ? goTo('asked', first === null ? null : { do: 'greet', from: first })
+        : unchanged
     case 'asked':
-      return self.inbox.some(({ body: message }) => message.kind === 'hello') ? to('answer') : stay
+      return self.inbox.some(({ body }) => body.kind === 'hello') ? goTo('answer') : unchanged
     case 'answer':
-      return self.inbox.some(({ body: message, handled }) => message.kind === 'hello' && handled) ? to('done') : stay
+      return self.inbox.some(({ body, handled }) => body.kind === 'hello' && handled) ? goTo('done') : unchanged
     case 'done':
-      return stay
+      return unchanged
   }
 }

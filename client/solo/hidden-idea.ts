@@ -21,28 +21,28 @@ import { watchLeaders } from '#shared/chaos/leaders.ts'
  */
 
 /** A peer and the id of its misconception. */
-export interface Hidden {
+export interface HiddenMisconception {
   node: NodeId
-  belief: string
+  misconception: string
 }
 
 /** With fewer single-node misconceptions than this, cluster-wide ones are candidates too. */
 const CANDIDATES_MIN = 2
 
 /** Returns the ids of the misconceptions that a single peer may hold in this mission. */
-export function ideasOf(mission: Mission): string[] {
+export function listHideableMisconceptions(mission: Mission): string[] {
   const all = Object.keys(mission.misconceptions)
-  const own = Object.entries(mission.misconceptions).flatMap(([id, { heldBy, hasCluesInOneNode: showsInOne }]) =>
-    heldBy === 'one' || showsInOne === true ? id : [],
+  const singleNode = Object.entries(mission.misconceptions).flatMap(([id, { heldBy, hasCluesInOneNode }]) =>
+    heldBy === 'one' || hasCluesInOneNode === true ? id : [],
   )
-  return own.length < CANDIDATES_MIN ? all : own
+  return singleNode.length < CANDIDATES_MIN ? all : singleNode
 }
 
 /** Fewest clues that a round must produce. */
 export const CLUES_MIN = 2
 
 /** A practice round before a misconception is assigned. */
-export interface Undealt {
+export interface PracticeRound {
   mission: Mission
   seed: Seed
   settings: Settings
@@ -50,7 +50,11 @@ export interface Undealt {
 }
 
 /** Counts the clues in the first lap, with the player's seat played by a bot or by an idle student. */
-function cluesIn({ mission, seed, settings, steps }: Undealt, { node, belief }: Hidden, player: PlayedBy): number {
+function countClues(
+  { mission, seed, settings, steps }: PracticeRound,
+  { node, misconception }: HiddenMisconception,
+  player: PlayedBy,
+): number {
   const botLogs = watchBotLogs(mission, 0)
   const leaders = watchLeaders(mission)
   const plan = new RunningPlan(steps)
@@ -61,7 +65,7 @@ function cluesIn({ mission, seed, settings, steps }: Undealt, { node, belief }: 
   }
   const sim: Simulation = startSimulation({ mission, faults, sink, skipDigest: true }, seed, {
     ...settings,
-    beliefs: { [NODE_IDS.indexOf(node)]: belief },
+    beliefs: { [NODE_IDS.indexOf(node)]: misconception },
     playedBy: settings.playedBy.with(0, player),
   })
   runPlanUntil(sim, leaders, plan, untilMs, input => {
@@ -77,17 +81,17 @@ function cluesIn({ mission, seed, settings, steps }: Undealt, { node, belief }: 
  * both with correct play and with none. Prefers a choice with more than `CLUES_MIN` clues, and returns null if none
  * reaches it.
  */
-export function hiddenOf(round: Undealt): Hidden | null {
-  const drawn = (name: string): number => drawBetween(round.seed, 'hidden idea', hashText(name), 0, 0, 1_000_000)
-  const shuffled = (names: readonly string[]): string[] => names.toSorted((a, b) => drawn(a) - drawn(b))
-  let barely: Hidden | null = null
-  for (const belief of shuffled(ideasOf(round.mission)))
+export function chooseHiddenMisconception(round: PracticeRound): HiddenMisconception | null {
+  const sortKey = (name: string): number => drawBetween(round.seed, 'hidden idea', hashText(name), 0, 0, 1_000_000)
+  const shuffled = (names: readonly string[]): string[] => names.toSorted((a, b) => sortKey(a) - sortKey(b))
+  let fallback: HiddenMisconception | null = null
+  for (const misconception of shuffled(listHideableMisconceptions(round.mission)))
     for (const node of shuffled(nodeIds(round.settings.nodes).slice(1))) {
-      const hidden = { node, belief }
-      const played = cluesIn(round, hidden, 'bot')
-      const clues = played < CLUES_MIN ? 0 : Math.min(played, cluesIn(round, hidden, 'student'))
+      const hidden = { node, misconception }
+      const botClues = countClues(round, hidden, 'bot')
+      const clues = botClues < CLUES_MIN ? 0 : Math.min(botClues, countClues(round, hidden, 'student'))
       if (clues > CLUES_MIN) return hidden
-      if (clues === CLUES_MIN) barely ??= hidden
+      if (clues === CLUES_MIN) fallback ??= hidden
     }
-  return barely
+  return fallback
 }

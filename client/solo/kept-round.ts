@@ -1,9 +1,9 @@
 import { encodeRecording, inputsOf } from '#shared/recording/format.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { setTabItem, getTabItem } from '../link/storage/tab.ts'
-import { choiceIn, searchOf } from './choice-address.ts'
+import { parseSoloChoice, formatSoloChoice } from './choice-address.ts'
 import { startSolo } from './solo-game.ts'
-import type { Solo, SoloChoice } from './solo-game.ts'
+import type { SoloGame, SoloChoice } from './solo-game.ts'
 import { parseReplayable } from '#shared/recording/replay.ts'
 
 /**
@@ -14,14 +14,14 @@ import { parseReplayable } from '#shared/recording/replay.ts'
 /**
  * Serialises a round in progress: a line with the simulated time and the previous attempt's score, then the recording.
  */
-export const textOfRound = ({ choice, soFar, link: { sim } }: Solo): string =>
-  `${`${sim.world.nowMs} ${choice.before ?? ''}`.trim()}\n${encodeRecording(soFar())}`
+export const serializeRound = ({ choice, partialRecording, link: { sim } }: SoloGame): string =>
+  `${`${sim.world.nowMs} ${choice.previousScore ?? ''}`.trim()}\n${encodeRecording(partialRecording())}`
 
 /**
  * Resumes a serialised round. Returns null if it is corrupt, or from another version, in which the same inputs would
  * give a different round.
  */
-export function roundInText(text: string, choice: Omit<SoloChoice, 'seed' | 'level' | 'nodes'>): Solo | null {
+export function deserializeRound(text: string, choice: Omit<SoloChoice, 'seed' | 'level' | 'nodes'>): SoloGame | null {
   const [time = '', ...lines] = text.split('\n')
   const [untilMs = NaN, before] = time.split(' ').map(Number)
   const recording = untilMs >= 0 ? parseReplayable(lines.join('\n')) : null
@@ -34,26 +34,26 @@ export function roundInText(text: string, choice: Omit<SoloChoice, 'seed' | 'lev
       level: settings.level,
       nodes: settings.nodes,
       position: settings.position,
-      before: Number.isInteger(before) ? before : undefined,
+      previousScore: Number.isInteger(before) ? before : undefined,
     },
     { inputs: inputsOf(recording), untilMs },
   )
 }
 
-export function saveRound(solo: Solo): void {
-  setTabItem('practice', `${searchOf(solo.choice)}\n${textOfRound(solo)}`)
+export function saveRound(solo: SoloGame): void {
+  setTabItem('practice', `${formatSoloChoice(solo.choice)}\n${serializeRound(solo)}`)
 }
 
-export function forgetRound(): void {
+export function deleteSavedRound(): void {
   setTabItem('practice', null)
 }
 
 /**
  * Resumes the round that this tab saved for this query string. Returns null if there is none or it cannot be restored.
  */
-export function resumeRound(search: string, missions: { readonly [id: string]: Mission }): Solo | null {
-  const [address, ...lines] = (getTabItem('practice') ?? '').split('\n')
-  const { mission, minutes, chaos = false, hidden = false, role } = choiceIn(search, missions)
-  if (address !== search || mission === undefined || minutes === undefined) return null
-  return roundInText(lines.join('\n'), { mission, minutes, chaos, hidden, role })
+export function resumeRound(search: string, missions: { readonly [id: string]: Mission }): SoloGame | null {
+  const [savedSearch, ...lines] = (getTabItem('practice') ?? '').split('\n')
+  const { mission, minutes, chaos = false, hidden = false, role } = parseSoloChoice(search, missions)
+  if (savedSearch !== search || mission === undefined || minutes === undefined) return null
+  return deserializeRound(lines.join('\n'), { mission, minutes, chaos, hidden, role })
 }

@@ -15,13 +15,13 @@ import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Settings } from '#shared/sim/model/types.ts'
 import type { QualitySummary, Score } from '#shared/analysis/public-figures.ts'
 import { texts } from '../texts/solo.ts'
-import { localGame } from './local-game.ts'
+import { createLocalGame } from './local-game.ts'
 import type { LocalGame } from './local-game.ts'
-import type { PlayedSoFar } from '../link/room/local-link.ts'
+import type { RoundProgress } from '../link/room/local-link.ts'
 import type { BotLogEntry } from '#shared/reveal/diaries.ts'
-import type { Hidden, Undealt } from './hidden-idea.ts'
+import type { HiddenMisconception, PracticeRound } from './hidden-idea.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
-import { hiddenOf } from './hidden-idea.ts'
+import { chooseHiddenMisconception } from './hidden-idea.ts'
 import { watchBotLogs } from '#shared/reveal/diaries.ts'
 import { findPosition } from '#shared/sim/model/shown/position.ts'
 
@@ -32,36 +32,39 @@ export interface SoloChoice extends SoloRoundOptions {
   chaos: boolean
   hidden: boolean
   /** The score of the previous attempt with the same seed. */
-  before?: number | undefined
+  previousScore?: number | undefined
   /** Repeats a class round: the student's seat, and the round's settings and faults. */
   again?: { seat: number; settings: Settings; steps: readonly PlanStep[] }
 }
-export interface Solo extends Readonly<LocalGame> {
+export interface SoloGame extends Readonly<LocalGame> {
   readonly choice: SoloChoice
-  readonly hidden: Hidden | null
+  readonly hidden: HiddenMisconception | null
   /** The peers' log entries so far. Empty if there is no hidden misconception. */
   readonly botLogs: readonly BotLogEntry[]
   readonly seat: number
-  readonly over: ReadonlySignal<boolean>
+  readonly isOver: ReadonlySignal<boolean>
   score(): Score
   readonly violations: readonly FactOf<'breached'>[]
   /** Returns the student's decision quality. */
   quality(): QualitySummary | null
   /** Returns the recording so far. It has no digests, so it needs no replay. */
-  soFar(): Recording
+  partialRecording(): Recording
   recording(): Recording
 }
 
 /** Returns the student's seat. With a hidden misconception it is seat 0, which `chooseHiddenMisconception` assumes. */
-function seatOf({ mission, hidden, again, position, nodes }: SoloChoice): number {
-  const best = findPosition(mission, position)?.seats[0]
-  return again?.seat ?? (hidden ? 0 : best === undefined ? (mission.practiceSeat ?? 0) : nodeIds(nodes).indexOf(best))
+function chooseSeat({ mission, hidden, again, position, nodes }: SoloChoice): number {
+  const preferredNode = findPosition(mission, position)?.seats[0]
+  return (
+    again?.seat ??
+    (hidden ? 0 : preferredNode === undefined ? (mission.practiceSeat ?? 0) : nodeIds(nodes).indexOf(preferredNode))
+  )
 }
 
 /** Builds the round for a choice, with bots at all other seats. */
-export function undealtOf(choice: SoloChoice): Undealt {
+export function createPracticeRound(choice: SoloChoice): PracticeRound {
   const { mission, seed, chaos, again } = choice
-  const { settings, steps } = setUpSoloRound(mission, choice, seatOf(choice))
+  const { settings, steps } = setUpSoloRound(mission, choice, chooseSeat(choice))
   return {
     mission: mission,
     seed,
@@ -71,38 +74,40 @@ export function undealtOf(choice: SoloChoice): Undealt {
 }
 
 /** Most seeds tried in search of a round in which a misconception produces clues. */
-const SEEDS_TRIED = 20
+const SEED_ATTEMPTS_MAX = 20
 
 /**
  * Returns the choice, advancing its seed if necessary until a hidden misconception produces enough clues. Returns null
  * if no seed does.
  */
-export function dealt(choice: SoloChoice): SoloChoice | null {
+export function findPlayableChoice(choice: SoloChoice): SoloChoice | null {
   if (!choice.hidden) return choice
   return (
-    Array.from({ length: SEEDS_TRIED }, (_, more) => ({ ...choice, seed: choice.seed + more })).find(
-      one => hiddenOf(undealtOf(one)) !== null,
+    Array.from({ length: SEED_ATTEMPTS_MAX }, (_, offset) => ({ ...choice, seed: choice.seed + offset })).find(
+      candidate => chooseHiddenMisconception(createPracticeRound(candidate)) !== null,
     ) ?? null
   )
 }
 
 /** Starts a round in this page, or resumes one from `played`. */
-export function startSolo(choice: SoloChoice, played?: PlayedSoFar): Solo {
+export function startSolo(choice: SoloChoice, played?: RoundProgress): SoloGame {
   const { mission, seed } = choice
   const ids = nodeIds(choice.nodes)
-  const seat = seatOf(choice)
-  const round = undealtOf(choice)
-  const hidden = choice.hidden ? hiddenOf(round) : null
+  const seat = chooseSeat(choice)
+  const round = createPracticeRound(choice)
+  const hidden = choice.hidden ? chooseHiddenMisconception(round) : null
   const settings =
-    hidden === null ? round.settings : { ...round.settings, beliefs: { [ids.indexOf(hidden.node)]: hidden.belief } }
+    hidden === null
+      ? round.settings
+      : { ...round.settings, beliefs: { [ids.indexOf(hidden.node)]: hidden.misconception } }
   const botLogs = watchBotLogs(mission, seat)
-  const watch = watchQuality(mission, () => own.link.sim)
+  const qualityWatcher = watchQuality(mission, () => local.link.sim)
   const score = newScore(ids)
   const earned = watchEarned(mission, { seed, settings })
-  const trials = watchCoverage(mission, { seed, settings })
+  const coverage = watchCoverage(mission, { seed, settings })
   const violations: FactOf<'breached'>[] = []
-  const over = signal(false)
-  const own = localGame(
+  const isOver = signal(false)
+  const local = createLocalGame(
     {
       ...round,
       settings,
@@ -112,29 +117,29 @@ export function startSolo(choice: SoloChoice, played?: PlayedSoFar): Solo {
       ...(played === undefined ? {} : { played }),
     },
     fact => {
-      watch.onFact(fact)
-      if (hidden !== null) botLogs.onFact(fact, own.link.sim)
+      qualityWatcher.onFact(fact)
+      if (hidden !== null) botLogs.onFact(fact, local.link.sim)
       foldScore(score, fact, mission)
       earned.onFact(fact)
-      trials.onFact(fact)
+      coverage.onFact(fact)
       if (fact.kind === 'breached') violations.push(fact)
-      if (fact.kind === 'ended') over.value = true
+      if (fact.kind === 'ended') isOver.value = true
     },
   )
   return {
-    ...own,
+    ...local,
     choice,
     hidden,
     botLogs: botLogs.entries,
     seat,
-    over,
+    isOver,
     violations,
-    score: () => publicScoreOf(score, earned.result(own.link.sim.world.nowMs), trials.isSafetyExercised()),
-    quality: () => qualitySummaryAt(watch, seat),
-    soFar: () => ({
+    score: () => publicScoreOf(score, earned.result(local.link.sim.world.nowMs), coverage.isSafetyExercised()),
+    quality: () => qualitySummaryAt(qualityWatcher, seat),
+    partialRecording: () => ({
       header: createHeader(mission, seed, settings, 'Practice', 1),
-      entries: own.link.inputs.map(input => ({ t: 'input', input })),
+      entries: local.link.inputs.map(input => ({ t: 'input', input })),
     }),
-    recording: () => recordInputs(mission, seed, settings, own.link.inputs, texts.cluster),
+    recording: () => recordInputs(mission, seed, settings, local.link.inputs, texts.cluster),
   }
 }

@@ -12,7 +12,7 @@ import { texts } from '../texts/solo.ts'
 
 export interface Hello {
   disk: object
-  memory: { of: { [peer: NodeId]: Known } }
+  memory: { of: { [peer: NodeId]: PeerState } }
   message: { kind: 'hello' | 'reply' }
   action:
     | { kind: 'hello'; peer: NodeId }
@@ -24,35 +24,37 @@ export interface Hello {
   refusal: never
 }
 /** `helloSentAtMs` is set while a hello is unanswered. `greeted` says whether one was ever sent. */
-interface Known {
+interface PeerState {
   belief: 'alive' | 'suspected'
-  heardAtMs: ClockMs | null
+  lastHeardAtMs: ClockMs | null
   helloSentAtMs: ClockMs | null
   greeted: boolean
 }
 export type HelloSelf = AnySelf<Hello>
 
 /** Time without a reply after which a peer may be suspected. */
-export const PATIENCE_MS = 8_000
+export const SUSPECT_AFTER_MS = 8_000
 
 const t = texts.tutorial.mission
-const known = (self: HelloSelf, id: NodeId): Known =>
-  self.memory.of[id] ?? { belief: 'alive', heardAtMs: null, helloSentAtMs: null, greeted: false }
+const getPeerState = (self: HelloSelf, id: NodeId): PeerState =>
+  self.memory.of[id] ?? { belief: 'alive', lastHeardAtMs: null, helloSentAtMs: null, greeted: false }
 /** Returns a peer that is believed alive although its reply is overdue, or null. */
-const overdue = (self: HelloSelf): NodeId | null =>
+const findOverduePeer = (self: HelloSelf): NodeId | null =>
   self.peers.find(id => {
-    const { helloSentAtMs, belief } = known(self, id)
-    return helloSentAtMs !== null && belief === 'alive' && self.clockMs - helloSentAtMs >= PATIENCE_MS
+    const { helloSentAtMs, belief } = getPeerState(self, id)
+    return helloSentAtMs !== null && belief === 'alive' && self.clockMs - helloSentAtMs >= SUSPECT_AFTER_MS
   }) ?? null
 /** Returns the first peer that has not been greeted, or null. */
-const next = (self: HelloSelf): NodeId | null => self.peers.find(id => !known(self, id).greeted) ?? null
-const senderOf = (self: HelloSelf, n: number): NodeId => self.inbox[findInboxIndex(self.inbox, n)]?.from ?? ''
+const nextPeerToGreet = (self: HelloSelf): NodeId | null =>
+  self.peers.find(id => !getPeerState(self, id).greeted) ?? null
+const senderOf = (self: HelloSelf, messageId: number): NodeId =>
+  self.inbox[findInboxIndex(self.inbox, messageId)]?.from ?? ''
 
 function peerView(self: HelloSelf, id: NodeId): PeerView {
-  const { belief, heardAtMs } = known(self, id)
+  const { belief, lastHeardAtMs } = getPeerState(self, id)
   return {
-    belief: belief === 'suspected' ? 'suspected' : heardAtMs === null ? 'silent' : 'alive',
-    lastHeardAtMs: heardAtMs,
+    belief: belief === 'suspected' ? 'suspected' : lastHeardAtMs === null ? 'silent' : 'alive',
+    lastHeardAtMs,
     suspectAfterMs: 60_000,
     fill: 'empty',
     isLeader: false,
@@ -61,30 +63,34 @@ function peerView(self: HelloSelf, id: NodeId): PeerView {
 }
 
 function describeNextStep(self: HelloSelf): string | null {
-  const owes = overdue(self)
-  const left = self.peers.filter(id => !known(self, id).greeted)
-  return owes !== null ? t.owes(owes) : left.length > 0 ? t.notGreeted(left.join(' ')) : null
+  const overduePeer = findOverduePeer(self)
+  const ungreeted = self.peers.filter(id => !getPeerState(self, id).greeted)
+  return overduePeer !== null ? t.owes(overduePeer) : ungreeted.length > 0 ? t.notGreeted(ungreeted.join(' ')) : null
 }
 
 function view(self: HelloSelf): StudentView {
-  const waits = self.peers.find(id => known(self, id).helloSentAtMs !== null && known(self, id).belief === 'alive')
-  const fromMs = waits === undefined ? null : known(self, waits).helloSentAtMs
-  const heard = self.peers.filter(id => known(self, id).heardAtMs !== null)
-  const doubted = self.peers.filter(id => known(self, id).belief === 'suspected')
+  const awaitedPeer = self.peers.find(
+    id => getPeerState(self, id).helloSentAtMs !== null && getPeerState(self, id).belief === 'alive',
+  )
+  const fromMs = awaitedPeer === undefined ? null : getPeerState(self, awaitedPeer).helloSentAtMs
+  const respondedPeers = self.peers.filter(id => getPeerState(self, id).lastHeardAtMs !== null)
+  const suspectedPeers = self.peers.filter(id => getPeerState(self, id).belief === 'suspected')
   return {
     role: '',
     fill: 'empty',
     isLeader: false,
-    defaultTarget: overdue(self) ?? next(self),
+    defaultTarget: findOverduePeer(self) ?? nextPeerToGreet(self),
     prompt: describeNextStep(self),
-    suggestedAction: overdue(self) === null ? 'hello' : 'doubt',
+    suggestedAction: findOverduePeer(self) === null ? 'hello' : 'doubt',
     statePanel: [
-      { label: t.heard, value: heard.join(' ') || t.nobody, where: 'memory' },
-      { label: t.doubted, value: doubted.join(' ') || t.nobody, where: 'memory' },
+      { label: t.heard, value: respondedPeers.join(' ') || t.nobody, where: 'memory' },
+      { label: t.doubted, value: suspectedPeers.join(' ') || t.nobody, where: 'memory' },
     ],
     peers: Object.fromEntries(self.peers.map(id => [id, peerView(self, id)])),
     countdown:
-      waits === undefined || fromMs === null ? null : { label: t.wait(waits), fromMs, dueMs: fromMs + PATIENCE_MS },
+      awaitedPeer === undefined || fromMs === null
+        ? null
+        : { label: t.wait(awaitedPeer), fromMs, dueMs: fromMs + SUSPECT_AFTER_MS },
     panels: [
       {
         kind: 'table',
@@ -92,7 +98,7 @@ function view(self: HelloSelf): StudentView {
         head: [t.peer, t.state],
         empty: '',
         rows: self.peers.map(id => {
-          const { belief, heardAtMs, helloSentAtMs } = known(self, id)
+          const { belief, lastHeardAtMs, helloSentAtMs } = getPeerState(self, id)
           return {
             key: id,
             cells: [
@@ -101,11 +107,11 @@ function view(self: HelloSelf): StudentView {
                 ? t.isDoubted
                 : helloSentAtMs !== null
                   ? t.awaitingReply
-                  : heardAtMs === null
+                  : lastHeardAtMs === null
                     ? t.isUnknown
-                    : t.isHeard,
+                    : t.hasReplied,
             ],
-            ...(overdue(self) === id ? { highlighted: true as const } : {}),
+            ...(findOverduePeer(self) === id ? { highlighted: true as const } : {}),
           }
         }),
       },
@@ -119,16 +125,16 @@ export const tutorialMission: Mission<Hello> = {
   title: t.title,
   lesson: { brief: '', ruleCard: { title: t.title, rules: t.rules }, runbook: [], questions: [], glossary: {} },
   nodes: { min: 3, defaultCount: 3, max: 3 },
-  timings: () => ({ patienceMs: PATIENCE_MS }),
+  timings: () => ({ patienceMs: SUSPECT_AFTER_MS }),
   speed: () => 1,
   latency: { shape: 'log-normal', medianMs: 1_600, leastMs: 1_200, mostMs: 2_500 },
   state: (_id, peers) => ({
     disk: {},
     memory: {
       of: Object.fromEntries(
-        peers.map((id): [NodeId, Known] => [
+        peers.map((id): [NodeId, PeerState] => [
           id,
-          { belief: 'alive', heardAtMs: null, helloSentAtMs: null, greeted: false },
+          { belief: 'alive', lastHeardAtMs: null, helloSentAtMs: null, greeted: false },
         ]),
       ),
     },
@@ -140,10 +146,10 @@ export const tutorialMission: Mission<Hello> = {
   refusals: {},
   bentClocks: false,
   arrive(self, from, message) {
-    const one = self.memory.of[from]
-    if (one === undefined) return
-    one.heardAtMs = self.clockMs
-    if (message.kind === 'reply') one.helloSentAtMs = null
+    const peerState = self.memory.of[from]
+    if (peerState === undefined) return
+    peerState.lastHeardAtMs = self.clockMs
+    if (message.kind === 'reply') peerState.helloSentAtMs = null
   },
   actions: {
     answer: {
@@ -164,24 +170,24 @@ export const tutorialMission: Mission<Hello> = {
       // A reply that arrived before the suspicion does not refute it.
       isOffered(self, on) {
         if (on === null || !('body' in on)) return false
-        const { belief, helloSentAtMs } = known(self, on.from)
+        const { belief, helloSentAtMs } = getPeerState(self, on.from)
         return belief === 'suspected' && helloSentAtMs === null
       },
       perform(self, action) {
-        const one = self.memory.of[senderOf(self, action.letter)]
-        if (one !== undefined) one.belief = 'alive'
+        const peerState = self.memory.of[senderOf(self, action.letter)]
+        if (peerState !== undefined) peerState.belief = 'alive'
       },
     },
     hello: {
       shortcut: 1,
       fields: { peer: peerField() },
       label: () => t.hello,
-      isOffered: self => next(self) !== null,
+      isOffered: self => nextPeerToGreet(self) !== null,
       perform(self, action, out) {
-        const one = self.memory.of[action.peer]
-        if (one !== undefined) {
-          one.helloSentAtMs = self.clockMs
-          one.greeted = true
+        const peerState = self.memory.of[action.peer]
+        if (peerState !== undefined) {
+          peerState.helloSentAtMs = self.clockMs
+          peerState.greeted = true
         }
         out.send(action.peer, { kind: 'hello' })
       },
@@ -191,10 +197,10 @@ export const tutorialMission: Mission<Hello> = {
       fields: { peer: peerField() },
       label: () => t.doubt,
       consequence: (_self, _on, to) => (to === null || to === undefined ? '' : t.tooLong(to)),
-      isOffered: self => overdue(self) !== null,
+      isOffered: self => findOverduePeer(self) !== null,
       perform(self, action) {
-        const one = self.memory.of[action.peer]
-        if (one !== undefined) one.belief = 'suspected'
+        const peerState = self.memory.of[action.peer]
+        if (peerState !== undefined) peerState.belief = 'suspected'
       },
     },
   },
@@ -223,8 +229,8 @@ export const tutorialMission: Mission<Hello> = {
     operation: () => ({ kind: 'none' }),
   },
   view,
-  describeMessage: (_self, { from, body: message }) => ({
-    text: message.kind === 'hello' ? t.greets(from) : t.answers(from),
+  describeMessage: (_self, { from, body }) => ({
+    text: body.kind === 'hello' ? t.greets(from) : t.answers(from),
     why: null,
     stale: false,
   }),

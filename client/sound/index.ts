@@ -8,8 +8,8 @@ import type { ReadonlySignal } from '@preact/signals'
 export type SoundName = 'tick' | 'tock' | 'knock' | 'freeze' | 'tear' | 'glass'
 
 const storageKey = 'netsplit-sound'
-const on = signal(loadSoundSetting())
-export const soundOn: ReadonlySignal<boolean> = on
+const isEnabled = signal(loadSoundSetting())
+export const soundOn: ReadonlySignal<boolean> = isEnabled
 let context: AudioContext | null = null
 
 function loadSoundSetting(): boolean {
@@ -24,13 +24,13 @@ function loadSoundSetting(): boolean {
  * Toggles sound and saves the setting. Call it from a click, because browsers allow audio only after a user gesture.
  */
 export function toggleSound(): void {
-  on.value = !on.value
+  isEnabled.value = !isEnabled.value
   try {
-    localStorage.setItem(storageKey, on.value ? 'on' : 'off')
+    localStorage.setItem(storageKey, isEnabled.value ? 'on' : 'off')
   } catch {
     /* Without storage the setting lasts until the page closes. */
   }
-  if (on.value) play('tick')
+  if (isEnabled.value) playSound('tick')
 }
 
 interface Tone {
@@ -60,16 +60,16 @@ const sounds: { readonly [N in SoundName]: readonly (Tone | Noise)[] } = {
 }
 
 /** Plays a sound, if sound is on and the browser supports Web Audio. */
-export function play(name: SoundName): void {
-  if (!on.value || typeof AudioContext === 'undefined') return
+export function playSound(name: SoundName): void {
+  if (!isEnabled.value || typeof AudioContext === 'undefined') return
   context ??= new AudioContext()
   void context.resume()
   for (const part of sounds[name])
-    if ('type' in part) tone(context, part)
-    else noise(context, part)
+    if ('type' in part) playTone(context, part)
+    else playNoise(context, part)
 }
 
-function tone(audio: AudioContext, { type, fromHz, toHz, ms, gain }: Tone): void {
+function playTone(audio: AudioContext, { type, fromHz, toHz, ms, gain }: Tone): void {
   const source = audio.createOscillator()
   const volume = audio.createGain()
   const from = audio.currentTime
@@ -85,12 +85,12 @@ function tone(audio: AudioContext, { type, fromHz, toHz, ms, gain }: Tone): void
 }
 
 /** Plays band-limited noise in decaying grains, which sounds like paper or glass. */
-function noise(audio: AudioContext, { lowHz, highHz, ms, gain, grains }: Noise): void {
+function playNoise(audio: AudioContext, { lowHz, highHz, ms, gain, grains }: Noise): void {
   const length = Math.ceil((audio.sampleRate * ms) / 1_000)
   const buffer = audio.createBuffer(1, length, audio.sampleRate)
   const samples = buffer.getChannelData(0)
-  for (let at = 0; at < length; at += 1)
-    samples[at] = (Math.random() * 2 - 1) * (1 - (((at * grains) / length) % 1)) * (1 - at / length)
+  for (let index = 0; index < length; index += 1)
+    samples[index] = (Math.random() * 2 - 1) * (1 - (((index * grains) / length) % 1)) * (1 - index / length)
   const source = audio.createBufferSource()
   const low = audio.createBiquadFilter()
   const high = audio.createBiquadFilter()

@@ -1,19 +1,19 @@
-import type { Spot, StagePacket } from './scene.ts'
+import type { NodePosition, StagePacket } from './scene.ts'
 
 /** Animation durations. They do not affect the simulation. */
-export const departShownMs = 900
-export const arriveShownMs = 420
+export const DEPART_ANIMATION_MS = 900
+export const ARRIVE_ANIMATION_MS = 420
 /** The fraction of the path at which a departing packet fades out, whatever its fate, and at which a lost one ends. */
-export const fadeShare = 0.55
-const arriveFromShare = 0.8
+export const FADE_FRACTION = 0.55
+const ARRIVE_START_FRACTION = 0.8
 
-const WHOLE = [0, 1] as const
+const FULL_PATH = [0, 1] as const
 
 interface Point {
   x: number
   y: number
 }
-export interface Flight {
+export interface PacketPose {
   x: number
   y: number
   alpha: number
@@ -25,80 +25,86 @@ export interface Flight {
  * any frame rate and backwards. Writes into `out` to avoid allocating in each frame. A lost packet ends at
  * `endFraction`.
  */
-export function flightAt(
+export function packetPoseAt(
   packet: StagePacket,
   nowMs: number,
-  from: Spot,
-  to: Spot,
+  from: NodePosition,
+  to: NodePosition,
   reducedMotion: boolean,
-  into: Flight,
-  endShare = packet.endShare ?? fadeShare,
-): Flight | null {
-  const share = shareAt(packet, nowMs, reducedMotion, endShare)
-  if (share === null) return null
+  out: PacketPose,
+  endFraction = packet.endFraction ?? FADE_FRACTION,
+): PacketPose | null {
+  const fraction = fractionAt(packet, nowMs, reducedMotion, endFraction)
+  if (fraction === null) return null
   const dx = to.x - from.x
   const dy = to.y - from.y
   const length = Math.hypot(dx, dy) || 1
   // The path runs from edge to edge, so that packets are not hidden under nodes.
   const start = from.r + 10
   const travel = Math.max(0, length - from.r - to.r - 20)
-  const along = start + travel * share
-  into.x = from.x + (dx / length) * along
-  into.y = from.y + (dy / length) * along
-  into.angle = Math.atan2(dy, dx)
-  into.alpha = alphaAt(packet, nowMs, share, endShare)
-  return into
+  const along = start + travel * fraction
+  out.x = from.x + (dx / length) * along
+  out.y = from.y + (dy / length) * along
+  out.angle = Math.atan2(dy, dx)
+  out.alpha = alphaAt(packet, nowMs, fraction, endFraction)
+  return out
 }
 
 /**
  * Returns the fraction of the path at which a packet reaches a line, or null if the path does not cross it. Used to
  * stop a lost packet at a partition. `halfPx` is half the packet's length, which stays on the near side.
  */
-export function shareAtLine(from: Spot, to: Spot, line: readonly [Point, Point], halfPx: number): number | null {
+export function fractionAtLine(
+  from: NodePosition,
+  to: NodePosition,
+  line: readonly [Point, Point],
+  halfPx: number,
+): number | null {
   const [a, b] = line
-  const side = (at: Point): number => (b.x - a.x) * (at.y - a.y) - (b.y - a.y) * (at.x - a.x)
-  const here = side(from)
-  const there = side(to)
-  if (here * there >= 0) return null
+  const side = (point: Point): number => (b.x - a.x) * (point.y - a.y) - (b.y - a.y) * (point.x - a.x)
+  const fromSide = side(from)
+  const toSide = side(to)
+  if (fromSide * toSide >= 0) return null
   const length = Math.hypot(to.x - from.x, to.y - from.y)
   const travel = Math.max(1, length - from.r - to.r - 20)
-  return Math.max(0, Math.min(1, ((length * here) / (here - there) - halfPx - from.r - 10) / travel))
+  return Math.max(0, Math.min(1, ((length * fromSide) / (fromSide - toSide) - halfPx - from.r - 10) / travel))
 }
 
 /** Spacing of packets that are queued on one link. Packets beyond the last slot share it. */
-const placePx = 11
+const QUEUE_SPACING_PX = 11
 const QUEUE_SLOTS_MAX = 6
 
 /** Moves a held packet to its slot in the queue: the first at the end of the path, the others behind it. */
-export function queueAt(packet: StagePacket, place: number, flight: Flight): void {
-  const back = Math.min(place, QUEUE_SLOTS_MAX) * placePx * (packet.waits === 'far' ? -1 : 1)
-  flight.x += Math.cos(flight.angle) * back
-  flight.y += Math.sin(flight.angle) * back
+export function offsetInQueue(packet: StagePacket, queueIndex: number, pose: PacketPose): void {
+  const offsetPx = Math.min(queueIndex, QUEUE_SLOTS_MAX) * QUEUE_SPACING_PX * (packet.heldAt === 'far' ? -1 : 1)
+  pose.x += Math.cos(pose.angle) * offsetPx
+  pose.y += Math.sin(pose.angle) * offsetPx
 }
 
-function shareAt(packet: StagePacket, nowMs: number, reducedMotion: boolean, endShare: number): number | null {
+function fractionAt(packet: StagePacket, nowMs: number, reducedMotion: boolean, endFraction: number): number | null {
   const { fate, departMs, arriveMs } = packet
-  if (packet.waits !== undefined) return nowMs < departMs || nowMs > arriveMs ? null : packet.waits === 'near' ? 0 : 1
+  if (packet.heldAt !== undefined) return nowMs < departMs || nowMs > arriveMs ? null : packet.heldAt === 'near' ? 0 : 1
   if (fate === 'arrives') {
-    const t = (nowMs - arriveMs) / arriveShownMs
-    return t < 0 || t > 1 || reducedMotion ? null : arriveFromShare + (1 - arriveFromShare) * t
+    const t = (nowMs - arriveMs) / ARRIVE_ANIMATION_MS
+    return t < 0 || t > 1 || reducedMotion ? null : ARRIVE_START_FRACTION + (1 - ARRIVE_START_FRACTION) * t
   }
-  const lastsMs = fate === 'fades' ? departShownMs : Math.max(1, arriveMs - departMs)
-  const t = (nowMs - departMs) / lastsMs
+  const durationMs = fate === 'fades' ? DEPART_ANIMATION_MS : Math.max(1, arriveMs - departMs)
+  const t = (nowMs - departMs) / durationMs
   if (t < 0 || t > 1) return null
-  if (reducedMotion) return Math.min(fadeShare, endShare)
-  const [from, to] = packet.part ?? WHOLE
-  const share = from + (to - from) * t
-  return fate === 'fades' ? t * fadeShare : fate === 'lost' ? Math.min(share, endShare) : share
+  if (reducedMotion) return Math.min(FADE_FRACTION, endFraction)
+  const [from, to] = packet.pathRange ?? FULL_PATH
+  const fraction = from + (to - from) * t
+  return fate === 'fades' ? t * FADE_FRACTION : fate === 'lost' ? Math.min(fraction, endFraction) : fraction
 }
 
-function alphaAt(packet: StagePacket, nowMs: number, share: number, endShare: number): number {
-  if (packet.fate === 'fades') return Math.max(0, Math.min(1, (1 - (nowMs - packet.departMs) / departShownMs) * 2))
-  if (packet.waits !== undefined)
+function alphaAt(packet: StagePacket, nowMs: number, fraction: number, endFraction: number): number {
+  if (packet.fate === 'fades')
+    return Math.max(0, Math.min(1, (1 - (nowMs - packet.departMs) / DEPART_ANIMATION_MS) * 2))
+  if (packet.heldAt !== undefined)
     return packet.fate === 'lost' ? 1 - (nowMs - packet.departMs) / Math.max(1, packet.arriveMs - packet.departMs) : 1
-  if (packet.fate === 'lost' && share >= endShare) {
+  if (packet.fate === 'lost' && fraction >= endFraction) {
     const t = (nowMs - packet.departMs) / Math.max(1, packet.arriveMs - packet.departMs)
-    return Math.max(0, 1 - (t - endShare) / (1 - endShare))
+    return Math.max(0, 1 - (t - endFraction) / (1 - endFraction))
   }
   return 1
 }

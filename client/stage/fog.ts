@@ -16,7 +16,7 @@ const pitchPx = 11
 const radiusPxMax = 7.2
 const tiltRadians = 0.35
 
-const smooth = (from: number, to: number, x: number): number => {
+const smoothstep = (from: number, to: number, x: number): number => {
   const t = Math.min(1, Math.max(0, (x - from) / (to - from)))
   return t * t * (3 - 2 * t)
 }
@@ -25,18 +25,22 @@ const smooth = (from: number, to: number, x: number): number => {
 const distance = (x: number, y: number): number => Math.sqrt(x * x + y * y)
 
 /** Returns the fog's density at a point, from 0 (clear) to 1 (opaque): the minimum over all clearings. */
-export function ignoranceAt(clearings: readonly Clearing[], x: number, y: number): number {
+export function fogDensityAt(clearings: readonly Clearing[], x: number, y: number): number {
   let density = 1
   for (const clearing of clearings)
     density = Math.min(
       density,
-      smooth(clearing.innerPx, clearing.outerPx, distance((x - clearing.x) / (clearing.stretch ?? 1), y - clearing.y)),
+      smoothstep(
+        clearing.innerPx,
+        clearing.outerPx,
+        distance((x - clearing.x) / (clearing.stretch ?? 1), y - clearing.y),
+      ),
     )
   return density
 }
 
 /** Rounds a peer's freshness to the fog's steps, so that the fog is repainted only when it would look different. */
-export function fogStep(freshness: number): number {
+export function quantizeFreshness(freshness: number): number {
   return Math.round(Math.min(1, Math.max(0, freshness)) * fogSteps) / fogSteps
 }
 
@@ -67,8 +71,8 @@ export function paintFog(
       const u = (column + (row % 2 === 0 ? 0 : 0.5)) * pitchPx
       const x = width / 2 + u * cos - v * sin
       const y = height / 2 + u * sin + v * cos
-      const isSeen = column <= reach && x >= -8 && y >= -8 && x <= width + 8 && y <= height + 8
-      const step = isSeen ? Math.round(ignoranceAt(clearings, x, y) * fogSteps) : 0
+      const isVisible = column <= reach && x >= -8 && y >= -8 && x <= width + 8 && y <= height + 8
+      const step = isVisible ? Math.round(fogDensityAt(clearings, x, y) * fogSteps) : 0
       const radius = (radiusPxMax * step) / fogSteps
       if (step === fogSteps) {
         barFrom ??= u

@@ -1,5 +1,5 @@
-import { startGame } from './game.ts'
-import { hardwareDraws } from './hardware.ts'
+import { startRenderer } from './game.ts'
+import { hasHardwareWebGl } from './hardware.ts'
 import type { StageHandle, StageOptions } from './scene.ts'
 
 /**
@@ -8,24 +8,24 @@ import type { StageHandle, StageOptions } from './scene.ts'
  */
 export function mountStage(container: HTMLElement, options: StageOptions): StageHandle {
   const { renderer: requested = 'auto' } = options
-  let renderer = requested === 'auto' ? (hardwareDraws() ? 'webgl' : 'canvas') : requested
-  let cutDrawing = false
-  const takeCanvas = (): void => {
+  let renderer = requested === 'auto' ? (hasHardwareWebGl() ? 'webgl' : 'canvas') : requested
+  let isDrawingPartition = false
+  const fallBackToCanvas = (): void => {
     if (requested !== 'auto' || renderer === 'canvas') return
     game.destroy()
     renderer = 'canvas'
-    game = startGame(container, options, renderer, () => undefined)
-    game.setCutDrawing(cutDrawing)
+    game = startRenderer(container, options, renderer, () => undefined)
+    game.setDrawingPartition(isDrawingPartition)
   }
-  let game = startGame(container, options, renderer, takeCanvas)
+  let game = startRenderer(container, options, renderer, fallBackToCanvas)
   return {
     redraw: () => game.redraw(),
     destroy: () => game.destroy(),
     layout: () => game.layout(),
     rendererName: () => renderer,
-    setCutDrawing: on => {
-      cutDrawing = on
-      game.setCutDrawing(on)
+    setDrawingPartition: on => {
+      isDrawingPartition = on
+      game.setDrawingPartition(on)
     },
   }
 }

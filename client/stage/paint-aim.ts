@@ -1,53 +1,53 @@
 import type { Palette } from './palette.ts'
-import type { Spot, StageAim } from './scene.ts'
+import type { NodePosition, FaultPreview } from './scene.ts'
 
 /** Offset of an arrow from its link's centre line, so that the two directions do not overlap. */
-const besidePx = 5
+const arrowOffsetPx = 5
 const headPx = 9
 
 /**
  * Previews what a fault would affect: a dashed ring around each node and an arrow for each link direction. For a
  * partition, one side gets solid rings.
  */
-export function paintAim(
+export function paintFaultPreview(
   context: CanvasRenderingContext2D,
-  aim: StageAim,
-  spots: Readonly<Record<string, Spot>>,
+  preview: FaultPreview,
+  positions: Readonly<Record<string, NodePosition>>,
   palette: Palette,
 ): void {
   context.strokeStyle = context.fillStyle = palette.fault
-  const [whole = [], broken = []] = aim.sides ?? []
-  for (const id of [...aim.nodes, ...whole, ...broken]) {
-    const spot = spots[id]
-    if (!spot) continue
+  const [solidSide = [], dashedSide = []] = preview.sides ?? []
+  for (const id of [...preview.nodes, ...solidSide, ...dashedSide]) {
+    const position = positions[id]
+    if (!position) continue
     context.lineWidth = 3
-    context.setLineDash(whole.includes(id) ? [] : [9, 6])
+    context.setLineDash(solidSide.includes(id) ? [] : [9, 6])
     context.beginPath()
-    context.arc(spot.x, spot.y, spot.r + 9, 0, Math.PI * 2)
+    context.arc(position.x, position.y, position.r + 9, 0, Math.PI * 2)
     context.stroke()
   }
-  for (const [a, b] of aim.links) {
-    const from = spots[a]
-    const to = spots[b]
+  for (const [a, b] of preview.links) {
+    const from = positions[a]
+    const to = positions[b]
     if (!from || !to) continue
     const dx = to.x - from.x
     const dy = to.y - from.y
     const length = Math.hypot(dx, dy) || 1
     const ux = dx / length
     const uy = dy / length
-    const at = (along: number, beside: number) => ({
+    const pointAt = (along: number, beside: number) => ({
       x: from.x + ux * along - uy * beside,
       y: from.y + uy * along + ux * beside,
     })
-    const start = at(from.r + 14, besidePx)
-    const tip = at(length - to.r - 14, besidePx)
+    const start = pointAt(from.r + 14, arrowOffsetPx)
+    const tip = pointAt(length - to.r - 14, arrowOffsetPx)
     const neck = length - to.r - 14 - headPx
-    const wings = [at(neck, besidePx - 5), at(neck, besidePx + 5)] as const
+    const wings = [pointAt(neck, arrowOffsetPx - 5), pointAt(neck, arrowOffsetPx + 5)] as const
     context.lineWidth = 2
     context.setLineDash([7, 5])
     context.beginPath()
     context.moveTo(start.x, start.y)
-    context.lineTo(at(neck, besidePx).x, at(neck, besidePx).y)
+    context.lineTo(pointAt(neck, arrowOffsetPx).x, pointAt(neck, arrowOffsetPx).y)
     context.stroke()
     context.beginPath()
     context.moveTo(tip.x, tip.y)

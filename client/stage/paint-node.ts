@@ -2,7 +2,7 @@ import type { StageNode } from './scene.ts'
 import type { Palette } from './palette.ts'
 
 /** How far a node's image extends from its centre, in radii. */
-export const nodeReach = 2
+export const NODE_EXTENT_RADII = 2
 
 /** Tests whether a node gets a dotted outline: it was never heard from, or its student is idle. */
 export const isDotted = ({ state }: Pick<StageNode, 'state'>): boolean => state === 'silent' || state === 'idle'
@@ -16,7 +16,7 @@ export function paintNode(context: CanvasRenderingContext2D, node: StageNode, r:
       : node.state === 'suspected' || isDotted(node)
         ? palette['ink-3']
         : palette.ink
-  const lit = node.own ? palette.lamp : colour
+  const fillColour = node.own ? palette.lamp : colour
   const stroke = Math.max(2, r * 0.085)
   const outline = (scale = 1): void => {
     context.beginPath()
@@ -25,15 +25,15 @@ export function paintNode(context: CanvasRenderingContext2D, node: StageNode, r:
     else context.arc(0, 0, r * scale, 0, Math.PI * 2)
   }
   outline()
-  context.fillStyle = node.fill === 'full' && node.state !== 'crashed' ? lit : palette.stage
+  context.fillStyle = node.fill === 'full' && node.state !== 'crashed' ? fillColour : palette.stage
   context.fill()
-  if (node.state === 'crashed') paintShards(context, r, stroke, palette)
+  if (node.state === 'crashed') paintCrashed(context, r, stroke, palette)
   else {
     if (node.fill === 'third') {
       context.save()
       outline()
       context.clip()
-      context.fillStyle = lit
+      context.fillStyle = fillColour
       context.fillRect(-r, r * 0.42, r * 2, r)
       context.restore()
     }
@@ -45,7 +45,7 @@ export function paintNode(context: CanvasRenderingContext2D, node: StageNode, r:
     }
     outline()
     context.lineWidth = stroke
-    context.strokeStyle = lit
+    context.strokeStyle = fillColour
     context.lineCap = isDotted(node) ? 'round' : 'butt'
     context.setLineDash(isDotted(node) ? [1, 6] : node.state === 'suspected' ? [11, 5] : [])
     context.stroke()
@@ -61,14 +61,14 @@ export function paintNode(context: CanvasRenderingContext2D, node: StageNode, r:
           : palette.stage
         : colour
   paintText(context, node.id, 0, third ? -r * 0.2 : 0, r * (third ? 0.88 : 1.02), textColour, palette.font)
-  if (node.pennant && node.state !== 'crashed') {
+  if (node.isLeader && node.state !== 'crashed') {
     const h = r * 0.62
     context.beginPath()
     context.moveTo(0, -r)
     context.lineTo(0, -r - h)
     context.lineTo(h * 0.95, -r - h * 0.7)
     context.lineTo(0, -r - h * 0.4)
-    context.fillStyle = context.strokeStyle = lit
+    context.fillStyle = context.strokeStyle = fillColour
     context.lineWidth = 2
     context.fill()
     context.stroke()
@@ -97,16 +97,16 @@ export function paintNode(context: CanvasRenderingContext2D, node: StageNode, r:
     paintBadge(context, r, palette['ink-2'], () =>
       paintText(context, '?', 0, 0, r * 0.56, palette.ground, palette.font),
     )
-  if (node.tab !== null && r >= 12) {
+  if (node.badge !== null && r >= 12) {
     const size = Math.max(12.2, r * 0.44)
-    const width = size * (node.tab.length * 0.62 + 0.7)
+    const width = size * (node.badge.length * 0.62 + 0.7)
     const height = size * 1.28
     context.fillStyle = palette.ground
     context.strokeStyle = palette.edge
     context.lineWidth = 1.2
     context.fillRect(-width / 2, r * 1.02 - height / 2, width, height)
     context.strokeRect(-width / 2, r * 1.02 - height / 2, width, height)
-    paintText(context, node.tab, 0, r * 1.02, size, palette.ink, palette.mono)
+    paintText(context, node.badge, 0, r * 1.02, size, palette.ink, palette.mono)
   }
   if (node.selected) {
     const q = r * 1.5
@@ -144,7 +144,7 @@ export function paintText(
   context.fillText(text, x, y + size * 0.35)
 }
 
-function paintShards(context: CanvasRenderingContext2D, r: number, stroke: number, palette: Palette): void {
+function paintCrashed(context: CanvasRenderingContext2D, r: number, stroke: number, palette: Palette): void {
   context.save()
   context.beginPath()
   context.arc(0, 0, r * 0.8, 0, Math.PI * 2)
@@ -153,15 +153,15 @@ function paintShards(context: CanvasRenderingContext2D, r: number, stroke: numbe
   context.globalAlpha = 0.6
   context.lineWidth = 2
   context.beginPath()
-  for (let at = -2 * r; at < 2 * r; at += 7) {
-    context.moveTo(at - r, r)
-    context.lineTo(at + r, -r)
+  for (let x = -2 * r; x < 2 * r; x += 7) {
+    context.moveTo(x - r, r)
+    context.lineTo(x + r, -r)
   }
   context.stroke()
   context.restore()
   context.strokeStyle = palette.fault
   context.lineWidth = stroke
-  for (const [from, to, slip] of [
+  for (const [from, to, displacement] of [
     [-78, 22, 0.1],
     [42, 136, 0.12],
     [158, 258, 0.08],
@@ -169,8 +169,8 @@ function paintShards(context: CanvasRenderingContext2D, r: number, stroke: numbe
     const middle = (((from + to) / 2) * Math.PI) / 180
     context.beginPath()
     context.arc(
-      Math.cos(middle) * r * slip,
-      Math.sin(middle) * r * slip,
+      Math.cos(middle) * r * displacement,
+      Math.sin(middle) * r * displacement,
       r,
       (from * Math.PI) / 180,
       (to * Math.PI) / 180,
@@ -183,13 +183,13 @@ function paintShards(context: CanvasRenderingContext2D, r: number, stroke: numbe
   context.fill()
 }
 
-function paintBadge(context: CanvasRenderingContext2D, r: number, colour: string, sign: () => void): void {
+function paintBadge(context: CanvasRenderingContext2D, r: number, colour: string, paintIcon: () => void): void {
   context.save()
   context.translate(r * 0.8, -r * 0.75)
   context.beginPath()
   context.arc(0, 0, r * 0.38, 0, Math.PI * 2)
   context.fillStyle = colour
   context.fill()
-  sign()
+  paintIcon()
   context.restore()
 }

@@ -24,12 +24,12 @@ export function paintPacket(
     context.stroke(path)
   }
   context.restore()
-  const ink = packet.hollow
+  const textColour = packet.hollow
     ? colour
     : packet.family === 'ask'
       ? palette['on-ask']
       : packet.family === 'customer'
         ? palette.stage
         : palette['on-packet']
-  paintText(context, packet.letter, 0, 0, sizePx * 0.64, ink, palette.font)
+  paintText(context, packet.letter, 0, 0, sizePx * 0.64, textColour, palette.font)
 }

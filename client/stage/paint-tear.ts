@@ -18,8 +18,8 @@ export function paintTear(
     Array.from({ length: count + 1 }, (_, index) => {
       // A deterministic irregular zigzag, so that the tear looks the same each time.
       const swing = (index % 2 === 0 ? 1 : -1) * (5 + ((index * 7919) % 13)) + offset
-      const at = (index / count) * length
-      return { x: from.x + ux * at - uy * swing, y: from.y + uy * at + ux * swing }
+      const offsetPx = (index / count) * length
+      return { x: from.x + ux * offsetPx - uy * swing, y: from.y + uy * offsetPx + ux * swing }
     })
   const left = edge(-gap / 2)
   const right = edge(gap / 2)
@@ -40,9 +40,9 @@ export function paintTear(
   context.globalAlpha = 0.7
   context.beginPath()
   const { width, height } = context.canvas
-  for (let at = -height; at < width; at += 9) {
-    context.moveTo(at, height)
-    context.lineTo(at + height, 0)
+  for (let offsetPx = -height; offsetPx < width; offsetPx += 9) {
+    context.moveTo(offsetPx, height)
+    context.lineTo(offsetPx + height, 0)
   }
   context.stroke()
   context.restore()

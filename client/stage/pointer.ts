@@ -1,6 +1,6 @@
-import { flightAt } from './flight.ts'
+import { packetPoseAt } from './flight.ts'
 import { nodeAt, sidesOfLine } from './layout.ts'
-import type { Spot, StageOptions, StagePacket, StageScene } from './scene.ts'
+import type { NodePosition, StageOptions, StagePacket, StageScene } from './scene.ts'
 
 /** A shorter drag is treated as accidental. */
 const DRAG_PX_MIN = 30
@@ -11,44 +11,48 @@ export interface Point {
 }
 
 /** Generous, because packets are moving targets. */
-const packetReachPx = 26
+const PACKET_HIT_RADIUS_PX = 26
 
 /** Returns the in-flight packet nearest to a point, or null if none is within the hit radius. */
-function packetAt({ packets, nowMs }: StageScene, spots: Record<string, Spot>, { x, y }: Point): StagePacket | null {
+function packetAt(
+  { packets, nowMs }: StageScene,
+  positions: Record<string, NodePosition>,
+  { x, y }: Point,
+): StagePacket | null {
   let best: StagePacket | null = null
-  let bestPx = packetReachPx
-  const flight = { x: 0, y: 0, alpha: 0, angle: 0 }
+  let bestPx = PACKET_HIT_RADIUS_PX
+  const pose = { x: 0, y: 0, alpha: 0, angle: 0 }
   for (const packet of packets) {
-    const from = spots[packet.from]
-    const to = spots[packet.to]
-    if (!from || !to || packet.fate === 'lost' || packet.waits !== undefined) continue
-    if (!flightAt(packet, nowMs, from, to, false, flight)) continue
-    const awayPx = Math.hypot(flight.x - x, flight.y - y)
-    if (awayPx >= bestPx) continue
+    const from = positions[packet.from]
+    const to = positions[packet.to]
+    if (!from || !to || packet.fate === 'lost' || packet.heldAt !== undefined) continue
+    if (!packetPoseAt(packet, nowMs, from, to, false, pose)) continue
+    const distancePx = Math.hypot(pose.x - x, pose.y - y)
+    if (distancePx >= bestPx) continue
     best = packet
-    bestPx = awayPx
+    bestPx = distancePx
   }
   return best
 }
 
 /** Pointer input on the stage: picking a node or packet, or dragging a line to draw a partition. */
-export interface Pointer {
-  isCutDrawing(): boolean
+export interface PointerTracker {
+  isDrawingPartition(): boolean
   /** Turning it off during a drag cancels the partition. */
-  setCutDrawing(on: boolean): void
+  setDrawingPartition(on: boolean): void
   stop(): void
 }
 
 /** Tracks the pointer on `container` until stopped. Calls `showLine` during a drag, and with null when it ends. */
-export function followPointer(
+export function trackPointer(
   container: HTMLElement,
   options: StageOptions,
-  spots: () => Record<string, Spot>,
+  positions: () => Record<string, NodePosition>,
   showLine: (line: readonly [Point, Point] | null) => void,
-): Pointer {
-  let cutDrawing = false
+): PointerTracker {
+  let isDrawing = false
   let from: Point | null = null
-  let aimed = 'null'
+  let previewKey = 'null'
   const pointOf = (event: PointerEvent): Point => {
     const box = container.getBoundingClientRect()
     // The screen of a paused node is scaled down with CSS.
@@ -56,53 +60,53 @@ export function followPointer(
     return { x: (event.clientX - box.left) / scale, y: (event.clientY - box.top) / scale }
   }
   /** Returns the two sides of the dragged line, or null if it is too short or separates nothing. */
-  const partedBy = (to: Point): [string[], string[]] | null =>
-    from && Math.hypot(to.x - from.x, to.y - from.y) > DRAG_PX_MIN ? sidesOfLine(spots(), from, to) : null
-  const aimAt = (sides: [string[], string[]] | null): void => {
+  const sidesAt = (to: Point): [string[], string[]] | null =>
+    from && Math.hypot(to.x - from.x, to.y - from.y) > DRAG_PX_MIN ? sidesOfLine(positions(), from, to) : null
+  const preview = (sides: [string[], string[]] | null): void => {
     const key = JSON.stringify(sides)
-    if (key !== aimed) options.onAimCut?.(sides)
-    aimed = key
+    if (key !== previewKey) options.onPreviewPartition?.(sides)
+    previewKey = key
   }
-  const letGo = (): void => {
+  const endDrag = (): void => {
     from = null
     showLine(null)
-    aimAt(null)
+    preview(null)
   }
-  const listening = new AbortController()
+  const controller = new AbortController()
   const on = (
     type: 'pointerdown' | 'pointermove' | 'pointerup' | 'pointercancel',
-    act: (event: PointerEvent) => void,
-  ) => container.addEventListener(type, act, listening)
+    listener: (event: PointerEvent) => void,
+  ) => container.addEventListener(type, listener, controller)
   on('pointerdown', event => {
-    const at = pointOf(event)
-    if (cutDrawing) {
-      from = at
+    const point = pointOf(event)
+    if (isDrawing) {
+      from = point
       container.setPointerCapture(event.pointerId)
       return
     }
-    const id = nodeAt(spots(), at.x, at.y)
+    const id = nodeAt(positions(), point.x, point.y)
     if (id !== null) return options.onPick?.(id)
-    const packet = options.onCatch && packetAt(options.scene(), spots(), at)
-    if (packet) options.onCatch?.(packet.key)
+    const packet = options.onPickPacket && packetAt(options.scene(), positions(), point)
+    if (packet) options.onPickPacket?.(packet.key)
   })
   on('pointermove', event => {
     if (!from) return
     const to = pointOf(event)
     showLine([from, to])
-    aimAt(partedBy(to))
+    preview(sidesAt(to))
   })
   on('pointerup', event => {
-    const sides = partedBy(pointOf(event))
-    letGo()
-    if (sides) options.onDrawCut?.(sides)
+    const sides = sidesAt(pointOf(event))
+    endDrag()
+    if (sides) options.onDrawPartition?.(sides)
   })
-  on('pointercancel', letGo)
+  on('pointercancel', endDrag)
   return {
-    isCutDrawing: () => cutDrawing,
-    setCutDrawing: isOn => {
-      cutDrawing = isOn
-      if (!isOn) letGo()
+    isDrawingPartition: () => isDrawing,
+    setDrawingPartition: isOn => {
+      isDrawing = isOn
+      if (!isOn) endDrag()
     },
-    stop: () => listening.abort(),
+    stop: () => controller.abort(),
   }
 }

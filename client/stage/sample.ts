@@ -7,12 +7,12 @@ const node = (id: string, rest: Partial<StageNode>): StageNode => ({
   own: false,
   selected: false,
   fill: 'empty',
-  pennant: false,
-  tab: null,
+  isLeader: false,
+  badge: null,
   state: 'ok',
   ring: null,
   freshness: 1,
-  lines: [],
+  labelLines: [],
   ...rest,
 })
 const loopMs = 3000
@@ -20,22 +20,22 @@ const loopMs = 3000
 const studentNodes = [
   node('A', {
     fill: 'full',
-    pennant: true,
+    isLeader: true,
     ring: { fraction: 0.94 },
     freshness: 0.94,
-    lines: ['alive', 'heard 1.1 s ago', 'leads term 2'],
+    labelLines: ['alive', 'heard 1.1 s ago', 'leads term 2'],
   }),
-  node('B', { state: 'suspected', freshness: 0, lines: ['suspected', 'silent for 24 s'] }),
-  node('C', { own: true, ring: { fraction: 0.94 }, lines: ['suspect A in 16.9 s'] }),
-  node('D', { fill: 'third', ring: { fraction: 0.8 }, freshness: 0.8, lines: ['alive', 'candidate, term 3'] }),
-  node('E', { state: 'silent', freshness: 0, lines: ['not heard yet'] }),
+  node('B', { state: 'suspected', freshness: 0, labelLines: ['suspected', 'silent for 24 s'] }),
+  node('C', { own: true, ring: { fraction: 0.94 }, labelLines: ['suspect A in 16.9 s'] }),
+  node('D', { fill: 'third', ring: { fraction: 0.8 }, freshness: 0.8, labelLines: ['alive', 'candidate, term 3'] }),
+  node('E', { state: 'silent', freshness: 0, labelLines: ['not heard yet'] }),
 ]
-const aboveNodes = [
-  node('A', { fill: 'full', pennant: true, tab: 'T2', lines: ['Swift Lark', 'leads term 2'] }),
-  node('B', { shape: 'square', tab: 'T2', lines: ['bot'] }),
-  node('C', { state: 'paused', tab: 'T3', lines: ['Brisk Otter', 'paused'] }),
-  node('D', { fill: 'full', pennant: true, tab: 'T3', selected: true, lines: ['Quiet Fox'] }),
-  node('E', { state: 'crashed', tab: 'T3', lines: ['Wry Heron', 'back in 3 s'] }),
+const globalNodes = [
+  node('A', { fill: 'full', isLeader: true, badge: 'T2', labelLines: ['Swift Lark', 'leads term 2'] }),
+  node('B', { shape: 'square', badge: 'T2', labelLines: ['bot'] }),
+  node('C', { state: 'paused', badge: 'T3', labelLines: ['Brisk Otter', 'paused'] }),
+  node('D', { fill: 'full', isLeader: true, badge: 'T3', selected: true, labelLines: ['Quiet Fox'] }),
+  node('E', { state: 'crashed', badge: 'T3', labelLines: ['Wry Heron', 'back in 3 s'] }),
 ]
 
 /** The student's view: outgoing packets fade, and incoming ones appear only for the last fifth of their path. */
@@ -45,7 +45,7 @@ export function studentScene(): StageScene {
     viewport: 'student',
     nowMs,
     nodes: studentNodes,
-    cuts: [],
+    partitions: [],
     packets: [
       {
         key: '1',
@@ -74,13 +74,13 @@ export function studentScene(): StageScene {
 }
 
 /** The global view: packets at their true speed, and a partition. */
-export function aboveScene(): StageScene {
+export function globalScene(): StageScene {
   const nowMs = performance.now() % loopMs
   return {
     viewport: 'above',
     nowMs,
-    nodes: aboveNodes,
-    cuts: [
+    nodes: globalNodes,
+    partitions: [
       {
         key: 'cut',
         sides: [

@@ -10,9 +10,9 @@ export interface StageNode {
   selected: boolean
   /** Empty for a follower, one third for a candidate, full for a leader. */
   fill: 'empty' | 'third' | 'full'
-  pennant: boolean
+  isLeader: boolean
   /** A short tag below the node, such as `T3` for term 3. */
-  tab: string | null
+  badge: string | null
   /** `silent`: never heard from. `idle` (global view only): its student is not responding. */
   state: 'ok' | 'crashed' | 'paused' | 'suspected' | 'silent' | 'idle'
   /** The main timer, as a fraction from 0 to 1. */
@@ -22,7 +22,7 @@ export interface StageNode {
   /** How far the fog is cleared around a peer, from 0 to 1. Always 1 in the global view. */
   freshness: number
   /** Text below the node. The first line is bold. */
-  lines: string[]
+  labelLines: string[]
   /** Whether a slow-node fault is active. */
   slow?: boolean
   /** Greyed out, because the viewer could not have known it. Packets and partitions have the same flag. */
@@ -46,15 +46,15 @@ export interface StagePacket {
    */
   fate: 'delivered' | 'lost' | 'kept' | 'fades' | 'arrives'
   /** The end of the path at which the packet is held for its whole duration. */
-  waits?: 'near' | 'far'
+  heldAt?: 'near' | 'far'
   /** The part of the path that the packet travels, as fractions. Defaults to all of it. */
-  part?: readonly [from: number, to: number]
+  pathRange?: readonly [from: number, to: number]
   /** The fraction of the path at which a lost packet ends, if known. */
-  endShare?: number
+  endFraction?: number
   unknown?: boolean
 }
 
-export interface StageCut {
+export interface StagePartition {
   key: string
   sides: [string[], string[]]
   oneWay: boolean
@@ -66,7 +66,7 @@ export interface StageCut {
 }
 
 /** The nodes and links that a fault would affect if it were injected. */
-export interface StageAim {
+export interface FaultPreview {
   nodes: readonly string[]
   links: readonly (readonly [from: string, to: string])[]
   /** For a partition, the nodes on each side. */
@@ -78,15 +78,15 @@ export interface StageScene {
   nowMs: number
   nodes: StageNode[]
   packets: StagePacket[]
-  cuts: StageCut[]
-  aim?: StageAim | null
+  partitions: StagePartition[]
+  faultPreview?: FaultPreview | null
   /** Whether the student's node has crashed, which turns the stage dark. */
   dark?: boolean
   frozen?: boolean
   /** Omits the node labels on a small stage, to leave room for the nodes. */
-  bare?: boolean
+  isUnlabeled?: boolean
   /** Whether a mission's drawing is in the middle of the student's stage, with the nodes around it. */
-  framed?: boolean
+  hasDrawing?: boolean
 }
 
 export interface StageOptions {
@@ -94,19 +94,19 @@ export interface StageOptions {
   scene(): StageScene
   onPick?(id: string): void
   /** Called with the key of an in-flight packet that is picked. */
-  onCatch?(key: string): void
-  onDrawCut?(sides: [string[], string[]]): void
+  onPickPacket?(key: string): void
+  onDrawPartition?(sides: [string[], string[]]): void
   /**
    * Called during a drag with the sides that the line would separate. Null if it separates none, and when the drag
    * ends.
    */
-  onAimCut?(sides: [string[], string[]] | null): void
+  onPreviewPartition?(sides: [string[], string[]] | null): void
   renderer?: 'auto' | 'webgl' | 'canvas'
   theme: 'dark' | 'light'
 }
 
 /** A node's centre and radius, in CSS pixels of the container. */
-export interface Spot {
+export interface NodePosition {
   x: number
   y: number
   r: number
@@ -115,7 +115,7 @@ export interface Spot {
 export interface StageHandle {
   redraw(): void
   destroy(): void
-  setCutDrawing(on: boolean): void
+  setDrawingPartition(on: boolean): void
   rendererName(): 'webgl' | 'canvas'
-  layout(): Record<string, Spot>
+  layout(): Record<string, NodePosition>
 }

@@ -3,8 +3,8 @@ import { language } from './language.ts'
 
 /** Error text for pages that cannot start or that fail. Both languages are bundled, because further loads may fail. */
 export const english = {
-  lacks: (names: string): string => `This browser lacks what Netsplit needs: ${names}.`,
-  take: (chrome: number, firefox: number, safari: number): string =>
+  missingFeatures: (names: string): string => `This browser lacks what Netsplit needs: ${names}.`,
+  supportedBrowsers: (chrome: number, firefox: number, safari: number): string =>
     `Take Chrome or Edge ${chrome}, Firefox ${firefox}, Safari ${safari}, or a newer one.`,
   failed:
     'Something on this page has failed. Load it anew: you keep your seat or your class. If it fails again, report this:',

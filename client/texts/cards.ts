@@ -15,7 +15,7 @@ export const english = {
     talkingPoint: 'Say',
     question: 'Ask, then count to ten',
     answer: 'Answer',
-    heard: 'If you hear',
+    commonRemarks: 'If you hear',
     quoted: (remark: string) => `“${remark}”`,
     sources: 'Sources',
   },
@@ -45,7 +45,7 @@ export const english = {
   },
   terms: {
     search: 'Look up a term',
-    found: (count: number) => (count === 1 ? '1 term' : `${count} terms`),
+    resultCount: (count: number) => (count === 1 ? '1 term' : `${count} terms`),
     none: (query: string) => `No term has “${query}” in it. Try a shorter word.`,
     inMissions: (names: string) => `In ${names}.`,
     loading: 'The terms of the missions are on their way.',

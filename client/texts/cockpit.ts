@@ -38,7 +38,7 @@ export const english = {
     pausedWaiting: (waiting: number): string =>
       `paused, ${waiting} ${waiting === 1 ? 'message waits' : 'messages wait'}`,
     slow: (seconds: number): string => `slow: ${seconds} s a thing`,
-    cutSince: (clock: string): string => `cut since ${clock}`,
+    partitionedSince: (clock: string): string => `cut since ${clock}`,
     healsIn: (clock: string): string => `heals in ${clock}`,
     untilHealed: 'until healed',
     oneWay: (text: string): string => `one way, ${text}`,
@@ -103,7 +103,7 @@ export const english = {
       `${cluster}, look left. ${count === 1 ? 'A message waits' : `${count} messages wait`} for you.`,
     lookRight: (cluster: string, count: number): string =>
       `${cluster}, look right. ${count === 1 ? 'A customer waits' : `${count} customers wait`}.`,
-    whoStands: (cluster: string): string => `${cluster}, who of you hears a leader?`,
+    askForLeader: (cluster: string): string => `${cluster}, who of you hears a leader?`,
     idleWho: (nodes: string, seconds: number): string => `${nodes}, for ${seconds} s. Go and see.`,
     away: (cluster: string, count: number): string => `${cluster}: ${count} are away`,
     awayAdvice: 'Bots play for them. Are their laptops online?',
@@ -188,8 +188,8 @@ export const english = {
     inTime: (clock: string): string => `in ${clock}`,
     start: 'Start',
     back: 'Back to all faults',
-    everywhere: (clusters: number, shown: string): string =>
-      `This is ${shown}'s part; all ${clusters} clusters get theirs.`,
+    everywhere: (clusters: number, cluster: string): string =>
+      `This is ${cluster}'s part; all ${clusters} clusters get theirs.`,
     leaderless: (node: string): string => `Nobody leads now: ${node} stands in for the leader.`,
     bent: (clocks: string): string => `Clocks are still bent: ${clocks}`,
     setClocks: 'Set clocks right',
@@ -203,11 +203,12 @@ export const english = {
   /** A fault's effects so far and its current state. */
   done: {
     lost: (lost: number): string => `${lost} lost`,
-    held: (keeps: number): string => `${keeps} kept back`,
+    held: (heldCount: number): string => `${heldCount} kept back`,
     lostOf: (lost: number, sent: number): string => `${lost} of ${sent} lost`,
     doubledOf: (doubled: number, sent: number): string => `${doubled} of ${sent} doubled`,
     damagedOf: (lost: number, sent: number): string => `${lost} of ${sent} damaged`,
-    narrow: (keeps: number, lost: number): string => `${keeps} ${keeps === 1 ? 'waits' : 'wait'}, ${lost} dropped`,
+    narrow: (heldCount: number, lost: number): string =>
+      `${heldCount} ${heldCount === 1 ? 'waits' : 'wait'}, ${lost} dropped`,
     overtakenOf: (overtaken: number, sent: number): string => `${overtaken} of ${sent} overtaken`,
     got: (seconds: string): string => `got ${seconds} one way`,
     handled: (count: number, seconds: string): string => `${count} handled, each after ${seconds}`,
@@ -229,7 +230,7 @@ export const english = {
     deaf: 'Deaf',
     seat: (name: string): string => `Rename or remove ${name}`,
   },
-  judge: {
+  checker: {
     label: 'The judge',
     on: (cluster: string): string => `The judge on ${cluster}`,
     lit: 'lit when tried',
@@ -239,12 +240,12 @@ export const english = {
     feedAll: 'all clusters',
     feedOf: (total: number): string => (total === 1 ? '1 in all clusters' : `${total}, the worst first`),
     empty: 'No claim is broken.',
-    untried: 'Nothing has tried a claim yet.',
+    notExercised: 'Nothing has tried a claim yet.',
     witness: (count: number): string => `Show the witness, ${count} ${count === 1 ? 'fact' : 'facts'}`,
     witnessTitle: (invariant: string): string => `Why ${invariant} broke`,
     walk: 'The facts, in their order. Up and down arrows walk.',
     prevention: 'What would have prevented it',
-    letGo: 'This page has let go of this fact. The replay has it.',
+    factEvicted: 'This page has let go of this fact. The replay has it.',
     previous: 'Earlier fact',
     next: 'Later fact',
     step: (at: number, of: number): string => `Fact ${at} of ${of}`,
@@ -283,7 +284,7 @@ export const english = {
     held: (invariant: string): string => `${invariant} held in every cluster.`,
     heldIn: (invariant: string, held: number, all: number): string =>
       `${invariant} held in ${held} of ${all} clusters. In the others nothing tried it.`,
-    untried: (invariant: string): string => `Nothing tried ${invariant}.`,
+    notExercised: (invariant: string): string => `Nothing tried ${invariant}.`,
     broke: (invariant: string, where: string): string => `${invariant} broke ${where}.`,
     brokeIn: (count: number, cluster: string): string => `${count === 1 ? 'once' : `${count} times`} in ${cluster}`,
   },

@@ -29,7 +29,7 @@ export const english = {
   /** Help levels, named by what the student still does. */
   levels: { L0: 'L0 Manual', L1: 'L1 Messages', L2: 'L2 Decisions', L3: 'L3 Numbers' },
   /** The status of an invariant. */
-  lamp: {
+  invariantStatus: {
     kept: (times: number): string => `kept ${timesText(times)}`,
     broken: (times: number): string => `broken ${timesText(times)}`,
     due: 'not due yet',
@@ -62,7 +62,7 @@ export const english = {
   /** Text for the list of classes whose keys this browser has saved. */
   storageUnavailable:
     'This browser keeps nothing: are cookies blocked? The key of your class stays in the address bar. Bookmark that page, and do not project it. Reports will have no names.',
-  heldHere: 'Opened in this browser',
+  savedClasses: 'Opened in this browser',
   rounds: {
     round: (n: number): string => `Round ${n}`,
     replay: 'Replay',
@@ -101,8 +101,8 @@ export const english = {
     left: 'You left the class.',
   },
   proxy: {
-    changesInstructor: (own: string, seen: string): string =>
-      `A proxy changes the address ${own} to ${seen}, so the server refuses this page. Ask whoever runs the server to pass the Host header on as it came.`,
+    changesInstructor: (own: string, receivedHost: string): string =>
+      `A proxy changes the address ${own} to ${receivedHost}, so the server refuses this page. Ask whoever runs the server to pass the Host header on as it came.`,
     noServer: (status: number): string =>
       `A proxy answers (${status}), but the server behind it does not. If this lasts, tell whoever runs the server.`,
     inItsPlace: (status: number): string =>

@@ -4,7 +4,7 @@ import type { Translation } from './language.ts'
 /** Text of the tab in which an instructor sets homework, sees the results and imports offline codes. */
 export const english = {
   list: 'Homework of this class',
-  handedOf: (handed: number, all: number) => `${handed} of ${all} handed in`,
+  submittedOf: (submitted: number, all: number) => `${submitted} of ${all} handed in`,
   address: 'The address for your students. They find it on their play page too.',
   qr: 'The address as a QR code',
   lastDay: 'Last day',
@@ -25,13 +25,13 @@ export const english = {
     set: 'Set it, and show its address',
   },
   results: {
-    reckoning: 'Par is being reckoned: bots play the round 100 times. Leave this tab open until it is here.',
+    computing: 'Par is being reckoned: bots play the round 100 times. Leave this tab open until it is here.',
     par: (total: number, low: number, high: number) =>
       `Par is ${total}: what bots earn who play well. From ${low} to ${high} it is luck. Every result here comes from playing the round again.`,
     name: 'Student',
     earned: 'Earned',
     quality: 'Good decisions',
-    came: 'Came',
+    received: 'Came',
     sheets: 'Worksheets',
     replay: 'Replay',
     level: 'at par',

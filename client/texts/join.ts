@@ -16,7 +16,7 @@ export const english = {
   noClass: 'This code has no class. Check the wall.',
   noAnswer: 'The server does not answer. Check your network; this page tries again.',
   classOver: 'This class is over.',
-  found: (here: number) =>
+  classFound: (here: number) =>
     here === 0 ? 'Nobody is here yet.' : here === 1 ? 'One student is here.' : `${here} students are here.`,
   nameLabel: 'Your name for today',
   nameNote: 'made up for you, or type your own',

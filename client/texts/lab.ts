@@ -29,8 +29,8 @@ export const english = {
   stripTitle: 'One run',
   stripNote: (seconds: number): string =>
     `the first ${seconds} s of it; a stroke is a beat, a hatched bar a wrong suspicion`,
-  stripSpoken: (node: string, beats: number, suspicions: number): string =>
-    `${node}: ${beats} beats, ${suspicions} ${suspicions === 1 ? 'suspicion' : 'suspicions'}`,
+  stripSpoken: (node: string, heartbeats: number, suspicions: number): string =>
+    `${node}: ${heartbeats} beats, ${suspicions} ${suspicions === 1 ? 'suspicion' : 'suspicions'}`,
   runs: (runs: number, seconds: number): string =>
     `${runs} runs of ${seconds} s each, the same beats for every timeout.`,
   calculus: (share: string): string => `Calculus says ${share}.`,

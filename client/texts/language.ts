@@ -11,11 +11,11 @@ const isLanguage = (text: string | null | undefined): text is Language =>
   Object.keys(LANGUAGES).some(known => known === text)
 
 /** Returns the first supported language among the preferences, ignoring regions. Defaults to English. */
-export function languageOf(wishes: readonly (string | null | undefined)[]): Language {
-  return wishes.map(wish => wish?.toLowerCase().split('-')[0]).find(isLanguage) ?? 'en'
+export function pickLanguage(preferences: readonly (string | null | undefined)[]): Language {
+  return preferences.map(preference => preference?.toLowerCase().split('-')[0]).find(isLanguage) ?? 'en'
 }
 
-function wishes(): (string | null | undefined)[] {
+function getPreferences(): (string | null | undefined)[] {
   if (typeof document === 'undefined') return []
   const fromUrl = new URLSearchParams(location.search).get('lang')
   let saved: string | null = null
@@ -28,7 +28,7 @@ function wishes(): (string | null | undefined)[] {
   return [fromUrl, saved, ...navigator.languages]
 }
 
-export const language: Language = languageOf(wishes())
+export const language: Language = pickLanguage(getPreferences())
 if (typeof document !== 'undefined') document.documentElement.lang = language
 
 /** Saves a language and reloads the page in it. */

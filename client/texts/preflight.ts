@@ -33,11 +33,11 @@ export const english = {
     good: 'This browser can join a class.',
     failed: 'The game fails in this browser.',
     proxy: 'A proxy keeps this laptop from joining.',
-    noLine: 'Joining needs the connection.',
+    noConnection: 'Joining needs the connection.',
     late: 'The test was over before this page had joined. Test again.',
     unreached: 'The server can be reached, but joining fails.',
     unreachedAdvice: 'Test again. If it fails again, send this result to whoever runs the server.',
-    keepsNothing: 'This browser can join, but it keeps nothing: a closed tab loses its seat or its class.',
+    storageUnavailable: 'This browser can join, but it keeps nothing: a closed tab loses its seat or its class.',
     storageAdvice: 'Allow this site to keep data, or bookmark your page after you have joined.',
   },
   line: {
@@ -49,7 +49,7 @@ export const english = {
     shut: 'Pages arrive, but this network blocks the WebSocket connection that the game needs.',
     blockedAdvice: (hostname: string): string =>
       `Ask your network's administrator to allow WebSocket connections to ${hostname}. If this laptop uses a VPN, switch it off first.`,
-    cut: (seconds: string): string => `The connection opened, and was cut after ${seconds} s.`,
+    dropped: (seconds: string): string => `The connection opened, and was cut after ${seconds} s.`,
     droppedAdvice: (hostname: string): string =>
       `Ask your network's administrator to let WebSocket connections to ${hostname} stay open for two hours.`,
     tryingAgain: (seconds: string): string =>

@@ -40,7 +40,7 @@ export const english = {
     instructor:
       'Whoever opened the class can delete it at once, take out the names alone, or keep it for longer. A class with homework stays until a week after its last day at least.',
     earlyDeletion: 'Do you want to have yours deleted sooner? Ask your instructor.',
-    copies:
+    backups:
       'Files that somebody has saved, and copies that the owner of the server makes of its disk, are not deleted with it.',
   },
   who: {
@@ -83,8 +83,8 @@ export const english = {
       `Nobody used it for long. Until ${until} you can bring it back, with its names and rounds.`,
     wasDeletedTitle: 'This class was deleted',
     bringBack: 'Bring the class back',
-    doubt: (says: string, ran: string): string =>
-      `Nothing is deleted by date at the moment: this server's clock says ${says}, but it last ran on ${ran}.`,
+    doubt: (clockDate: string, ran: string): string =>
+      `Nothing is deleted by date at the moment: this server's clock says ${clockDate}, but it last ran on ${ran}.`,
     never: 'It stays until you delete it.',
     nameless: 'Its names are gone already.',
     retainFor: 'Keep it',

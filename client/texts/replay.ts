@@ -3,7 +3,7 @@ import type { Translation } from './language.ts'
 
 /** Text of the replay page. Descriptions of facts are in `shared/describe/facts.ts`. */
 
-const grouped = (value: number): string => String(value).replace(/\B(?=(\d{3})+(?!\d))/g, ',')
+const formatThousands = (value: number): string => String(value).replace(/\B(?=(\d{3})+(?!\d))/g, ',')
 
 export const english = {
   pageTitle: 'Replay, Netsplit',
@@ -11,7 +11,7 @@ export const english = {
   which: (cluster: string, round: number, mission: string): string => `${cluster}, round ${round}: ${mission}`,
   whatIfOf: (clock: string, text: string): string => `What if, from ${clock}: ${text}`,
   seed: (seed: number): string => `Seed ${seed}`,
-  lookAt: 'Look at',
+  viewpoint: 'Look at',
   all: 'all',
   truth: (cluster: string): string => `${cluster}, as it really was`,
   above: 'From above',
@@ -29,7 +29,7 @@ export const english = {
     clients: 'Customers',
     waiting: 'waiting',
     believed: (node: string): string => `What ${node} believed of the others`,
-    heard: (seconds: string): string => `heard ${seconds} s ago`,
+    lastHeard: (seconds: string): string => `heard ${seconds} s ago`,
     suspected: 'suspected',
   },
   scrub: {
@@ -139,8 +139,8 @@ export const english = {
       `${invariant} breaks in ${Math.round(other)} of 100, as played in ${Math.round(asPlayed)}.`,
     partsAt: (clock: string): string => `They part at ${clock}`,
     failed: (why: string): string => `The futures cannot be played: ${why}.`,
-    cache: (made: string, here: string): string =>
-      `This round was recorded by another version of Netsplit (${made}; this page has ${here}). It can be watched, but it cannot be played on.`,
+    cache: (recordedWith: string, current: string): string =>
+      `This round was recorded by another version of Netsplit (${recordedWith}; this page has ${current}). It can be watched, but it cannot be played on.`,
   },
   compose: {
     title: (clock: string): string => `What if, from ${clock} on?`,
@@ -242,7 +242,7 @@ export const english = {
     now: 'now',
   },
   horizon: {
-    asks: (node: string): string => `Could ${node} have known?`,
+    question: (node: string): string => `Could ${node} have known?`,
     knew: (node: string, clock: string): string => `${node} could know this from ${clock} on:`,
     notYet: (node: string, clock: string): string => `Not yet. ${node} could first know at ${clock}:`,
     never: (node: string): string => `${node} could never know: no message and no customer went there from it.`,
@@ -282,21 +282,22 @@ export const english = {
     means:
       'A short number made from every fact of the round. The same digest means: the same history, to the last fact.',
   },
-  same: (digest: string, facts: number): string => `replayed to the same digest ${digest}, ${grouped(facts)} facts`,
+  same: (digest: string, facts: number): string =>
+    `replayed to the same digest ${digest}, ${formatThousands(facts)} facts`,
   kept: (digest: string, facts: number): string =>
-    `the recorded digest ${digest}, from the ${grouped(facts)} facts that were kept`,
+    `the recorded digest ${digest}, from the ${formatThousands(facts)} facts that were kept`,
   unchecked: (digest: string, facts: number): string =>
-    `digest ${digest}, ${grouped(facts)} facts; none in the recording to compare with`,
+    `digest ${digest}, ${formatThousands(facts)} facts; none in the recording to compare with`,
   differs: (fact: number): string =>
-    `This replay differs from the recording at fact ${grouped(fact)} or soon after. Do not trust what follows.`,
+    `This replay differs from the recording at fact ${formatThousands(fact)} or soon after. Do not trust what follows.`,
   full: 'This replay is full: more happened than it can hold. The end of the round is in the recording, and is not shown.',
   damaged: (damage: string): string => `The recording is damaged. What precedes the damage is shown. ${damage}`,
   /** Formats versions for the sentences that compare two of them. */
-  madeWith: (simulation: number, mission: number): string => `simulation ${simulation}, mission ${mission}`,
-  otherVersion: (made: string, here: string): string =>
-    `This round was recorded by another version of Netsplit (${made}; this page has ${here}). Played again, it need not give the same facts.`,
-  fromCache: (made: string, here: string): string =>
-    `This round was recorded by another version of Netsplit (${made}; this page has ${here}), and comes out differently here. It is shown from the facts that were kept with it.`,
+  versions: (simulation: number, mission: number): string => `simulation ${simulation}, mission ${mission}`,
+  otherVersion: (recordedWith: string, current: string): string =>
+    `This round was recorded by another version of Netsplit (${recordedWith}; this page has ${current}). Played again, it need not give the same facts.`,
+  fromCache: (recordedWith: string, current: string): string =>
+    `This round was recorded by another version of Netsplit (${recordedWith}; this page has ${current}), and comes out differently here. It is shown from the facts that were kept with it.`,
   noState: 'Only the facts of this round were kept: what a node knew cannot be shown.',
   unfinished: 'This round was not brought to its end.',
   factsLeft: 'Before the first fact.',
@@ -323,7 +324,7 @@ export const english = {
     },
   },
   prevention: 'A rule that would have prevented it',
-  nothingHeard: 'never heard',
+  neverHeard: 'never heard',
   notRecorded: (digest: string): string => `digest ${digest}, not the recorded one`,
   /** Short fault names for the timeline's bands. A fault without one uses its title. */
   bands: {
@@ -353,7 +354,7 @@ export const english = {
     lasts: 'How long',
     days: (days: number): string => (days === 1 ? '1 day' : `${days} days`),
     make: 'Make link',
-    made: 'The link is made.',
+    created: 'The link is made.',
     revoke: 'Revoke',
     revoked: 'The link is revoked. Nobody can open it any more.',
     until: (names: boolean, end: string): string => `${names ? 'With' : 'Without'} names, until ${end}`,
@@ -373,7 +374,7 @@ export const english = {
     everything: 'Show everything again',
     search: 'Search',
     searchKeys: 'Words, a message, a command. Enter goes to the next match, Shift and Enter to the one before.',
-    matches: (count: number): string => (count === 0 ? 'none' : grouped(count)),
+    matches: (count: number): string => (count === 0 ? 'none' : formatThousands(count)),
     logical: 'Logical time',
     axisTitle: 'Lamport clocks on the axis instead of true time: every cause is left of its effect. Key T',
     lights: 'Light up',
@@ -385,18 +386,19 @@ export const english = {
     lost: 'lost',
     again: 'again (×2)',
     horizon: (node: string): string => `${node}'s horizon: beyond it, ${node} cannot know`,
-    way: (node: string): string => `how ${node} could know`,
-    causalConeCaption: (fact: number): string => `Lit: the causal past and future of fact ${grouped(fact)}`,
+    causalPath: (node: string): string => `how ${node} could know`,
+    causalConeCaption: (fact: number): string => `Lit: the causal past and future of fact ${formatThousands(fact)}`,
     logicalTimeCaption: 'Each step is one more in the longest chain of causes',
     dense: 'How much happened at each node. Zoom in to see messages.',
     stretch: (from: string, to: string): string => `From ${from} to ${to}.`,
-    stretchLogical: (from: number, to: number): string => `From logical time ${grouped(from)} to ${grouped(to)}.`,
+    stretchLogical: (from: number, to: number): string =>
+      `From logical time ${formatThousands(from)} to ${formatThousands(to)}.`,
     tooMany: 'Too many messages to tell apart: zoom in.',
     counted: (all: number, late: number, lost: number, again: number): string =>
       `${all} ${all === 1 ? 'message' : 'messages'}: ${late} late, ${lost} lost, ${again} second copies.`,
     wasDown: (nodes: string, how: 'crashed' | 'paused'): string =>
       `${how === 'crashed' ? 'Crashed' : 'Paused'} for a time: ${nodes}.`,
-    cuts: (count: number): string => `The network is cut ${count === 1 ? 'once' : `${count} times`}.`,
+    partitions: (count: number): string => `The network is cut ${count === 1 ? 'once' : `${count} times`}.`,
   },
 }
 

@@ -8,7 +8,7 @@ export const english = {
   heading: (cluster: string, round: number): string => `${cluster}, round ${round}`,
   facts: (nodes: number, minutes: string, level: string, seed: number): string =>
     `${nodes} nodes, ${minutes} min, help level ${level}, seed ${seed}`,
-  reckoning: 'Working out the figures.',
+  computing: 'Working out the figures.',
   open: {
     title: 'A report on a round',
     description: 'Open a recording from this computer. It is played again in this page and goes nowhere.',
@@ -29,8 +29,8 @@ export const english = {
   watchViolation: (invariant: string, clock: string): string => `Watch it: ${invariant} at ${clock}`,
   untrusted: 'The recording is damaged or does not replay to the same facts. Do not rely on these figures.',
   damaged: (damage: string): string => `The recording is damaged. What precedes the damage is reported. ${damage}`,
-  factsOnly: (made: string, here: string): string =>
-    `This round was recorded by another version of Netsplit (${made}; this page has ${here}), and comes out differently here. Its facts were kept; how good decisions were cannot be told.`,
+  factsOnly: (recordedWith: string, current: string): string =>
+    `This round was recorded by another version of Netsplit (${recordedWith}; this page has ${current}), and comes out differently here. Its facts were kept; how good decisions were cannot be told.`,
   unfinished: 'This round was not brought to its end.',
   glance: 'At a glance',
   earned: 'Earned',
@@ -82,7 +82,7 @@ export const english = {
   played: 'Played by',
   from: (who: string, from: string, to: string): string => `${who} from ${from} to ${to}`,
   whole: (who: string): string => `${who}, the whole round`,
-  judged: (agreed: number, offered: number): string => `${agreed} of ${offered}`,
+  agreedOf: (agreed: number, offered: number): string => `${agreed} of ${offered}`,
   nodeMetrics: 'What this node did',
   noPart: 'This node had no part in any broken claim.',
   part: 'Broken claims in which it had a part',

@@ -10,7 +10,7 @@ export const english = {
     alone: ['They were not gone.', 'You were.'],
     unheard: ['They could reach you.', 'You reached nobody.'],
     hidden: (nodes: readonly string[]): string => `${formatList(nodes)} ${nodes.length > 1 ? 'were' : 'was'} alive.`,
-    behindCut: 'The network was cut.',
+    partitioned: 'The network was cut.',
     trusted: (nodes: readonly string[]): string => `${formatList(nodes)} seemed alive.`,
     dead: (nodes: readonly string[]): string => `${formatList(nodes)} had crashed.`,
     none: 'It was as you thought.',
@@ -67,7 +67,7 @@ export const english = {
   number: {
     own: (count: number): string => `You broke ${count}.`,
     par: (par: number): string => `par ${par}`,
-    reckoning: 'par …',
+    computing: 'par …',
     before: (earned: number): string => `before: ${earned}`,
     served: (count: number): string => `Customers whom your cluster served: ${count}.`,
     metric: (title: string, value: number): string => `${title} in your cluster: ${value}%.`,
@@ -79,7 +79,7 @@ export const english = {
   },
   keys: {
     again: 'The same network once more',
-    beat: (points: number): string => `alone, with bots: beat ${Math.max(0, points)}`,
+    scoreToBeat: (points: number): string => `alone, with bots: beat ${Math.max(0, points)}`,
     above: 'See it from above',
     whole: 'the whole round',
     whatIf: (time: string): string => `What if, from ${time}?`,

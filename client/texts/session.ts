@@ -93,7 +93,7 @@ export const english = {
     afterCard: 'After the card',
     afterRound: (what: string): string => `The round ends by itself. Then: ${what}.`,
   },
-  moment: { asks: 'It asks', moment: 'The answer, not shown yet', answer: 'The answer, shown now' },
+  moment: { question: 'It asks', moment: 'The answer, not shown yet', answer: 'The answer, shown now' },
   soFar: (minutes: number, all: number): string => `${minutes} of ${all} min`,
   step: (name: string, minutes: number): string => `${name}, ${minutes} min`,
   place: (step: string, n: number, count: number): string => `${step}, ${n} of ${count}`,
@@ -110,7 +110,7 @@ export const english = {
     votes: 'Show the votes',
     answer: 'Show the answer',
     dismiss: 'Take the question off',
-    marks: 'Go to the marks',
+    grades: 'Go to the marks',
     takeOff: 'Take it off the wall',
   },
   late: {
@@ -140,7 +140,7 @@ export const english = {
     here: (count: number): string => `${count} here`,
     openReplay: (cluster: string): string => `Open the replay of ${cluster}`,
     openLab: 'Open the lab',
-    marks: 'What students hand in waits for you under Marks. The class stays open for their work at home.',
+    grades: 'What students hand in waits for you under Marks. The class stays open for their work at home.',
   },
   choose: {
     offer: 'New here? A session plan leads you through the class with the space bar.',
@@ -205,8 +205,8 @@ export const english = {
     'not-a-plan': (format: string): string => `This is no session plan: its "format" must be "${format}".`,
     'too-large': (bytes: number): string =>
       `This plan is too large: it may have ${bytes} bytes. Use fewer steps or fewer words.`,
-    unknown: (what: string, found: string, known: string): string =>
-      `There is no ${what} "${found}". Use one of: ${known}.`,
+    unknown: (what: string, value: string, known: string): string =>
+      `There is no ${what} "${value}". Use one of: ${known}.`,
     what: { card: 'card', sheet: 'sheet', mission: 'mission' },
     inStep: (step: number): string => `Step ${step}`,
     inPlan: 'The plan',

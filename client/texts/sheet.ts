@@ -69,13 +69,13 @@ export const english = {
     blank: 'The sheet is empty.',
     lacking: 'The minimum is not met yet.',
     rival: 'First choose a version.',
-    onItsWay: 'Handing in.',
+    submitting: 'Handing in.',
     failed: 'Not handed in.',
     done: 'Handed in',
     at: (time: string) => `Handed in ${time}.`,
     changed: 'You changed it since.',
   },
-  mark: {
+  grade: {
     title: 'Your mark:',
     levels: { 'not-yet': 'Not yet', minimum: 'Minimum', target: 'Target', excellent: 'Excellent' },
     short: 'Your mark',

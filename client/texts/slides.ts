@@ -11,7 +11,7 @@ export const english = {
     question: (n: number): string => `Answer question ${n}.`,
     left: 'left',
     over: 'Time is up. Hand in what you have.',
-    handedIn: (count: number): string => `${count} handed in`,
+    submittedCount: (count: number): string => `${count} handed in`,
     open: 'Open the sheet',
     saved: 'It opens in a new tab. What you type is saved.',
   },

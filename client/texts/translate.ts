@@ -1,10 +1,10 @@
 /** Translations keyed by the server's English sentence. `{0}` and `{1}` are placeholders. */
-export type Sayings = { readonly [text: string]: string }
+export type TranslationTable = { readonly [text: string]: string }
 
 /** Converts a template to a regular expression that captures the values of its placeholders. */
-function pattern(known: string): RegExp {
+function templateToRegExp(template: string): RegExp {
   return new RegExp(
-    `^${known
+    `^${template
       .split(/\{\d\}/)
       .map(part => part.replace(/[.*+?^${}()|[\]\\]/g, '\\$&'))
       .join('(.+?)')}$`,
@@ -16,16 +16,17 @@ function pattern(known: string): RegExp {
  * Returns a function that translates the server's sentences. An exact match wins, then the first matching template.
  * Unknown text is returned unchanged.
  */
-export function createTranslator(sentences: Sayings): (text: string) => string {
+export function createTranslator(sentences: TranslationTable): (text: string) => string {
   const patterns = Object.entries(sentences)
-    .filter(([known]) => known.includes('{'))
-    .map(([known, own]) => ({ known: pattern(known), own }))
+    .filter(([template]) => template.includes('{'))
+    .map(([template, translation]) => ({ template: templateToRegExp(template), translation }))
   return text => {
-    const own = Object.hasOwn(sentences, text) ? sentences[text] : undefined
-    if (own !== undefined) return own
-    for (const one of patterns) {
-      const found = one.known.exec(text)
-      if (found !== null) return one.own.replace(/\{(\d)\}/g, (_all, at: string) => found[Number(at) + 1] ?? '')
+    const translation = Object.hasOwn(sentences, text) ? sentences[text] : undefined
+    if (translation !== undefined) return translation
+    for (const entry of patterns) {
+      const match = entry.template.exec(text)
+      if (match !== null)
+        return entry.translation.replace(/\{(\d)\}/g, (_all, index: string) => match[Number(index) + 1] ?? '')
     }
     return text
   }

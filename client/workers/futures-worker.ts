@@ -8,51 +8,53 @@ import type { Mission } from '#shared/sim/model/scenario.ts'
 
 /** A worker that simulates the futures of forks. It receives a round once, then requests for batches of futures. */
 
-export type ToWorker =
+export type FuturesRequest =
   | { kind: 'round'; round: PlayedRound }
   | { kind: 'run'; id: number; plan: ForkPlan; futures: readonly number[] }
 /**
  * `violated` lists, for each requested future in order, the invariants that it violates. `error` says why the batch
  * failed.
  */
-export type FromWorker = { id: number; broken: string[][]; error: null } | { id: number; broken: null; error: string }
+export type FuturesResponse =
+  | { id: number; violated: string[][]; error: null }
+  | { id: number; violated: null; error: string }
 
 /** Requests for a few forks arrive interleaved and in small batches, so their runners are cached. */
-const READY_MAX = 8
+const CACHED_RUNNERS_MAX = 8
 
 let round: { round: PlayedRound; mission: Promise<Mission> } | null = null
-const ready = new Map<string, (n: number) => string[]>()
+const runners = new Map<string, (n: number) => string[]>()
 
-async function missionNamed(id: string): Promise<Mission> {
+async function loadMission(id: string): Promise<Mission> {
   const mission = missionRegistry[id]
   if (mission === undefined) throw new Error(`there is no mission ${id}`)
   return mission.en()
 }
 
-async function readyFor(plan: ForkPlan): Promise<(n: number) => string[]> {
+async function getRunner(plan: ForkPlan): Promise<(n: number) => string[]> {
   const key = JSON.stringify(plan)
-  const known = ready.get(key)
-  if (known !== undefined) return known
+  const cached = runners.get(key)
+  if (cached !== undefined) return cached
   if (round === null) throw new Error('a round comes first')
-  const made = createFutureRunner(forkOriginOf(await round.mission, round.round, plan.atMs), plan)
-  if (ready.size >= READY_MAX) ready.clear()
-  ready.set(key, made)
-  return made
+  const runner = createFutureRunner(forkOriginOf(await round.mission, round.round, plan.atMs), plan)
+  if (runners.size >= CACHED_RUNNERS_MAX) runners.clear()
+  runners.set(key, runner)
+  return runner
 }
 
-async function answer(request: Extract<ToWorker, { kind: 'run' }>): Promise<FromWorker> {
+async function handleRun(request: Extract<FuturesRequest, { kind: 'run' }>): Promise<FuturesResponse> {
   try {
-    return { id: request.id, broken: request.futures.map(await readyFor(request.plan)), error: null }
+    return { id: request.id, violated: request.futures.map(await getRunner(request.plan)), error: null }
   } catch (error) {
-    return { id: request.id, broken: null, error: error instanceof Error ? error.message : String(error) }
+    return { id: request.id, violated: null, error: error instanceof Error ? error.message : String(error) }
   }
 }
 
-addEventListener('message', ({ data }: MessageEvent<ToWorker>) => {
+addEventListener('message', ({ data }: MessageEvent<FuturesRequest>) => {
   if (data.kind === 'run') {
-    void answer(data).then(response => postMessage(response))
+    void handleRun(data).then(response => postMessage(response))
     return
   }
-  round = { round: data.round, mission: missionNamed(data.round.recording.header.scenario) }
-  ready.clear()
+  round = { round: data.round, mission: loadMission(data.round.recording.header.scenario) }
+  runners.clear()
 })

@@ -20,7 +20,7 @@ export interface TermResponse {
   par: ScoreRange | null
 }
 
-async function answer({ want, text, storedFacts }: TermRequest): Promise<TermResponse> {
+async function handleRequest({ want, text, storedFacts }: TermRequest): Promise<TermResponse> {
   // Import lazily: the missions load with top-level await, and messages that arrive before the listener exists are
   // lost.
   const { clusterPar, computeRoundMetrics } = await import('#shared/lesson/term/figures.ts')
@@ -30,7 +30,7 @@ async function answer({ want, text, storedFacts }: TermRequest): Promise<TermRes
 }
 
 addEventListener('message', ({ data }: MessageEvent<TermRequest>) => {
-  void answer(data)
+  void handleRequest(data)
     .catch((error: unknown): TermResponse => {
       console.error(error)
       return { metrics: null, par: null }

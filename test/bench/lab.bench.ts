@@ -1,4 +1,4 @@
-import { labOf } from '#client/pages/lab/experiment.ts'
+import { runExperiment } from '#client/pages/lab/experiment.ts'
 import { LESSON_SETTINGS } from '#shared/lab/heartbeat.ts'
 import { hashLoop, inTurn, parseJsonFlag, median, print } from './table.ts'
 
@@ -15,8 +15,8 @@ let moved = 0
 const runs = inTurn(
   {
     reference: () => hashLoop(HASH_ITERATIONS),
-    lesson: () => labOf({ ...LESSON_SETTINGS, timeoutS: 0.3 + (moved++ % 80) / 100 }, 1).runs,
-    fastest: () => labOf({ ...LESSON_SETTINGS, intervalS: 0.05, timeoutS: 0.3 + (moved++ % 80) / 100 }, 1).runs,
+    lesson: () => runExperiment({ ...LESSON_SETTINGS, timeoutS: 0.3 + (moved++ % 80) / 100 }, 1).runs,
+    fastest: () => runExperiment({ ...LESSON_SETTINGS, intervalS: 0.05, timeoutS: 0.3 + (moved++ % 80) / 100 }, 1).runs,
   },
   WARM_UPS,
   RUNS,

@@ -1,7 +1,7 @@
 import { parseMissionArgs } from './sim/missions-asked.ts'
 import { median, print, timed } from './table.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { captionOf, headlineOf, describeMoment } from '#client/localized/reveal-words.ts'
+import { getDebriefCaption, getDebriefHeadline, describeMoment } from '#client/localized/reveal-words.ts'
 import { selectKeyMoments } from '#shared/reveal/chief-moments.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import { isUnsound } from '#shared/reveal/moments.ts'
@@ -28,7 +28,7 @@ function measureDebrief(mission: Mission, seed: number, slips: number) {
   const sight = debrief.worst ?? debrief.last
   const moments = selectKeyMoments(debrief.moments)
   const text = [
-    `${headlineOf(sight).join(' ')} ${captionOf(sight, debrief)}`,
+    `${getDebriefHeadline(sight).join(' ')} ${getDebriefCaption(sight, debrief)}`,
     ...moments.map(one => `  ${formatClock(one.atMs, 'm:ss')} ${describeMoment(one, mission).join(' ')}`),
   ].join('\n')
   return { ms, replayMs: timed(() => replay(recording).facts.length).ms, text, moments }

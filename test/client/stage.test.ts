@@ -1,11 +1,24 @@
 import { expect, test } from 'vitest'
-import { cutLabelAt, cutLine, layoutNodes, nodeAt, sidesOfLine, tearsOf } from '#client/stage/layout.ts'
-import { paintAim } from '#client/stage/paint-aim.ts'
+import {
+  placePartitionLabel,
+  partitionLine,
+  layoutNodes,
+  nodeAt,
+  sidesOfLine,
+  computeTears,
+} from '#client/stage/layout.ts'
+import { paintFaultPreview } from '#client/stage/paint-aim.ts'
 import type { Palette } from '#client/stage/palette.ts'
-import { aimOfCut } from '#client/model/faults/preview.ts'
-import { fogStep, ignoranceAt } from '#client/stage/fog.ts'
-import { arriveShownMs, departShownMs, fadeShare, flightAt, shareAtLine } from '#client/stage/flight.ts'
-import { isHardware } from '#client/stage/hardware.ts'
+import { partitionTarget } from '#client/model/faults/preview.ts'
+import { quantizeFreshness, fogDensityAt } from '#client/stage/fog.ts'
+import {
+  ARRIVE_ANIMATION_MS,
+  DEPART_ANIMATION_MS,
+  FADE_FRACTION,
+  packetPoseAt,
+  fractionAtLine,
+} from '#client/stage/flight.ts'
+import { isHardwareRenderer } from '#client/stage/hardware.ts'
 import type { StageNode, StagePacket } from '#client/stage/scene.ts'
 
 const node = (id: string, own = false): StageNode => ({
@@ -14,12 +27,12 @@ const node = (id: string, own = false): StageNode => ({
   shape: 'circle',
   selected: false,
   fill: 'empty',
-  pennant: false,
-  tab: null,
+  isLeader: false,
+  badge: null,
   state: 'ok',
   ring: null,
   freshness: 1,
-  lines: [],
+  labelLines: [],
 })
 const sizes = [
   [726, 540],
@@ -122,10 +135,10 @@ test('draws a partition along a line that separates its sides', () => {
   const spots = layoutNodes({ viewport: 'above', nodes: [...'ABCDE'].map(id => node(id)) }, 800, 500)
   for (const side of [['A', 'B'], ['E', 'A'], ['C'], ['B', 'C', 'D']]) {
     const rest = [...'ABCDE'].filter(id => !side.includes(id))
-    const line = cutLine(spots, [side, rest], 800, 500)
+    const line = partitionLine(spots, [side, rest], 800, 500)
     const sides = sidesOfLine(spots, ...line)
     expect(sides?.map(ids => ids.toSorted())).toEqual(expect.arrayContaining([side.toSorted(), rest.toSorted()]))
-    const label = cutLabelAt([line], spots, 800, 500)
+    const label = placePartitionLabel([line], spots, 800, 500)
     // The 130 by 40 px label lies inside the stage and covers no node.
     expect(label.x).toBeGreaterThanOrEqual(0)
     expect(label.x + 130).toBeLessThanOrEqual(800)
@@ -152,8 +165,8 @@ test("a bridge's label covers no node, for any bridge and sides", () => {
         const side = [one, two]
         const rest = ids.filter(id => id !== bridge && !side.includes(id))
         if (one >= two || side.includes(bridge)) continue
-        const label = cutLabelAt(
-          tearsOf({ sides: [side, rest] }, spots, width, height).map(tear => tear.line),
+        const label = placePartitionLabel(
+          computeTears({ sides: [side, rest] }, spots, width, height).map(tear => tear.line),
           spots,
           width,
           height,
@@ -172,7 +185,7 @@ test("a bridge's label covers no node, for any bridge and sides", () => {
 })
 
 test('previews a partition with distinct rings per side and an arrow per direction', () => {
-  const aim = aimOfCut(['A', 'D'], ['A', 'B', 'C', 'D'])
+  const aim = partitionTarget(['A', 'D'], ['A', 'B', 'C', 'D'])
   expect(aim.sides).toEqual([
     ['A', 'D'],
     ['B', 'C'],
@@ -200,7 +213,7 @@ test('previews a partition with distinct rings per side and an arrow per directi
       if (at !== '') rings.push(`${at} ${dash.length === 0 ? 'whole' : 'broken'}`)
     },
   }
-  paintAim(context as unknown as CanvasRenderingContext2D, aim, square, { fault: '' } as Palette)
+  paintFaultPreview(context as unknown as CanvasRenderingContext2D, aim, square, { fault: '' } as Palette)
   expect(rings.toSorted()).toEqual(['A whole', 'B broken', 'C broken', 'D whole'])
   expect(heads).toHaveLength(8)
 })
@@ -224,7 +237,7 @@ const packet = (fate: StagePacket['fate'], arriveMs = 2000): StagePacket => ({
   fate,
 })
 const at = (fate: StagePacket['fate'], nowMs: number, arriveMs = 2000, reduced = false) =>
-  flightAt(packet(fate, arriveMs), nowMs, from, to, reduced, { x: 0, y: 0, alpha: 0, angle: 0 })
+  packetPoseAt(packet(fate, arriveMs), nowMs, from, to, reduced, { x: 0, y: 0, alpha: 0, angle: 0 })
 
 test('a delivered packet moves at constant speed from edge to edge', () => {
   expect(at('delivered', 999)).toBeNull()
@@ -235,20 +248,20 @@ test('a delivered packet moves at constant speed from edge to edge', () => {
 })
 
 test('an outgoing packet looks the same whatever its fate', () => {
-  for (const nowMs of [1000, 1300, 1000 + departShownMs])
+  for (const nowMs of [1000, 1300, 1000 + DEPART_ANIMATION_MS])
     expect(at('fades', nowMs, 1100)).toEqual(at('fades', nowMs, 60_000))
-  expect(at('fades', 1000 + departShownMs)?.alpha).toBe(0)
-  expect(at('fades', 1001 + departShownMs)).toBeNull()
+  expect(at('fades', 1000 + DEPART_ANIMATION_MS)?.alpha).toBe(0)
+  expect(at('fades', 1001 + DEPART_ANIMATION_MS)).toBeNull()
 })
 
 test('an incoming packet appears only on delivery, for the last fifth of the link', () => {
   expect(at('arrives', 1999)).toBeNull()
   expect(at('arrives', 2000)?.x).toBe(180)
-  expect(at('arrives', 2000 + arriveShownMs)?.x).toBeCloseTo(220)
+  expect(at('arrives', 2000 + ARRIVE_ANIMATION_MS)?.x).toBeCloseTo(220)
 })
 
 test('a lost packet never reaches the other side', () => {
-  expect(at('lost', 1990)?.x).toBeCloseTo(20 + 200 * fadeShare)
+  expect(at('lost', 1990)?.x).toBeCloseTo(20 + 200 * FADE_FRACTION)
   expect(at('lost', 2000)?.alpha).toBeCloseTo(0)
 })
 
@@ -259,18 +272,18 @@ test('packets do not move with reduced motion', () => {
 
 test('fog density is 0 in a clearing, 1 far away, and increases in between', () => {
   const clearing = [{ x: 0, y: 0, innerPx: 50, outerPx: 150 }]
-  expect(ignoranceAt(clearing, 10, 0)).toBe(0)
-  expect(ignoranceAt(clearing, 151, 0)).toBe(1)
-  expect(ignoranceAt(clearing, 120, 0)).toBeGreaterThan(ignoranceAt(clearing, 90, 0))
-  expect(ignoranceAt([], 0, 0)).toBe(1)
-  expect(fogStep(0.501)).toBe(fogStep(0.51))
-  expect(fogStep(7)).toBe(1)
+  expect(fogDensityAt(clearing, 10, 0)).toBe(0)
+  expect(fogDensityAt(clearing, 151, 0)).toBe(1)
+  expect(fogDensityAt(clearing, 120, 0)).toBeGreaterThan(fogDensityAt(clearing, 90, 0))
+  expect(fogDensityAt([], 0, 0)).toBe(1)
+  expect(quantizeFreshness(0.501)).toBe(quantizeFreshness(0.51))
+  expect(quantizeFreshness(7)).toBe(1)
 })
 
 test("distinguishes software from hardware WebGL by the renderer's name", () => {
-  expect(isHardware('ANGLE (Google, Vulkan 1.3.0 (SwiftShader Device), SwiftShader driver)')).toBe(false)
-  expect(isHardware('llvmpipe (LLVM 15.0.6, 256 bits)')).toBe(false)
-  expect(isHardware('ANGLE (Intel, Mesa Intel(R) UHD Graphics 620)')).toBe(true)
+  expect(isHardwareRenderer('ANGLE (Google, Vulkan 1.3.0 (SwiftShader Device), SwiftShader driver)')).toBe(false)
+  expect(isHardwareRenderer('llvmpipe (LLVM 15.0.6, 256 bits)')).toBe(false)
+  expect(isHardwareRenderer('ANGLE (Intel, Mesa Intel(R) UHD Graphics 620)')).toBe(true)
 })
 
 test('a packet lost to a partition ends at its line, only if it crosses it', () => {
@@ -281,10 +294,10 @@ test('a packet lost to a partition ends at its line, only if it crosses it', () 
     { x: 300, y: 600 },
   ] as const
   const ends = (here: typeof a, there: typeof a) => {
-    const share = shareAtLine(here, there, tear, 20)
+    const share = fractionAtLine(here, there, tear, 20)
     return share === null
       ? null
-      : flightAt(
+      : packetPoseAt(
           {
             key: '',
             from: 'A',

@@ -2,7 +2,7 @@ import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseSync } from 'vite'
 import { describe, expect, test } from 'vitest'
-import { languageOf } from '#client/texts/language.ts'
+import { pickLanguage } from '#client/texts/language.ts'
 import { english as englishInstructorView } from '#client/texts/cockpit.ts'
 import { english as englishCommon } from '#client/texts/common.ts'
 import { english as englishCourse } from '#client/texts/course.ts'
@@ -227,7 +227,7 @@ describe('language selection', () => {
     [[null, null, 'fr', 'de-DE'], 'en'],
     [['xx', undefined, 'ES-mx'], 'es'],
     [[], 'en'],
-  ] as const)('given %j, chooses %s', (wishes, language) => expect(languageOf(wishes)).toBe(language))
+  ] as const)('given %j, chooses %s', (wishes, language) => expect(pickLanguage(wishes)).toBe(language))
 
   test.each([
     ['es', ['en-US'], 'es'],

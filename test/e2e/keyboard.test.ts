@@ -5,7 +5,7 @@ import { done, joinAt, openAt } from '../server/harness/classroom.ts'
 import { site } from './browser.ts'
 import type { Site } from './browser.ts'
 import { newLaptop } from './laptops.ts'
-import { STEADY_MS } from '#client/model/student/selection.ts'
+import { SHORTCUT_GUARD_MS } from '#client/model/student/selection.ts'
 
 /** Opens a page that records any pointer press, so that a test can assert that it used only the keyboard. */
 
@@ -122,7 +122,7 @@ describe.skipIf(needs('chromium'))('keyboard-only use', () => {
       await done(instructor.command({ kind: 'ask', text: 'Who leads?', options: ['A', 'B', 'C'] }))
       await page.getByText('Your instructor asks').waitFor()
       await page.locator('.now', { hasText: 'Answer your instructor.' }).waitFor()
-      await page.waitForTimeout(STEADY_MS)
+      await page.waitForTimeout(SHORTCUT_GUARD_MS)
       await page.keyboard.press('2')
       await page.getByText('Answered.').waitFor()
       await page.locator('.now', { hasText: 'The world stands still until your instructor goes on.' }).waitFor()

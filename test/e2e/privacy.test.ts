@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
-import { addressOfSeat } from '#client/link/storage/seats.ts'
+import { seatUrl } from '#client/link/storage/seats.ts'
 import { english } from '#client/texts/privacy.ts'
 import { texts as spanish } from '#client/texts/es/privacy.ts'
 import { done, joinAt, openAt, until } from '../server/harness/classroom.ts'
@@ -120,7 +120,7 @@ describe.skipIf(needs('chromium'))('data retention and deletion', () => {
       projector: projectorKey,
     } = await playedClass(at.served.url, 1)
     const projector = await at.visit(`/wall#${code}.${projectorKey}`)
-    const student = await at.visit(addressOfSeat(code, { name: 'Ann', token }))
+    const student = await at.visit(seatUrl(code, { name: 'Ann', token }))
     const instructor = await at.visit(`/host#${code}.${secret}`)
     await projector.locator('.wall-reveal').waitFor()
     await student.getByRole('button', { name: 'Yes, I am' }).click()

@@ -1,6 +1,6 @@
 import { done, until } from '../server/harness/classroom.ts'
 import type { Class } from './tour-class.ts'
-import { STEADY_MS } from '#client/model/student/selection.ts'
+import { SHORTCUT_GUARD_MS } from '#client/model/student/selection.ts'
 
 /**
  * Two peers start an election in the same term and the student votes for both: an active card, a warning and a
@@ -97,7 +97,7 @@ export async function tourStudentQuestions({
   await instructorView.getByRole('button', { name: 'Freeze and ask the class' }).click()
   await student.getByText('Press its number, or click.').waitFor()
   await look('round-question', student, true)
-  await student.waitForTimeout(STEADY_MS)
+  await student.waitForTimeout(SHORTCUT_GUARD_MS)
   await student.keyboard.press('2')
   await student.getByText('Answered.').waitFor()
   await look('round-answered', student, true)

@@ -8,12 +8,12 @@ import './card-links.css'
 interface CardLinksProps {
   ids: readonly CardId[]
   /** True on the cards page itself. Elsewhere a card opens in a new tab, so that the round or class continues. */
-  isHere?: boolean
+  isOnCardsPage?: boolean
   hasGlossary?: boolean
 }
 
 /** Renders a row of links to concept cards, or nothing if `ids` is empty. Does not load the cards. */
-export function CardLinks({ ids, isHere = false, hasGlossary = false }: CardLinksProps) {
+export function CardLinks({ ids, isOnCardsPage = false, hasGlossary = false }: CardLinksProps) {
   if (ids.length === 0) return null
   return (
     <p class="card-links">
@@ -21,7 +21,9 @@ export function CardLinks({ ids, isHere = false, hasGlossary = false }: CardLink
       {ids.map(id => (
         <a
           key={id}
-          {...(isHere ? { href: `#${id}` } : { href: pathTo(`/cards#${id}`), target: '_blank', rel: 'noopener' })}
+          {...(isOnCardsPage
+            ? { href: `#${id}` }
+            : { href: pathTo(`/cards#${id}`), target: '_blank', rel: 'noopener' })}
         >
           {cardRegistry[id][language].title}
         </a>

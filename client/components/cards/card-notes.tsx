@@ -1,14 +1,14 @@
 import type { CardId } from '#shared/lesson/cards/ids.ts'
 import { isSourceId } from '#shared/lesson/reading/sources.ts'
-import { cardOf } from '../../localized/cards.ts'
+import { getCard } from '../../localized/cards.ts'
 import { texts } from '../../texts/cards.ts'
 import { Icon } from '../icon.tsx'
-import { Cited } from './cited.tsx'
+import { Citation } from './cited.tsx'
 import './card-notes.css'
 
 /** The instructor's notes for a card: talking point, question, answer, replies to common remarks, and sources. */
 export function CardNotes({ id }: { id: CardId }) {
-  const { speakerNotes, question, answer, commonResponses: heard, sources } = cardOf(id)
+  const { speakerNotes, question, answer, commonResponses, sources } = getCard(id)
   return (
     <div class="card-notes" key={id}>
       <section>
@@ -24,9 +24,9 @@ export function CardNotes({ id }: { id: CardId }) {
         </div>
       </section>
       <section>
-        <h3>{texts.notes.heard}</h3>
+        <h3>{texts.notes.commonRemarks}</h3>
         <dl>
-          {heard.map(({ response, reply }) => (
+          {commonResponses.map(({ response, reply }) => (
             <div>
               <dt>{texts.notes.quoted(response)}</dt>
               <dd>{reply}</dd>
@@ -41,7 +41,7 @@ export function CardNotes({ id }: { id: CardId }) {
             ([source, where]) =>
               isSourceId(source) && (
                 <li>
-                  <Cited id={source} where={where} />
+                  <Citation id={source} where={where} />
                 </li>
               ),
           )}

@@ -3,19 +3,19 @@ import { normalizeCell, TABLE } from '#shared/lesson/cards/table.ts'
 import type { CardTable } from '#shared/lesson/cards/table.ts'
 
 /** Converts a length on the picture's canvas to `cqw`, a percentage of the card's width. */
-const share = (px: number): string => `${(100 * px) / CANVAS.width}cqw`
+const toContainerWidth = (px: number): string => `${(100 * px) / CANVAS.width}cqw`
 
 /** The table of a comparison card. The picture above it provides the visible column headings. */
-export function ComparingTable({ columns, groups }: CardTable) {
+export function ComparisonTable({ columns, groups }: CardTable) {
   const widths = [TABLE.group, TABLE.row, ...columns.map(() => TABLE.column)]
   return (
     <table
       class="concept-table"
-      style={{ marginInline: share(TABLE.edge), width: share(CANVAS.width - 2 * TABLE.edge) }}
+      style={{ marginInline: toContainerWidth(TABLE.edge), width: toContainerWidth(CANVAS.width - 2 * TABLE.edge) }}
     >
       <colgroup>
         {widths.map(width => (
-          <col style={{ width: share(width) }} />
+          <col style={{ width: toContainerWidth(width) }} />
         ))}
       </colgroup>
       <thead>
@@ -30,9 +30,9 @@ export function ComparingTable({ columns, groups }: CardTable) {
       </thead>
       {groups.map(group => (
         <tbody>
-          {group.rows.map(({ name, cells }, at) => (
+          {group.rows.map(({ name, cells }, rowIndex) => (
             <tr>
-              {at === 0 && (
+              {rowIndex === 0 && (
                 <th scope="rowgroup" rowSpan={group.rows.length} colSpan={name === undefined ? 2 : 1}>
                   {group.name}
                 </th>

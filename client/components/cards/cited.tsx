@@ -1,7 +1,7 @@
 import { sources } from '#shared/lesson/reading/sources.ts'
 import type { SourceId } from '#shared/lesson/reading/sources.ts'
 
-interface CitedProps {
+interface CitationProps {
   id: SourceId
   /** The section or page, or what the source is cited for. Empty for the whole source. */
   where: string
@@ -10,7 +10,7 @@ interface CitedProps {
 }
 
 /** Renders a citation. The title links to the source if it is freely available. */
-export function Cited({ id, where, url = sources[id].url }: CitedProps) {
+export function Citation({ id, where, url = sources[id].url }: CitationProps) {
   const { authors, year, title } = sources[id]
   return (
     <>

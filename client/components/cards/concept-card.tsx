@@ -2,9 +2,9 @@ import { pictureOf } from '#shared/lesson/cards/deck/pictures.ts'
 import type { CardId } from '#shared/lesson/cards/ids.ts'
 import { CANVAS } from '#shared/lesson/cards/picture.ts'
 import { TABLE } from '#shared/lesson/cards/table.ts'
-import { cardOf, deck } from '../../localized/cards.ts'
-import { ComparingTable } from './card-table.tsx'
-import { PictureMark } from './picture-mark.tsx'
+import { getCard, deck } from '../../localized/cards.ts'
+import { ComparisonTable } from './card-table.tsx'
+import { PictureShape } from './picture-mark.tsx'
 import './concept-card.css'
 
 /**
@@ -12,7 +12,7 @@ import './concept-card.css'
  * theme. Wrap it in `data-theme="light"` to match the projector view.
  */
 export function ConceptCard({ id }: { id: CardId }) {
-  const { idea, question, summary, table } = cardOf(id)
+  const { idea, question, summary, table } = getCard(id)
   return (
     <div class={table === undefined ? 'concept-card' : 'concept-card has-table'} data-card={id}>
       <h2 class="concept-idea">
@@ -26,10 +26,10 @@ export function ConceptCard({ id }: { id: CardId }) {
         aria-label={summary}
       >
         {pictureOf(id, deck).map(mark => (
-          <PictureMark mark={mark} />
+          <PictureShape mark={mark} />
         ))}
       </svg>
-      {table !== undefined && <ComparingTable {...table} />}
+      {table !== undefined && <ComparisonTable {...table} />}
       <p class="concept-ask">{question}</p>
     </div>
   )

@@ -2,21 +2,21 @@ import { unreachable } from '#shared/sim/model/assert.ts'
 import type { CardShape } from '#shared/lesson/cards/picture.ts'
 import { packetPaths } from '../../stage/packet-paths.ts'
 import { Icon } from '../icon.tsx'
-import { NodeGlyph, PacketGlyph, packetInk } from '../stage/glyphs.tsx'
-import { Marked } from '../stage/marked.tsx'
+import { NodeGlyph, PacketGlyph, packetTextColour } from '../stage/glyphs.tsx'
+import { BasicShape } from '../stage/marked.tsx'
 import { Fog, Hatch, Tear } from './textures.tsx'
 
-type Of<Kind> = Extract<CardShape, { kind: Kind }>
+type ShapeOfKind<Kind> = Extract<CardShape, { kind: Kind }>
 
 /** Renders one shape of a card's picture, with the same components that the game uses. */
-export function PictureMark({ mark }: { mark: CardShape }) {
+export function PictureShape({ mark }: { mark: CardShape }) {
   switch (mark.kind) {
     case 'box':
     case 'text':
     case 'line':
-      return <Marked mark={mark} />
+      return <BasicShape mark={mark} />
     case 'node':
-      return <Node {...mark} />
+      return <NodeShape {...mark} />
     case 'packet':
       return (
         <g transform={`translate(${mark.at[0] - mark.size * 0.75} ${mark.at[1] - mark.size * 0.75})`}>
@@ -24,7 +24,7 @@ export function PictureMark({ mark }: { mark: CardShape }) {
         </g>
       )
     case 'slip':
-      return <Slip {...mark} />
+      return <LabeledPacket {...mark} />
     case 'event':
       return <circle cx={mark.at[0]} cy={mark.at[1]} r="7" fill="var(--ink)" />
     case 'icon':
@@ -54,10 +54,10 @@ export function PictureMark({ mark }: { mark: CardShape }) {
 }
 
 /** The geometry of a `NodeGlyph` at `size`: node radius, outer ring radius and centre. */
-const GLYPH = { size: 102, radius: 28, ringRadius: 36, middle: [51, 54] } as const
+const GLYPH = { size: 102, radius: 28, ringRadius: 36, center: [51, 54] } as const
 const SMALL_GLYPH_SIZE = 22
 
-function Node({ at, letter: message, radius = GLYPH.radius, state, isLeader: leads, ring }: Of<'node'>) {
+function NodeShape({ at, letter: message, radius = GLYPH.radius, state, isLeader, ring }: ShapeOfKind<'node'>) {
   if (message === '') {
     // The small form of the instructor view's rows, where the ring fills the glyph.
     const size = radius * 2.2
@@ -70,12 +70,12 @@ function Node({ at, letter: message, radius = GLYPH.radius, state, isLeader: lea
   return (
     <g transform={`translate(${at.join(' ')}) scale(${radius / GLYPH.radius})`}>
       {ring !== undefined && <circle r={GLYPH.ringRadius} fill="none" stroke="var(--line)" stroke-width="4" />}
-      <g transform={`translate(${-GLYPH.middle[0]} ${-GLYPH.middle[1]})`}>
+      <g transform={`translate(${-GLYPH.center[0]} ${-GLYPH.center[1]})`}>
         <NodeGlyph
           letter={message}
           state={state ?? 'ok'}
-          fill={leads ? 'full' : 'empty'}
-          pennant={leads === true}
+          fill={isLeader ? 'full' : 'empty'}
+          isLeader={isLeader === true}
           ring={ring === undefined ? null : { fraction: ring }}
           sizePx={GLYPH.size}
         />
@@ -88,38 +88,40 @@ function Node({ at, letter: message, radius = GLYPH.radius, state, isLeader: lea
  * Scales a packet's SVG path by `size` and moves its left and right halves outwards by `offset` each, to make room for
  * a label. Supports the absolute commands M, L, H, V and A.
  */
-function drawnOut(outline: string, size: number, apart: number): string {
-  return outline.replaceAll(/([MLHVA])([^A-Za-z]+)/g, (_all, command: string, given: string) => {
-    const numbers = (given.match(/-?(?:\d*\.\d+|\d+)/g) ?? []).map(Number)
-    const xAt = command === 'V' ? null : command === 'H' ? 0 : numbers.length - 2
-    const isFlag = (at: number): boolean => command === 'A' && at >= 2 && at <= 4
+function stretchOutline(outline: string, size: number, offset: number): string {
+  return outline.replaceAll(/([MLHVA])([^A-Za-z]+)/g, (_all, command: string, args: string) => {
+    const numbers = (args.match(/-?(?:\d*\.\d+|\d+)/g) ?? []).map(Number)
+    const xIndex = command === 'V' ? null : command === 'H' ? 0 : numbers.length - 2
+    const isFlag = (index: number): boolean => command === 'A' && index >= 2 && index <= 4
     return (
       command +
       numbers
-        .map((value, at) => (isFlag(at) ? value : value * size + (at === xAt ? Math.sign(value) * apart : 0)))
+        .map((value, index) =>
+          isFlag(index) ? value : value * size + (index === xIndex ? Math.sign(value) * offset : 0),
+        )
         .join(' ')
     )
   })
 }
 
-function Slip({ at, family, caption, width, height, hollow, pointsLeft: back }: Of<'slip'>) {
+function LabeledPacket({ at, family, caption, width, height, hollow, pointsLeft }: ShapeOfKind<'slip'>) {
   // At equal size a hexagon is taller than a tag or a ticket. A tag's flat end is nearer its centre than its point is.
   const size = height / (family === 'order' ? 1.2 : 0.92)
   const shift = family === 'answer' ? size * 0.07 : 0
   return (
     <g class="card-slip" transform={`translate(${at.join(' ')})`}>
       <path
-        transform={`scale(${back ? -1 : 1} 1) translate(${-shift})`}
-        d={drawnOut(packetPaths[family], size, width / 2 - size * 0.72 + shift)}
+        transform={`scale(${pointsLeft ? -1 : 1} 1) translate(${-shift})`}
+        d={stretchOutline(packetPaths[family], size, width / 2 - size * 0.72 + shift)}
         fill={`var(--${hollow ? 'stage' : family})`}
         stroke={`var(--${hollow ? family : 'packet-edge'})`}
         stroke-width={hollow ? 3.5 : 1.5}
       />
       <text
         class="slip-words"
-        x={back ? shift : -shift}
+        x={pointsLeft ? shift : -shift}
         font-size={height > 44 ? 22 : 18}
-        fill={packetInk(family, hollow === true)}
+        fill={packetTextColour(family, hollow === true)}
       >
         {caption}
       </text>

@@ -50,20 +50,20 @@ export function Hatch({ at: [x, y], width, height }: Extract<CardShape, { kind: 
 
 /** Draws a partition as two matching torn edges with a hatched gap. */
 export function Tear({ mark }: { mark: Extract<CardShape, { kind: 'tear' | 'tear-ring' }> }) {
-  const hatch = useId()
-  const place = (x: number, y: number) => ({ x: x / TEAR_SCALE, y: y / TEAR_SCALE })
+  const patternId = useId()
+  const toPoint = (x: number, y: number) => ({ x: x / TEAR_SCALE, y: y / TEAR_SCALE })
   const path =
     mark.kind === 'tear'
-      ? tornLine([place(mark.x, mark.top), place(mark.x, mark.bottom)])
-      : tornRing(place(...mark.at), mark.radius / TEAR_SCALE)
+      ? tornLine([toPoint(mark.x, mark.top), toPoint(mark.x, mark.bottom)])
+      : tornRing(toPoint(...mark.at), mark.radius / TEAR_SCALE)
   return (
     <g fill="none" transform={`scale(${TEAR_SCALE})`}>
-      <pattern id={hatch} width="4" height="4" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+      <pattern id={patternId} width="4" height="4" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
         <rect width=".6" height="4" fill="var(--fault)" />
       </pattern>
       <path d={path} stroke="var(--fault)" stroke-width="11" />
       <path d={path} stroke="var(--void)" stroke-width="8.4" />
-      <path d={path} stroke={`url(#${hatch})`} stroke-width="8.4" />
+      <path d={path} stroke={`url(#${patternId})`} stroke-width="8.4" />
     </g>
   )
 }

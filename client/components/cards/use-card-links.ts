@@ -1,12 +1,12 @@
 import { useEffect, useState } from 'preact/hooks'
 import type * as Links from './card-links.tsx'
-import { loadAhead } from '../../link/page/updates.ts'
+import { preload } from '../../link/page/updates.ts'
 
 /** Lazily loads the card link components. Returns null until they have loaded, and when offline. */
 export function useCardLinks(): typeof Links | null {
   const [links, setLinks] = useState<typeof Links | null>(null)
   useEffect(() => {
-    void loadAhead(async () => setLinks(await import('./card-links.tsx')))
+    void preload(async () => setLinks(await import('./card-links.tsx')))
   }, [])
   return links
 }

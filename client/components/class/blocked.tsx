@@ -2,13 +2,13 @@ import { texts } from '../../texts/common.ts'
 import { pathTo } from '../../link/page/paths.ts'
 
 /** Replaces the class when the network blocks the connection. Includes a request to forward to an administrator. */
-export function Blocked({ to }: { to: 'student' | 'instructor' }) {
+export function BlockedNotice({ audience }: { audience: 'student' | 'instructor' }) {
   const { title, why, ask, request, waits, test } = texts.blocked
   return (
     <section class="blocked" role="status">
       <h1>{title}</h1>
       <p>{why}</p>
-      <p>{ask[to]}</p>
+      <p>{ask[audience]}</p>
       <blockquote>{request(location.host)}</blockquote>
       <p>{waits}</p>
       <p>

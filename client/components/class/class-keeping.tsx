@@ -3,15 +3,21 @@ import { useEffect, useRef, useState } from 'preact/hooks'
 import { RETENTION_OPTIONS } from '#shared/wire/keeping.ts'
 import type { ClassRetention as Keeping } from '#shared/wire/keeping.ts'
 import type { ApiResult } from '../../link/api/http.ts'
-import { fetchClassRetention, bringBack, setClassRetention, eraseClass, eraseNames } from '../../link/api/retention.ts'
-import { forgetTerm } from '../../link/storage/held-classes.ts'
+import {
+  fetchClassRetention,
+  restoreClass,
+  setClassRetention,
+  eraseClass,
+  eraseNames,
+} from '../../link/api/retention.ts'
+import { deleteTermData } from '../../link/storage/held-classes.ts'
 import { language } from '../../texts/language.ts'
 import { texts as all } from '../../texts/privacy.ts'
 import { Button, Segmented } from '../controls.tsx'
 import './class-keeping.css'
 
 const texts = all.retention
-const dateOf = new Intl.DateTimeFormat(language, { dateStyle: 'long' })
+const dateFormat = new Intl.DateTimeFormat(language, { dateStyle: 'long' })
 
 export interface ClassRetentionProps {
   code: string
@@ -22,64 +28,64 @@ export interface ClassRetentionProps {
    */
   onDeleted: () => void
   /** Called after a class that had expired is restored. */
-  onBack?: () => void
+  onRestored?: () => void
   /** Rendered instead if the class has been deleted elsewhere. */
   children?: ComponentChildren
 }
 
 /** Shows and sets how long a class is retained, and deletes the class or its student names after a confirmation. */
-export function ClassRetention({ code, secret, onDeleted, onBack, children }: ClassRetentionProps) {
+export function ClassRetention({ code, secret, onDeleted, onRestored, children }: ClassRetentionProps) {
   const [retention, setRetention] = useState<Keeping | null>(null)
-  const [refused, setRefused] = useState('')
+  const [errorText, setErrorText] = useState('')
   const [pendingDeletion, setPendingDeletion] = useState<'sureNames' | 'sureAll' | null>(null)
   const [busy, setBusy] = useState(false)
   const [gone, setGone] = useState(false)
-  const status = useRef<HTMLParagraphElement>(null)
-  const refuse = ({ reason, gone: isGone }: { reason: string; gone: boolean }): void => {
-    setRefused(reason)
+  const statusRef = useRef<HTMLParagraphElement>(null)
+  const showError = ({ reason, isNotFound: isGone }: { reason: string; isNotFound: boolean }): void => {
+    setErrorText(reason)
     setGone(isGone)
   }
-  const take = (result: ApiResult<Keeping>): void => {
-    if (!result.ok) return refuse(result)
+  const applyResult = (result: ApiResult<Keeping>): void => {
+    if (!result.ok) return showError(result)
     setRetention(result.value)
-    setRefused('')
+    setErrorText('')
   }
   useEffect(() => {
-    void fetchClassRetention(code, secret).then(take)
+    void fetchClassRetention(code, secret).then(applyResult)
   }, [code, secret])
 
-  const erase = async (what: 'sureNames' | 'sureAll'): Promise<void> => {
+  const erase = async (deletion: 'sureNames' | 'sureAll'): Promise<void> => {
     if (busy) return
     setBusy(true)
-    const done = await (what === 'sureAll' ? eraseClass : eraseNames)(code, secret)
+    const result = await (deletion === 'sureAll' ? eraseClass : eraseNames)(code, secret)
     setBusy(false)
-    if (!done.ok) return refuse(done)
-    if (what === 'sureAll') return onDeleted()
-    forgetTerm(code)
-    take(await fetchClassRetention(code, secret))
-    leave()
+    if (!result.ok) return showError(result)
+    if (deletion === 'sureAll') return onDeleted()
+    deleteTermData(code)
+    applyResult(await fetchClassRetention(code, secret))
+    closeConfirmation()
   }
-  const back = async (): Promise<void> => {
+  const restore = async (): Promise<void> => {
     if (busy) return
     setBusy(true)
-    const result = await bringBack(code, secret)
+    const result = await restoreClass(code, secret)
     setBusy(false)
-    take(result)
+    applyResult(result)
     if (!result.ok) return
-    leave()
-    onBack?.()
+    closeConfirmation()
+    onRestored?.()
   }
   // The focused button disappears, so move the focus to the status text.
-  const leave = (): void => {
+  const closeConfirmation = (): void => {
     setPendingDeletion(null)
-    status.current?.focus()
+    statusRef.current?.focus()
   }
 
   if (gone) return <>{children}</>
   return (
     <section class="class-keeping">
       <h3>{typeof retention?.restorableUntilMs === 'number' ? texts.wasDeletedTitle : texts.title}</h3>
-      <p ref={status} tabIndex={-1} role="status">
+      <p ref={statusRef} tabIndex={-1} role="status">
         {retention !== null && describeRetention(retention)}
       </p>
       {retention !== null && retention.restorableUntilMs !== null && pendingDeletion === null && (
@@ -87,7 +93,7 @@ export function ClassRetention({ code, secret, onDeleted, onBack, children }: Cl
           <Button
             kind="primary"
             onClick={() => {
-              void back()
+              void restore()
             }}
           >
             {texts.bringBack}
@@ -103,7 +109,7 @@ export function ClassRetention({ code, secret, onDeleted, onBack, children }: Cl
               label={texts.retainFor}
               value={retention.retention}
               onChange={policy => {
-                void setClassRetention(code, secret, policy).then(take)
+                void setClassRetention(code, secret, policy).then(applyResult)
               }}
               options={RETENTION_OPTIONS.map(value => ({
                 value,
@@ -118,57 +124,51 @@ export function ClassRetention({ code, secret, onDeleted, onBack, children }: Cl
         </>
       )}
       {retention !== null && pendingDeletion !== null && (
-        <Sure
-          what={pendingDeletion}
+        <ConfirmDeletion
+          deletion={pendingDeletion}
           open={retention.open}
           onYes={() => {
             void erase(pendingDeletion)
           }}
           onNo={() => {
-            setRefused('')
-            leave()
+            setErrorText('')
+            closeConfirmation()
           }}
         />
       )}
-      {refused !== '' && (
+      {errorText !== '' && (
         <p class="class-keeping-refused" role="alert">
-          {refused}
+          {errorText}
         </p>
       )}
     </section>
   )
 }
 
-function describeRetention({
-  deletedAtMs,
-  restorableUntilMs: backUntilMs,
-  clockAnomaly: doubt,
-  open,
-  hasRecord: named,
-}: Keeping): string {
-  if (backUntilMs !== null) return texts.wasDeleted(dateOf.format(backUntilMs))
+function describeRetention({ deletedAtMs, restorableUntilMs, clockAnomaly, open, hasRecord }: Keeping): string {
+  if (restorableUntilMs !== null) return texts.wasDeleted(dateFormat.format(restorableUntilMs))
   const until =
     deletedAtMs === null
       ? texts.never
-      : doubt === null
-        ? (open ? texts.unused : texts.on)(dateOf.format(deletedAtMs))
-        : texts.doubt(dateOf.format(doubt.clockMs), dateOf.format(doubt.lastRunMs))
-  return named ? until : `${until} ${texts.nameless}`
+      : clockAnomaly === null
+        ? (open ? texts.unused : texts.on)(dateFormat.format(deletedAtMs))
+        : texts.doubt(dateFormat.format(clockAnomaly.clockMs), dateFormat.format(clockAnomaly.lastRunMs))
+  return hasRecord ? until : `${until} ${texts.nameless}`
 }
 
 /** Asks for confirmation. The cancel button has the initial focus. */
-function Sure({
-  what,
+function ConfirmDeletion({
+  deletion,
   open,
   onYes,
   onNo,
 }: {
-  what: 'sureNames' | 'sureAll'
+  deletion: 'sureNames' | 'sureAll'
   open: boolean
   onYes: () => void
   onNo: () => void
 }) {
-  const t = texts[what]
+  const t = texts[deletion]
   const box = useRef<HTMLDivElement>(null)
   useEffect(() => {
     box.current?.querySelector('button')?.focus()

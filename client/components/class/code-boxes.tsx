@@ -4,12 +4,12 @@ import { cleanCode, findDroppedChars } from '#shared/classroom/class-code.ts'
 import type { DroppedChars } from '#shared/classroom/class-code.ts'
 
 /** Splits a class code into two groups of three, which are easier to read from a projector. */
-export const spaced = (code: string): string => `${code.slice(0, 3)} ${code.slice(3)}`
+export const formatClassCode = (code: string): string => `${code.slice(0, 3)} ${code.slice(3)}`
 
 export interface CodeBoxesProps {
   value: string
   /** `discarded` describes typed characters that cannot occur in a code. */
-  onChange: (code: string, lost: DroppedChars | null) => void
+  onChange: (code: string, discarded: DroppedChars | null) => void
   onComplete?: (code: string) => void
   label?: string
   invalid?: boolean
@@ -29,7 +29,7 @@ export function CodeBoxes({
 }: CodeBoxesProps) {
   /** The text of an IME composition in progress. Changing the field meanwhile would duplicate every character. */
   const [composed, setComposed] = useState<string | null>(null)
-  const take = (field: HTMLInputElement, isComposing: boolean): void => {
+  const handleInput = (field: HTMLInputElement, isComposing: boolean): void => {
     const code = cleanCode(field.value)
     onChange(code, findDroppedChars(field.value))
     setComposed(isComposing ? field.value : null)
@@ -51,8 +51,8 @@ export function CodeBoxes({
           spellcheck={false}
           aria-invalid={invalid}
           aria-describedby={describedBy}
-          onInput={event => take(event.currentTarget, event.isComposing)}
-          onCompositionEnd={event => take(event.currentTarget, false)}
+          onInput={event => handleInput(event.currentTarget, event.isComposing)}
+          onCompositionEnd={event => handleInput(event.currentTarget, false)}
         />
         {Array.from({ length: CODE_LENGTH }, (_, index) => (
           <span aria-hidden="true" class={index === value.length ? 'code-box is-next mono' : 'code-box mono'}>

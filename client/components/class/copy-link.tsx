@@ -14,16 +14,16 @@ export interface CopyLinkProps {
  * Copies a field's value and returns a status text. The Clipboard API needs HTTPS, so this falls back to selecting the
  * text and calling `execCommand`.
  */
-async function copyOf(field: HTMLInputElement | HTMLTextAreaElement | null): Promise<string> {
+async function copyToClipboard(field: HTMLInputElement | HTMLTextAreaElement | null): Promise<string> {
   field?.select()
-  const done =
+  const isCopied =
     navigator.clipboard === undefined
       ? document.execCommand('copy')
       : await navigator.clipboard.writeText(field?.value ?? '').then(
           () => true,
           () => document.execCommand('copy'),
         )
-  return done ? texts.copyLink.copied : texts.copyLink.select
+  return isCopied ? texts.copyLink.copied : texts.copyLink.select
 }
 
 /** A URL with a copy button. */
@@ -38,7 +38,7 @@ export function CopyLink({ label, url, children }: CopyLinkProps) {
       </label>
       <Button
         onClick={() => {
-          void copyOf(field.current).then(setStatusText)
+          void copyToClipboard(field.current).then(setStatusText)
         }}
       >
         {texts.copyLink.copy}
@@ -52,7 +52,7 @@ export function CopyLink({ label, url, children }: CopyLinkProps) {
 export interface CopyTextProps {
   label: string
   text: string
-  copy: string
+  buttonLabel: string
   /** Height of the box in lines. Defaults to the number of lines in `text`. */
   rows?: number
   /** More controls, placed beside the copy button. */
@@ -60,7 +60,7 @@ export interface CopyTextProps {
 }
 
 /** Multi-line text with a copy button. */
-export function CopyText({ label, text, copy, rows = text.split('\n').length, children }: CopyTextProps) {
+export function CopyText({ label, text, buttonLabel, rows = text.split('\n').length, children }: CopyTextProps) {
   const field = useRef<HTMLTextAreaElement>(null)
   const [statusText, setStatusText] = useState('')
   return (
@@ -72,10 +72,10 @@ export function CopyText({ label, text, copy, rows = text.split('\n').length, ch
       <div>
         <Button
           onClick={() => {
-            void copyOf(field.current).then(setStatusText)
+            void copyToClipboard(field.current).then(setStatusText)
           }}
         >
-          {copy}
+          {buttonLabel}
         </Button>
         {children}
         <span role="status">{statusText}</span>

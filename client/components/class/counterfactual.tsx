@@ -8,12 +8,12 @@ import { useSteps } from '../hooks/use-steps.ts'
 /** Shows the mission's what-if question, if it has one, and the answer once the recordings have been re-simulated. */
 export function Counterfactual({ mission, recordings }: { mission: Mission; recordings: readonly Recording[] }) {
   const { counterfactual } = mission
-  const other = useLoaded(() => counterfactual?.load(), [counterfactual])
-  const both = useSteps(() => other && counterfactualSteps(mission, other, recordings), [other, recordings])
+  const variant = useLoaded(() => counterfactual?.load(), [counterfactual])
+  const outcomes = useSteps(() => variant && counterfactualSteps(mission, variant, recordings), [variant, recordings])
   if (counterfactual === undefined) return null
   return (
     <p class="counterfactual" aria-live="polite">
-      <b>{counterfactual.question}</b> {both === null ? '…' : counterfactual.answer(both.round, both.fork)}
+      <b>{counterfactual.question}</b> {outcomes === null ? '…' : counterfactual.answer(outcomes.round, outcomes.fork)}
     </p>
   )
 }

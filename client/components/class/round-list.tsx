@@ -15,44 +15,44 @@ export interface RoundListProps {
   /** Looks up a mission's title by id. Omit it if the page has no titles. */
   missionTitle?: (id: string) => string | undefined
   /** Omits this round and later ones, which the page shows elsewhere. */
-  before?: number
+  beforeRound?: number
   /** Rendered above the list, unless the list is empty. */
-  head?: ComponentChildren
+  header?: ComponentChildren
   /** Rendered instead of an empty list. */
   children?: ComponentChildren
 }
 
 /** Lists the rounds of a class, latest first, with links to each cluster's replay and report. */
-export function RoundList({ code, secret, missionTitle, before = Infinity, head, children }: RoundListProps) {
+export function RoundList({ code, secret, missionTitle, beforeRound = Infinity, header, children }: RoundListProps) {
   const [rounds, setRounds] = useState<readonly PlayedRound[] | 'silent' | 'deleted' | null>(null)
-  const [tries, setTries] = useState(0)
+  const [attempts, setAttempts] = useState(0)
   useEffect(() => {
-    let gone = false
+    let isCancelled = false
     void fetchRounds(code, secret).then(result => {
-      if (!gone) setRounds(result)
+      if (!isCancelled) setRounds(result)
     })
     return () => {
-      gone = true
+      isCancelled = true
     }
-  }, [code, secret, tries])
+  }, [code, secret, attempts])
   if (rounds === null) return null
   if (rounds === 'deleted') return <p role="status">{texts.deleted}</p>
   if (rounds === 'silent')
     return (
       <div class="rounds-silent" role="status">
         <p>{texts.silent}</p>
-        <Button icon="again" onClick={() => setTries(tries + 1)}>
+        <Button icon="again" onClick={() => setAttempts(attempts + 1)}>
           {texts.again}
         </Button>
       </div>
     )
-  const shown = rounds.filter(({ round }) => round < before)
-  if (shown.length === 0) return <>{children}</>
+  const visibleRounds = rounds.filter(({ round }) => round < beforeRound)
+  if (visibleRounds.length === 0) return <>{children}</>
   return (
     <>
-      {head}
+      {header}
       <ol class="rounds">
-        {shown.map(({ round, mission, clusters }) => (
+        {visibleRounds.map(({ round, mission, clusters }) => (
           <li key={round}>
             <h3>
               {texts.round(round)} <span class="quiet">{missionTitle?.(mission)}</span>

@@ -8,25 +8,25 @@ export interface VoteResultProps {
   /** Shows, for each option, the confidence of the students who chose it. */
   withConfidence?: boolean
   /** Omits the explanation of the correct answer. */
-  withoutWhy?: boolean
+  withoutExplanation?: boolean
 }
 
 /**
  * Shows the result of a class vote, or of two votes side by side, with the correct answer and its explanation if the
  * page has received them. Scales with the font size.
  */
-export function VoteResult({ question, withConfidence = false, withoutWhy = false }: VoteResultProps) {
-  const { firstVote: first, correctAnswer: right } = question
+export function VoteResult({ question, withConfidence = false, withoutExplanation = false }: VoteResultProps) {
+  const { firstVote, correctAnswer } = question
   const votes =
-    first === null
+    firstVote === null
       ? [{ name: null, ...question }]
       : [
-          { name: texts.first, ...first },
+          { name: texts.first, ...firstVote },
           { name: texts.second, ...question },
         ]
   return (
     <div class="vote" style={{ '--votes': votes.length }}>
-      {first !== null && (
+      {firstVote !== null && (
         <p class="vote-heads" aria-hidden="true">
           <span />
           <span>{texts.first}</span>
@@ -35,31 +35,31 @@ export function VoteResult({ question, withConfidence = false, withoutWhy = fals
       )}
       <ol aria-label={texts.result}>
         {question.options.map((label, option) => (
-          <li key={label} class={right?.option === option ? 'is-right' : undefined}>
+          <li key={label} class={correctAnswer?.option === option ? 'is-right' : undefined}>
             <span>
               <b>{label}</b>
-              {right?.option === option && (
+              {correctAnswer?.option === option && (
                 <small class="vote-right">
                   <Icon name="check" /> {texts.right}
                 </small>
               )}
             </span>
-            {votes.map(({ name, tally, ownAnswer: own }) => (
+            {votes.map(({ name, tally, ownAnswer }) => (
               <Bar
                 key={name}
                 name={name}
                 tally={tally ?? []}
                 option={option}
-                isOwn={own?.option === option}
+                isOwn={ownAnswer?.option === option}
                 withConfidence={withConfidence}
               />
             ))}
           </li>
         ))}
       </ol>
-      {right !== null && right.why !== '' && !withoutWhy && (
+      {correctAnswer !== null && correctAnswer.why !== '' && !withoutExplanation && (
         <p class="vote-why">
-          <b>{texts.why}:</b> {right.why}
+          <b>{texts.why}:</b> {correctAnswer.why}
         </p>
       )}
     </div>
@@ -78,8 +78,8 @@ interface BarProps {
 /** Shows an option's share of one vote. The two votes can have different totals. */
 function Bar({ name, tally, option, isOwn, withConfidence }: BarProps) {
   const { count = 0, confidence = null } = tally[option] ?? {}
-  const all = tally.reduce((sum, one) => sum + one.count, 0)
-  const percent = all === 0 ? 0 : Math.round((100 * count) / all)
+  const total = tally.reduce((sum, entry) => sum + entry.count, 0)
+  const percent = total === 0 ? 0 : Math.round((100 * count) / total)
   return (
     <span class={isOwn ? 'vote-cell is-own' : 'vote-cell'}>
       {name !== null && <span class="sr-only">{name}</span>}

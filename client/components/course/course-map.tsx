@@ -1,29 +1,29 @@
 import { useRef } from 'preact/hooks'
 import type { Stop } from '#shared/missions/place.ts'
-import { stopOf, courseStops, getCourseEntryText } from '../../localized/course.ts'
-import { layOut, STOP_WIDTH } from '../../model/course/map-layout.ts'
-import { nextStop, stopsIn } from '../../model/course/ready-courses.ts'
-import type { Progress } from '../../model/course/ready-courses.ts'
+import { findCourseEntry, courseStops, getCourseEntryText } from '../../localized/course.ts'
+import { layOutCourseMap, STOP_WIDTH } from '../../model/course/map-layout.ts'
+import { nextStop, stopsInCourse } from '../../model/course/ready-courses.ts'
+import type { CourseProgress } from '../../model/course/ready-courses.ts'
 import { texts } from '../../texts/course.ts'
 import { useSize } from '../hooks/use-size.ts'
 import { Icon } from '../icon.tsx'
-import { lightOf, MissionMark } from './mission-mark.tsx'
+import { getMissionStatus, MissionIcon } from './mission-mark.tsx'
 import './course.css'
 
-const layout = layOut(courseStops)
+const layout = layOutCourseMap(courseStops)
 /**
  * Smallest cell sizes, in px, that fit a mission with its question on one line and on two. In smaller cells the
  * question appears only in the summary below the map.
  */
-const roomyCells = [
+const CELL_SIZES_MIN = [
   { width: 300, height: 58 },
   { width: 215, height: 74 },
 ]
 
 export interface CourseMapProps {
-  progress: Progress
+  progress: CourseProgress
   /** The id of the selected mission. */
-  chosen: string
+  selectedId: string
   /** Returns a mission's duration on this page. */
   minutesOf: (stop: Stop) => number
   onChoose: (stop: Stop) => void
@@ -34,12 +34,12 @@ export interface CourseMapProps {
  * the arrow keys traverse in course order.
  */
 export function CourseMap(props: CourseMapProps) {
-  const { progress, chosen } = props
-  const { columns, rows, bands, cells, ways } = layout
-  const chosenLast = ways.toSorted((one, other) => Number(one.to === chosen) - Number(other.to === chosen))
-  const land = useRef<HTMLDivElement>(null)
-  const { width, height } = useSize(land)
-  const isTight = !roomyCells.some(cell => width / columns >= cell.width && height / rows >= cell.height)
+  const { progress, selectedId } = props
+  const { columns, rows, bands, cells, edges } = layout
+  const sortedEdges = edges.toSorted((a, b) => Number(a.to === selectedId) - Number(b.to === selectedId))
+  const gridRef = useRef<HTMLDivElement>(null)
+  const { width, height } = useSize(gridRef)
+  const isTight = !CELL_SIZES_MIN.some(cell => width / columns >= cell.width && height / rows >= cell.height)
   return (
     <div
       class={isTight ? 'course-map is-tight' : 'course-map'}
@@ -52,40 +52,54 @@ export function CourseMap(props: CourseMapProps) {
           </span>
         ))}
       </div>
-      <div class="course-land" ref={land} role="radiogroup" aria-label={texts.title}>
+      <div class="course-land" ref={gridRef} role="radiogroup" aria-label={texts.title}>
         <svg class="course-ways" viewBox={`0 0 ${columns} ${rows}`} preserveAspectRatio="none" aria-hidden="true">
-          {chosenLast.map(({ from, to, points }) => (
+          {sortedEdges.map(({ from, to, points }) => (
             <polyline
               key={`${from} ${to}`}
-              class={to === chosen ? 'is-chosen' : progress.played.has(from) ? 'is-open' : undefined}
+              class={to === selectedId ? 'is-chosen' : progress.played.has(from) ? 'is-open' : undefined}
               points={points.join(' ')}
             />
           ))}
         </svg>
         {cells.map(({ stop, column, row }) => (
-          <MapStop key={stop.id} {...props} stop={stop} area={`${row + 1} / ${column + 1}`} />
+          <MapTile key={stop.id} {...props} stop={stop} area={`${row + 1} / ${column + 1}`} />
         ))}
       </div>
     </div>
   )
 }
 
-function MapStop({ stop, area, progress, chosen, minutesOf, onChoose }: CourseMapProps & { stop: Stop; area: string }) {
-  const light = lightOf(stop, progress)
-  const number = stopsIn(courseStops, progress.course).indexOf(stop) + 1
+function MapTile({
+  stop,
+  area,
+  progress,
+  selectedId,
+  minutesOf,
+  onChoose,
+}: CourseMapProps & { stop: Stop; area: string }) {
+  const status = getMissionStatus(stop, progress)
+  const number = stopsInCourse(courseStops, progress.course).indexOf(stop) + 1
   const { name, question } = getCourseEntryText(stop)
   return (
-    <label class={`course-stop is-${light}${stop.id === chosen ? ' is-chosen' : ''}`} style={{ gridArea: area }}>
-      <input type="radio" name="stop" value={stop.id} checked={stop.id === chosen} onChange={() => onChoose(stop)} />
-      <MissionMark stop={stop} light={light} />
+    <label class={`course-stop is-${status}${stop.id === selectedId ? ' is-chosen' : ''}`} style={{ gridArea: area }}>
+      <input
+        type="radio"
+        name="stop"
+        value={stop.id}
+        checked={stop.id === selectedId}
+        onChange={() => onChoose(stop)}
+      />
+      <MissionIcon stop={stop} status={status} />
       <span class="course-stop-words">
         <b>{name}</b> <span class="course-question">{question}</span>{' '}
         <small>
-          {number > 0 && <i>{number}</i>} {light !== 'ahead' && <Icon name={light === 'played' ? 'check' : 'right'} />}
-          {light === 'played' ? texts.played : texts.minutes(minutesOf(stop))}
+          {number > 0 && <i>{number}</i>}{' '}
+          {status !== 'ahead' && <Icon name={status === 'played' ? 'check' : 'right'} />}
+          {status === 'played' ? texts.played : texts.minutes(minutesOf(stop))}
         </small>{' '}
         <small class="course-unseen">
-          {light === 'next' && texts.isNext} {texts.parts[stop.part]}. {describePrerequisites(stop, progress)}
+          {status === 'next' && texts.isNext} {texts.parts[stop.part]}. {describePrerequisites(stop, progress)}
         </small>
       </span>
     </label>
@@ -93,19 +107,19 @@ function MapStop({ stop, area, progress, chosen, minutesOf, onChoose }: CourseMa
 }
 
 /** Describes a mission's prerequisites and whether they have been played. */
-function describePrerequisites({ needs }: Stop, { played }: Progress): string {
-  const names = (ids: readonly string[]): string =>
+function describePrerequisites({ needs }: Stop, { played }: CourseProgress): string {
+  const formatNames = (ids: readonly string[]): string =>
     ids
-      .flatMap(id => stopOf(id) ?? [])
+      .flatMap(id => findCourseEntry(id) ?? [])
       .map(need => getCourseEntryText(need).name)
       .join(texts.and)
   const missing = needs.filter(id => !played.has(id))
   if (needs.length === 0) return texts.needsNothing
-  return missing.length === 0 ? texts.needsPlayed(names(needs)) : texts.needsFirst(names(missing))
+  return missing.length === 0 ? texts.needsPlayed(formatNames(needs)) : texts.needsFirst(formatNames(missing))
 }
 
 /** Shows the selected mission and its prerequisites below the map. */
-export function ChosenLine({ stop, progress }: { stop: Stop; progress: Progress }) {
+export function SelectedMissionSummary({ stop, progress }: { stop: Stop; progress: CourseProgress }) {
   const { name, question } = getCourseEntryText(stop)
   const next = nextStop(courseStops, progress)
   return (

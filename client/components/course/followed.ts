@@ -4,9 +4,9 @@ import { COURSES } from '../../model/course/ready-courses.ts'
 import type { Course } from '../../model/course/ready-courses.ts'
 
 /** The preset course that is selected in this browser. Defaults to the full term. */
-export const followed = signal<Course>(COURSES.find(course => course === loadCourse()) ?? 'term')
+export const selectedCourse = signal<Course>(COURSES.find(course => course === loadCourse()) ?? 'term')
 
-export function follow(course: Course): void {
-  followed.value = course
+export function selectCourse(course: Course): void {
+  selectedCourse.value = course
   saveCourse(course)
 }

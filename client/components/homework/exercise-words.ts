@@ -1,11 +1,11 @@
 import type { ExerciseSpec } from '#shared/classroom/exercises.ts'
 import { isSheetId, sheetTitle } from '#shared/lesson/sheets/ids.ts'
-import { stopOf, getCourseEntryText } from '../../localized/course.ts'
+import { findCourseEntry, getCourseEntryText } from '../../localized/course.ts'
 import { language } from '../../texts/language.ts'
 
 /** Formats homework exercises for all pages, without loading their missions. */
 
-const moment = new Intl.DateTimeFormat(language, {
+const dateTimeFormat = new Intl.DateTimeFormat(language, {
   weekday: 'short',
   day: 'numeric',
   month: 'short',
@@ -14,10 +14,10 @@ const moment = new Intl.DateTimeFormat(language, {
 })
 
 /** Formats a Unix time in ms in the reader's time zone, in which a deadline may fall at a different hour. */
-export const momentText = (atMs: number): string => moment.format(atMs)
+export const formatDateTime = (atMs: number): string => dateTimeFormat.format(atMs)
 
 export function exerciseTitle({ mission }: ExerciseSpec): string {
-  const stop = stopOf(mission)
+  const stop = findCourseEntry(mission)
   return stop === undefined ? mission : getCourseEntryText(stop).name
 }
 

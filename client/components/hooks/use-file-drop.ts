@@ -5,20 +5,20 @@ export function useFileDrop(onFile: (file: File, ...more: File[]) => void): void
   const latest = useRef(onFile)
   latest.current = onFile
   useEffect(() => {
-    const over = (event: DragEvent): void => {
+    const onDragOver = (event: DragEvent): void => {
       if (event.dataTransfer?.types.includes('Files')) event.preventDefault()
     }
-    const drop = (event: DragEvent): void => {
+    const onDrop = (event: DragEvent): void => {
       const [file, ...more] = Array.from(event.dataTransfer?.files ?? [])
       if (file === undefined) return
       event.preventDefault()
       latest.current(file, ...more)
     }
-    addEventListener('dragover', over)
-    addEventListener('drop', drop)
+    addEventListener('dragover', onDragOver)
+    addEventListener('drop', onDrop)
     return () => {
-      removeEventListener('dragover', over)
-      removeEventListener('drop', drop)
+      removeEventListener('dragover', onDragOver)
+      removeEventListener('drop', onDrop)
     }
   }, [])
 }

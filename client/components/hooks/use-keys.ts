@@ -5,17 +5,17 @@ import { useLayoutEffect } from 'preact/hooks'
  * keys pressed while a dialog is open. Uses a layout effect, because attaching a frame later misses keys on a slow
  * laptop.
  */
-export function useKeys(hear: (event: KeyboardEvent) => void): void {
+export function useShortcutKeys(onKey: (event: KeyboardEvent) => void): void {
   useLayoutEffect(() => {
-    const down = (event: KeyboardEvent): void => {
+    const onKeyDown = (event: KeyboardEvent): void => {
       const { ctrlKey, altKey, metaKey, repeat, target } = event
       const isTyped =
         target instanceof HTMLTextAreaElement ||
         (target instanceof HTMLInputElement && target.type !== 'range' && target.type !== 'radio')
       if (!(ctrlKey || altKey || metaKey || repeat || isTyped) && document.querySelector('dialog[open]') === null)
-        hear(event)
+        onKey(event)
     }
-    addEventListener('keydown', down)
-    return () => removeEventListener('keydown', down)
-  }, [hear])
+    addEventListener('keydown', onKeyDown)
+    return () => removeEventListener('keydown', onKeyDown)
+  }, [onKey])
 }

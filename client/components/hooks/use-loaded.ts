@@ -4,10 +4,10 @@ import { useEffect, useState } from 'preact/hooks'
 export function useLoaded<T>(load: () => Promise<T> | undefined, inputs: readonly unknown[]): T | null {
   const [loaded, setLoaded] = useState<T | null>(null)
   useEffect(() => {
-    const mine = new AbortController()
+    const controller = new AbortController()
     setLoaded(null)
-    load()?.then(value => mine.signal.aborted || setLoaded(value), console.error)
-    return () => mine.abort()
+    load()?.then(value => controller.signal.aborted || setLoaded(value), console.error)
+    return () => controller.abort()
   }, inputs)
   return loaded
 }

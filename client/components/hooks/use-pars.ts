@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks'
 import type { Par } from '#shared/report/par.ts'
 import type { ParRequest, ParResponse } from '../../workers/par-worker.ts'
-import { recordingText } from '../../link/api/recording-text.ts'
+import { fetchRecordingText } from '../../link/api/recording-text.ts'
 import { watchWorker } from '../../link/page/updates.ts'
 
 /** Computes the par of each recording in a worker, one at a time. Returns the results so far, by recording id. */
@@ -10,17 +10,17 @@ export function usePars(ids: readonly string[]): ReadonlyMap<string, Par> {
   const idsKey = ids.join()
   useEffect(() => {
     if (ids.length === 0) return
-    const mine = new AbortController()
+    const controller = new AbortController()
     const worker = watchWorker(new Worker(new URL('../../workers/par-worker.ts', import.meta.url), { type: 'module' }))
-    const left = [...ids]
+    const remaining = [...ids]
     const next = async (): Promise<void> => {
-      const id = left.shift()
+      const id = remaining.shift()
       if (id === undefined) {
         worker.terminate()
         return
       }
-      const text = await recordingText(id, mine.signal)
-      if (mine.signal.aborted) return
+      const text = await fetchRecordingText(id, controller.signal)
+      if (controller.signal.aborted) return
       if (text === null) void next()
       else worker.postMessage({ id, text } satisfies ParRequest)
     }
@@ -30,7 +30,7 @@ export function usePars(ids: readonly string[]): ReadonlyMap<string, Par> {
     })
     void next()
     return () => {
-      mine.abort()
+      controller.abort()
       worker.terminate()
     }
   }, [idsKey])

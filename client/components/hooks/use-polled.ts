@@ -1,20 +1,20 @@
 import { useCallback, useEffect, useRef, useState } from 'preact/hooks'
-import type { Access } from '../../link/api/access.ts'
+import type { ClassAccess } from '../../link/api/access.ts'
 import type { ApiResult } from '../../link/api/http.ts'
 import { poll } from '../../link/api/polling.ts'
-import type { Polled, Polling } from '../../link/api/polling.ts'
+import type { PollState, Poller } from '../../link/api/polling.ts'
 
 /** Polls `fetchValue` for a class, as described at `poll`. Sends no request if the key is empty. */
 export function usePolled<T>(
-  fetchValue: (access: Access) => Promise<ApiResult<T>>,
-  { code, key }: Access,
-  everyMs: number,
-): Polled<T> & Pick<Polling, 'refresh'> {
-  const [polled, setPolled] = useState<Polled<T>>({ value: null, trouble: null })
-  const polling = useRef<Polling | null>(null)
+  fetchValue: (access: ClassAccess) => Promise<ApiResult<T>>,
+  { code, key }: ClassAccess,
+  intervalMs: number,
+): PollState<T> & Pick<Poller, 'refresh'> {
+  const [polled, setPolled] = useState<PollState<T>>({ value: null, errorText: null })
+  const polling = useRef<Poller | null>(null)
   useEffect(() => {
-    polling.current = key === '' ? null : poll(() => fetchValue({ code, key }), everyMs, setPolled)
+    polling.current = key === '' ? null : poll(() => fetchValue({ code, key }), intervalMs, setPolled)
     return polling.current?.stop
-  }, [fetchValue, code, key, everyMs])
+  }, [fetchValue, code, key, intervalMs])
   return { ...polled, refresh: useCallback(async () => polling.current?.refresh(), []) }
 }

@@ -1,29 +1,29 @@
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks'
-import { inSlices } from '../../model/what-if/in-slices.ts'
+import { runInSlices } from '../../model/what-if/in-slices.ts'
 
 /**
  * Runs a long computation in time slices and returns its result. Returns null until it finishes, or if `createSteps`
  * returns null. Restarts when `inputs` change and aborts on unmount.
  */
 export function useSteps<R>(
-  stepsOf: () => Generator<unknown, R, void> | null,
+  createSteps: () => Generator<unknown, R, void> | null,
   inputs: readonly unknown[],
   { sliceMs, onFailed }: { sliceMs?: number; onFailed?: () => void } = {},
 ): R | null {
-  const steps = useMemo(stepsOf, inputs)
+  const steps = useMemo(createSteps, inputs)
   const [done, setDone] = useState<{ steps: unknown; result: R } | null>(null)
   useLayoutEffect(() => {
     if (steps === null) return
-    const mine = new AbortController()
-    inSlices(steps, mine.signal, () => undefined, sliceMs).then(
+    const controller = new AbortController()
+    runInSlices(steps, controller.signal, () => undefined, sliceMs).then(
       result => setDone({ steps, result }),
       (error: unknown) => {
-        if (mine.signal.aborted) return
+        if (controller.signal.aborted) return
         console.error(error)
         onFailed?.()
       },
     )
-    return () => mine.abort()
+    return () => controller.abort()
   }, [steps])
   return done !== null && done.steps === steps ? done.result : null
 }

@@ -24,11 +24,11 @@ export const useEndings = (
 export function PositionPicture({
   picture: { legend, lost, rows },
   lostFrom = {},
-  own,
+  ownNode,
 }: {
   picture: ClosingQuestion['picture']
   lostFrom?: PositionOutcome['lostFrom'] | undefined
-  own?: NodeId | undefined
+  ownNode?: NodeId | undefined
 }) {
   const columns = Math.max(...Object.values(rows).map(cells => cells.length))
   return (
@@ -37,9 +37,9 @@ export function PositionPicture({
         <thead>
           <tr>
             <td />
-            {Array.from({ length: columns }, (_, at) => (
-              <th scope="col" key={at}>
-                {at + 1}
+            {Array.from({ length: columns }, (_, index) => (
+              <th scope="col" key={index}>
+                {index + 1}
               </th>
             ))}
           </tr>
@@ -47,14 +47,14 @@ export function PositionPicture({
         <tbody>
           {Object.entries(rows).map(([node, cells]) => (
             <tr key={node}>
-              <th scope="row" class={node === own ? 'is-own' : undefined}>
+              <th scope="row" class={node === ownNode ? 'is-own' : undefined}>
                 {node}
               </th>
-              {cells.map((cell, at) =>
-                at < (lostFrom[node] ?? Infinity) ? (
-                  <td key={at}>{cell}</td>
+              {cells.map((cell, index) =>
+                index < (lostFrom[node] ?? Infinity) ? (
+                  <td key={index}>{cell}</td>
                 ) : (
-                  <td key={at} class="is-lost">
+                  <td key={index} class="is-lost">
                     <del>{cell}</del>
                   </td>
                 ),
@@ -75,17 +75,17 @@ export function OwnClosing({
   mission,
   position: { title, closing },
   recordings,
-  own,
+  ownNode,
 }: {
   mission: Mission
   position: StartPosition
   recordings: readonly Recording[]
-  own: NodeId | undefined
+  ownNode: NodeId | undefined
 }) {
   const ending = useEndings(mission, closing, recordings)?.[0]
   return (
     <section class="closing closing-own" aria-label={title}>
-      <PositionPicture picture={closing.picture} lostFrom={ending?.lostFrom} own={own} />
+      <PositionPicture picture={closing.picture} lostFrom={ending?.lostFrom} ownNode={ownNode} />
       <div class="closing-words">
         <h2>{closing.question}</h2>
         <p>{closing.answer}</p>

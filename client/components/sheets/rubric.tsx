@@ -23,14 +23,14 @@ export function Rubric({ sheet }: { sheet: SheetId }) {
 }
 
 /** Lists a worksheet's countable criteria and whether each is met. `isGrading` adds counts of correct answers. */
-export function Counted({ work, isMarking = false }: { work: SheetWork; isMarking?: boolean }) {
-  const { criteria: counts } = getSheetText(work.sheet)
+export function RubricCounts({ work, isGrading = false }: { work: SheetWork; isGrading?: boolean }) {
+  const { criteria } = getSheetText(work.sheet)
   return (
     <ul class="ws-counted" aria-label={texts.counted}>
-      {(isMarking ? graderCriteriaOf(work) : criteriaOf(work)).map(count => (
+      {(isGrading ? graderCriteriaOf(work) : criteriaOf(work)).map(count => (
         <li key={count.code} class={count.isMet ? 'is-met' : undefined}>
           <span class="ws-box">{count.isMet && <Icon name="check" />}</span>
-          <span>{counts[count.code]?.(count)}</span>
+          <span>{criteria[count.code]?.(count)}</span>
           <span class="sr-only">({count.isMet ? texts.met : texts.unmet})</span>
         </li>
       ))}

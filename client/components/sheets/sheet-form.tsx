@@ -14,7 +14,7 @@ export function SheetForm({ work, onChange }: { work: SheetWork; onChange: (work
     <OriginContext.Provider value={work.from}>
       <div class="ws-form">
         <Form
-          given={work.given}
+          problem={work.given}
           answers={work.answers}
           text={getSheetText(work.sheet)}
           onChange={answers => onChange({ ...work, answers })}

@@ -15,14 +15,14 @@ export interface SheetLinksProps {
 
 /** Links to the worksheets, each in a new tab. Does not load them. */
 export function SheetLinks({ mission, pathOf, onFollow }: SheetLinksProps) {
-  const named = mission === null ? [] : sheetsForMission(mission).slice(0, 1)
+  const suggested = mission === null ? [] : sheetsForMission(mission).slice(0, 1)
   return (
     <p class="ws-links">
-      {named.length > 0 && <span class="quiet">{texts.ofRound}:</span>}
-      {[...named, undefined].map(sheet => (
+      {suggested.length > 0 && <span class="quiet">{texts.ofRound}:</span>}
+      {[...suggested, undefined].map(sheet => (
         // With `rel="opener"` the new tab inherits this tab's session storage.
         <a key={sheet} href={pathOf(sheet)} target="_blank" rel="opener" onClick={onFollow}>
-          {sheet === undefined ? (named.length > 0 ? texts.all : texts.sheets) : sheetTitle(sheet, language)}
+          {sheet === undefined ? (suggested.length > 0 ? texts.all : texts.sheets) : sheetTitle(sheet, language)}
         </a>
       ))}
     </p>

@@ -6,18 +6,18 @@ import { explainView } from './views/explain.tsx'
 import { leaderMapView } from './views/leader-map/view.tsx'
 import { partitionTableView } from './views/partition-table.tsx'
 import { reflectionView } from './views/reflection.tsx'
-import { stampsView } from './views/stamps/view.tsx'
+import { timestampsView } from './views/stamps/view.tsx'
 import { timeBudgetView } from './views/time-budget/view.tsx'
 
 const views: readonly SheetView[] = [
   partitionTableView,
   timeBudgetView,
   leaderMapView,
-  stampsView,
+  timestampsView,
   detectorView,
   explainView,
   reflectionView,
 ]
 
 /** Returns a worksheet's components. Throws if it has none. */
-export const sheetView = (id: SheetId): SheetView => views.find(one => one.id === id) ?? fail(`${id} has no view`)
+export const sheetView = (id: SheetId): SheetView => views.find(view => view.id === id) ?? fail(`${id} has no view`)

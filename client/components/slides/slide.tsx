@@ -3,11 +3,11 @@ import type { Slide } from '#shared/classroom/session/shown.ts'
 import { formatDuration } from '#shared/i18n/format.ts'
 import { isCardId } from '#shared/lesson/cards/ids.ts'
 import { isSheetId, sheetTitle } from '#shared/lesson/sheets/ids.ts'
-import { bare, joinUrl, ownAddress } from '../../link/api/origins.ts'
+import { stripProtocol, joinUrl, getPublicUrl } from '../../link/api/origins.ts'
 import { language } from '../../texts/language.ts'
 import { texts } from '../../texts/slides.ts'
 import { ConceptCard } from '../cards/concept-card.tsx'
-import { spaced } from '../class/code-boxes.tsx'
+import { formatClassCode } from '../class/code-boxes.tsx'
 import { QrCode } from '../class/qr-code.tsx'
 import { useLoaded } from '../hooks/use-loaded.ts'
 import { KeyTerms } from './terms.tsx'
@@ -19,9 +19,9 @@ export interface SlideViewProps {
   /** The class code. */
   code: string
   /** Returns how long the slide has been visible. */
-  forMs(): number
+  elapsedMs(): number
   /** Null if the slide is not a worksheet or the count is unknown. */
-  handedIn: number | null
+  submissionCount: number | null
 }
 
 /** Returns a worksheet's title in the page's language, or its id if this version does not know it. */
@@ -39,7 +39,7 @@ export function SlideBox({ children }: { children: ComponentChildren }) {
 }
 
 /** Renders a slide between rounds, in both the projector view and the instructor view. Fills a `SlideBox`. */
-export function SlideView({ slide, code, forMs, handedIn }: SlideViewProps) {
+export function SlideView({ slide, code, elapsedMs, submissionCount }: SlideViewProps) {
   switch (slide.kind) {
     case 'card':
       return isCardId(slide.card) ? <ConceptCard id={slide.card} /> : null
@@ -48,13 +48,19 @@ export function SlideView({ slide, code, forMs, handedIn }: SlideViewProps) {
     case 'code':
       return (
         <div class="slide slide-code">
-          <p>{texts.join(bare(ownAddress()))}</p>
-          <b class="mono">{spaced(code)}</b>
+          <p>{texts.join(stripProtocol(getPublicUrl()))}</p>
+          <b class="mono">{formatClassCode(code)}</b>
           <QrCode text={joinUrl(code)} sizePx={216} label={joinUrl(code)} />
         </div>
       )
     case 'sheet':
-      return <SheetSlide slide={slide} leftMs={slide.minutes * 60_000 - forMs()} handedIn={handedIn} />
+      return (
+        <SheetSlide
+          slide={slide}
+          remainingMs={slide.minutes * 60_000 - elapsedMs()}
+          submissionCount={submissionCount}
+        />
+      )
     case 'sentences':
       return <Sentences count={slide.count} />
     case 'terms':
@@ -71,12 +77,12 @@ export function SlideView({ slide, code, forMs, handedIn }: SlideViewProps) {
           <p class="slide-foot">
             {slide.sheets.length === 0
               ? texts.home.nothing
-              : texts.home.where(`${bare(ownAddress())}/sheet?class=${code}`)}
+              : texts.home.where(`${stripProtocol(getPublicUrl())}/sheet?class=${code}`)}
           </p>
         </div>
       )
     case 'demo':
-      return <Demo missionId={slide.scenario} forMs={forMs} />
+      return <Demo missionId={slide.scenario} elapsedMs={elapsedMs} />
   }
 }
 
@@ -93,20 +99,20 @@ export function Sentences({ count }: { count: number }) {
   )
 }
 
-interface SheetSlideProps extends Pick<SlideViewProps, 'handedIn'> {
+interface SheetSlideProps extends Pick<SlideViewProps, 'submissionCount'> {
   slide: Extract<Slide, { kind: 'sheet' }>
-  leftMs: number
+  remainingMs: number
 }
 
-function SheetSlide({ slide: { sheet, question }, leftMs, handedIn }: SheetSlideProps) {
+function SheetSlide({ slide: { sheet, question }, remainingMs, submissionCount }: SheetSlideProps) {
   return (
     <div class="slide slide-sheet">
       <p>{texts.sheet.kicker}</p>
       <h2>{titleOfSheet(sheet)}</h2>
       <p class="slide-time" role="timer">
-        {leftMs > 0 ? (
+        {remainingMs > 0 ? (
           <>
-            <b>{formatDuration(leftMs)}</b> {texts.sheet.left}
+            <b>{formatDuration(remainingMs)}</b> {texts.sheet.left}
           </>
         ) : (
           texts.sheet.over
@@ -116,14 +122,14 @@ function SheetSlide({ slide: { sheet, question }, leftMs, handedIn }: SheetSlide
         <span>
           {texts.sheet.onScreen} {question !== undefined && texts.sheet.question(question)}
         </span>
-        <span role="status">{handedIn !== null && texts.sheet.handedIn(handedIn)}</span>
+        <span role="status">{submissionCount !== null && texts.sheet.submittedCount(submissionCount)}</span>
       </p>
     </div>
   )
 }
 
 /** Loads the simulation and the stage only when a demo slide is shown. */
-function Demo(props: { missionId: string; forMs(): number }) {
+function Demo(props: { missionId: string; elapsedMs(): number }) {
   const parts = useLoaded(() => import('./demo.tsx'), [])
   return (
     <div class="slide slide-demo">

@@ -1,14 +1,14 @@
 /** The logo is a node's ring torn in two along these points, with the right half displaced. */
-const seam = '19,-2 15.5,8 20,13 12.5,19.5 17,24 13,34'
+const TEAR_POINTS = '19,-2 15.5,8 20,13 12.5,19.5 17,24 13,34'
 
-export function Mark({ sizePx = 28 }: { sizePx?: number }) {
+export function Logo({ sizePx = 28 }: { sizePx?: number }) {
   return (
     <svg class="mark" width={sizePx} height={sizePx} viewBox="0 0 32 32" aria-hidden="true">
       <clipPath id="mark-left">
-        <polygon points={`-4,-4 ${seam} -4,36`} />
+        <polygon points={`-4,-4 ${TEAR_POINTS} -4,36`} />
       </clipPath>
       <clipPath id="mark-right">
-        <polygon points={`36,-4 ${seam} 36,36`} />
+        <polygon points={`36,-4 ${TEAR_POINTS} 36,36`} />
       </clipPath>
       <g clip-path="url(#mark-left)" fill="none">
         <circle cx="15" cy="15.5" r="10.5" stroke="var(--packet-edge)" stroke-width="8.4" />
@@ -31,7 +31,7 @@ export interface WordmarkProps {
 export function Wordmark({ sizePx = 30 }: WordmarkProps) {
   return (
     <span class="wordmark" role="img" aria-label="Netsplit" style={{ fontSize: `${sizePx * 0.8}px` }}>
-      <Mark sizePx={sizePx} />
+      <Logo sizePx={sizePx} />
       <span class="wordmark-text" aria-hidden="true">
         <b>net</b>
         <b>split</b>

@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'preact/hooks'
 import type { ComponentChildren } from 'preact'
 import { paintFog } from '../../stage/fog.ts'
-import { idly } from '../hooks/use-idle.ts'
+import { runWhenIdle } from '../hooks/use-idle.ts'
 
 export interface FogPanelProps {
   children?: ComponentChildren
@@ -11,15 +11,15 @@ export interface FogPanelProps {
     y: number
     radius: number
     /** The fraction of the radius that is fully clear. */
-    lit?: number
+    clearFraction?: number
     stretch?: number
   }[]
 }
 
-const middle = [{ x: 0.5, y: 0.5, radius: 0.5 }] as const
+const DEFAULT_CLEARINGS = [{ x: 0.5, y: 0.5, radius: 0.5 }] as const
 
 /** A static dotted background for the join and lobby pages. Repainted only on resize. */
-export function FogPanel({ children, clearings = middle }: FogPanelProps) {
+export function FogPanel({ children, clearings = DEFAULT_CLEARINGS }: FogPanelProps) {
   const canvas = useRef<HTMLCanvasElement>(null)
   useEffect(() => {
     const element = canvas.current
@@ -39,25 +39,25 @@ export function FogPanel({ children, clearings = middle }: FogPanelProps) {
         context,
         width,
         height,
-        clearings.map(spot => ({
-          x: spot.x * width,
-          y: spot.y * height,
-          innerPx: spot.radius * side * (spot.lit ?? 0.25),
-          outerPx: spot.radius * side,
-          ...(spot.stretch === undefined ? {} : { stretch: spot.stretch }),
+        clearings.map(clearing => ({
+          x: clearing.x * width,
+          y: clearing.y * height,
+          innerPx: clearing.radius * side * (clearing.clearFraction ?? 0.25),
+          outerPx: clearing.radius * side,
+          ...(clearing.stretch === undefined ? {} : { stretch: clearing.stretch }),
         })),
         style.getPropertyValue('--fog'),
       )
     }
-    let callOff = (): void => undefined
+    let cancel = (): void => undefined
     const observer = new ResizeObserver(() => {
-      callOff()
-      callOff = idly(paint)
+      cancel()
+      cancel = runWhenIdle(paint)
     })
     observer.observe(element)
     return () => {
       observer.disconnect()
-      callOff()
+      cancel()
     }
   }, [clearings])
   return (

@@ -1,6 +1,6 @@
 import { isDotted } from '../../stage/paint-node.ts'
 import { packetPaths } from '../../stage/packet-paths.ts'
-import { Rift } from './rift.tsx'
+import { PartitionGlyph } from './rift.tsx'
 import type { StageNode, StagePacket } from '../../stage/scene.ts'
 import { texts } from '../../texts/common.ts'
 
@@ -16,7 +16,7 @@ export interface PacketGlyphProps {
 }
 
 /** Returns the CSS colour of the text on a packet. */
-export const packetInk = (family: PacketFamily, hollow: boolean): string =>
+export const packetTextColour = (family: PacketFamily, hollow: boolean): string =>
   `var(--${hollow ? family : family === 'ask' ? 'on-ask' : family === 'customer' ? 'stage' : 'on-packet'})`
 
 /** Draws a message. The shape shows its family, the character its type, and a hollow shape a rejection. */
@@ -29,7 +29,7 @@ export function PacketGlyph({
   label,
 }: PacketGlyphProps) {
   const colour = `var(--${family})`
-  const spoken = label ? { role: 'img' as const, 'aria-label': label } : { 'aria-hidden': 'true' as const }
+  const ariaProps = label ? { role: 'img' as const, 'aria-label': label } : { 'aria-hidden': 'true' as const }
   return (
     <svg
       class="packet-glyph"
@@ -37,7 +37,7 @@ export function PacketGlyph({
       height={sizePx * 1.5}
       viewBox="-.75 -.75 1.5 1.5"
       opacity={dim ? 0.5 : 1}
-      {...spoken}
+      {...ariaProps}
     >
       <path
         d={packetPaths[family]}
@@ -51,7 +51,7 @@ export function PacketGlyph({
         text-anchor="middle"
         font-size=".64"
         font-weight="800"
-        fill={packetInk(family, hollow)}
+        fill={packetTextColour(family, hollow)}
       >
         {char}
       </text>
@@ -64,10 +64,10 @@ export interface NodeGlyphProps {
   shape?: StageNode['shape']
   fill?: StageNode['fill']
   state?: StageNode['state']
-  own?: boolean
+  isOwn?: boolean
   selected?: boolean
-  pennant?: boolean
-  tab?: string | null
+  isLeader?: boolean
+  badge?: string | null
   ring?: { fraction: number } | null
   sizePx?: number
   label?: string
@@ -75,22 +75,24 @@ export interface NodeGlyphProps {
 
 /** Draws a node as SVG, for panels and tiles. `sizePx` is the width of the whole drawing. */
 export function NodeGlyph(props: NodeGlyphProps) {
-  const { letter: char, shape = 'circle', fill = 'empty', state = 'ok', own = false, sizePx = 64 } = props
+  const { letter: char, shape = 'circle', fill = 'empty', state = 'ok', isOwn = false, sizePx = 64 } = props
   const dotted = isDotted({ state })
-  const colour = own
+  const colour = isOwn
     ? 'var(--lamp-ink)'
     : state === 'crashed'
       ? 'var(--fault)'
       : state === 'suspected' || dotted
         ? 'var(--ink-3)'
         : 'var(--ink)'
-  const lit = own ? 'var(--lamp)' : colour
+  const fillColour = isOwn ? 'var(--lamp)' : colour
   const dash = dotted ? '1 6' : state === 'suspected' ? '11 5' : undefined
-  const spoken = props.label ? { role: 'img' as const, 'aria-label': props.label } : { 'aria-hidden': 'true' as const }
+  const ariaProps = props.label
+    ? { role: 'img' as const, 'aria-label': props.label }
+    : { 'aria-hidden': 'true' as const }
   const small = sizePx < 32
   const textColour =
     fill === 'full' && state !== 'crashed'
-      ? own
+      ? isOwn
         ? 'var(--on-lamp)'
         : 'var(--stage)'
       : state === 'crashed'
@@ -108,7 +110,7 @@ export function NodeGlyph(props: NodeGlyphProps) {
       width={sizePx}
       height={sizePx}
       viewBox={small ? '-31 -31 62 62' : '-48 -54 96 102'}
-      {...spoken}
+      {...ariaProps}
     >
       {state === 'crashed' ? (
         <>
@@ -123,14 +125,17 @@ export function NodeGlyph(props: NodeGlyphProps) {
         </>
       ) : (
         <>
-          {outline({ fill: fill === 'full' ? lit : 'var(--stage)' })}
+          {outline({ fill: fill === 'full' ? fillColour : 'var(--stage)' })}
           {fill === 'third' && (
-            <path d={shape === 'square' ? 'M-25 12H25V25H-25z' : 'M-25.3 12H25.3A28 28 0 0 1-25.3 12z'} fill={lit} />
+            <path
+              d={shape === 'square' ? 'M-25 12H25V25H-25z' : 'M-25.3 12H25.3A28 28 0 0 1-25.3 12z'}
+              fill={fillColour}
+            />
           )}
-          {own && outline({ fill: 'none', stroke: 'var(--packet-edge)', 'stroke-width': 6 })}
+          {isOwn && outline({ fill: 'none', stroke: 'var(--packet-edge)', 'stroke-width': 6 })}
           {outline({
             fill: 'none',
-            stroke: lit,
+            stroke: fillColour,
             'stroke-width': small ? 5 : 3,
             'stroke-dasharray': dash,
             'stroke-linecap': dotted ? 'round' : undefined,
@@ -146,8 +151,8 @@ export function NodeGlyph(props: NodeGlyphProps) {
       >
         {char}
       </text>
-      {props.pennant && !small && state !== 'crashed' && (
-        <path d="M0-28V-48L17-42L0-36" fill={lit} stroke={lit} stroke-width="2" />
+      {props.isLeader && !small && state !== 'crashed' && (
+        <path d="M0-28V-48L17-42L0-36" fill={fillColour} stroke={fillColour} stroke-width="2" />
       )}
       {state === 'paused' && (
         <g transform={small ? 'scale(1.4)' : 'translate(22 -22)'}>
@@ -167,18 +172,18 @@ export function NodeGlyph(props: NodeGlyphProps) {
         <circle
           r="36"
           fill="none"
-          stroke={own ? 'var(--lamp)' : 'var(--ink-2)'}
+          stroke={isOwn ? 'var(--lamp)' : 'var(--ink-2)'}
           stroke-width="4"
           pathLength={1}
           stroke-dasharray={`${props.ring.fraction} 1`}
           transform="rotate(-90)"
         />
       )}
-      {props.tab && !small && (
+      {props.badge && !small && (
         <g transform="translate(0 30)">
           <rect x="-16" y="-9" width="32" height="18" fill="var(--ground)" stroke="var(--edge)" />
           <text class="mono" y="5" text-anchor="middle" font-size="14" font-weight="700" fill="var(--ink)">
-            {props.tab}
+            {props.badge}
           </text>
         </g>
       )}
@@ -195,13 +200,13 @@ export function NodeGlyph(props: NodeGlyphProps) {
 }
 
 export interface MiniTopologyProps {
-  nodes: readonly Pick<StageNode, 'id' | 'shape' | 'fill' | 'pennant' | 'state'>[]
+  nodes: readonly Pick<StageNode, 'id' | 'shape' | 'fill' | 'isLeader' | 'state'>[]
   /** The number of nodes before the partition. */
-  cutAfter?: number | null
+  partitionIndex?: number | null
 }
 
 /** A row of small nodes for a cluster's tile. */
-export function MiniTopology({ nodes, cutAfter = null }: MiniTopologyProps) {
+export function MiniTopology({ nodes, partitionIndex = null }: MiniTopologyProps) {
   return (
     <span class="mini-topology">
       {nodes.map((node, index) => (
@@ -215,12 +220,12 @@ export function MiniTopology({ nodes, cutAfter = null }: MiniTopologyProps) {
             label={[
               node.id,
               ...(node.state === 'ok' ? [] : [texts.stage.states[node.state]]),
-              ...(node.pennant ? [texts.stage.leads] : []),
+              ...(node.isLeader ? [texts.stage.leads] : []),
             ].join(', ')}
           />
-          {cutAfter === index + 1 && (
+          {partitionIndex === index + 1 && (
             <span class="mini-tear">
-              <Rift heightPx={27} label={texts.stage.cut} />
+              <PartitionGlyph heightPx={27} label={texts.stage.cut} />
             </span>
           )}
         </>

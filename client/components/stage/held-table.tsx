@@ -1,11 +1,11 @@
 import type { Badge } from '#shared/sim/model/shown/screen.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
-import { heldPlaces } from '../../model/cluster/held.ts'
+import { heldColumns } from '../../model/cluster/held.ts'
 import { texts } from '../../texts/cockpit.ts'
 import './held-table.css'
 
 /** Most numeric columns that fit the narrow layout. */
-const NARROW_PLACES_MAX = 6
+const NARROW_COLUMNS_MAX = 6
 
 interface Props {
   missionId: string
@@ -15,22 +15,22 @@ interface Props {
 }
 
 /** Shows the data that each node really stores, one row per node. Renders nothing if the badges do not include it. */
-export function HeldTable({ missionId: mission, nodes, badges }: Props) {
-  if (badges.every(({ recentItems: held }) => held === undefined)) return null
-  const places = heldPlaces(badges)
-  const isWordy = badges.some(({ recentItems: held = [] }) => held.some(([, shown]) => typeof shown === 'string'))
+export function ReplicaTable({ missionId, nodes, badges }: Props) {
+  if (badges.every(({ recentItems }) => recentItems === undefined)) return null
+  const columns = heldColumns(badges)
+  const hasText = badges.some(({ recentItems = [] }) => recentItems.some(([, value]) => typeof value === 'string'))
   return (
     <figure
-      class={isWordy ? 'held is-wordy' : places.length > NARROW_PLACES_MAX ? 'held is-wide' : 'held'}
+      class={hasText ? 'held is-wordy' : columns.length > NARROW_COLUMNS_MAX ? 'held is-wide' : 'held'}
       aria-label={texts.held.label}
     >
       <table>
         <thead>
           <tr>
             <td />
-            {places.map(place => (
-              <th scope="col" key={place}>
-                {place}
+            {columns.map(column => (
+              <th scope="col" key={column}>
+                {column}
               </th>
             ))}
           </tr>
@@ -39,11 +39,12 @@ export function HeldTable({ missionId: mission, nodes, badges }: Props) {
           {nodes.map((node, seat) => (
             <tr key={node}>
               <th scope="row">{node}</th>
-              {places.map(place => {
-                const [, shown, isFinal] = badges[seat]?.recentItems?.find(([at]) => at === place) ?? []
+              {columns.map(column => {
+                const [, value, isFinal] =
+                  badges[seat]?.recentItems?.find(([entryColumn]) => entryColumn === column) ?? []
                 return (
-                  <td key={place} class={shown === undefined ? '' : isFinal ? 'is-held is-final' : 'is-held'}>
-                    {shown}
+                  <td key={column} class={value === undefined ? '' : isFinal ? 'is-held is-final' : 'is-held'}>
+                    {value}
                     {isFinal && <span class="sr-only">, {texts.held.final}</span>}
                   </td>
                 )
@@ -52,7 +53,7 @@ export function HeldTable({ missionId: mission, nodes, badges }: Props) {
           ))}
         </tbody>
       </table>
-      <figcaption>{texts.held.legends[mission]}</figcaption>
+      <figcaption>{texts.held.legends[missionId]}</figcaption>
     </figure>
   )
 }

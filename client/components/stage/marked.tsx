@@ -1,15 +1,15 @@
 import { unreachable } from '#shared/sim/model/assert.ts'
 import type { Mark } from '#shared/sim/model/shown/drawing.ts'
 
-export const classes = (base: string, ...states: (string | false | undefined)[]): string =>
+export const stateClasses = (base: string, ...states: (string | false | undefined)[]): string =>
   [base, ...states.flatMap(state => (state ? `is-${state}` : []))].join(' ')
 
 /** Renders a drawing shape that needs neither a mission nor a stage. The page must load `style/shapes.css`. */
-export function Marked({ mark }: { mark: Exclude<Mark, { kind: 'tie' | 'packet' }> }) {
+export function BasicShape({ mark }: { mark: Exclude<Mark, { kind: 'tie' | 'packet' }> }) {
   if (mark.kind === 'line')
     return (
       <polyline
-        class={classes('mark-line', mark.dash, mark.color)}
+        class={stateClasses('mark-line', mark.dash, mark.color)}
         points={mark.points.join(' ')}
         marker-end={mark.arrow && 'url(#mark-arrow)'}
       />
@@ -17,11 +17,11 @@ export function Marked({ mark }: { mark: Exclude<Mark, { kind: 'tie' | 'packet' 
   const [x, y] = mark.at
   switch (mark.kind) {
     case 'box':
-      return <rect class={classes('mark-box', mark.tone)} x={x} y={y} width={mark.width} height={mark.height} />
+      return <rect class={stateClasses('mark-box', mark.tone)} x={x} y={y} width={mark.width} height={mark.height} />
     case 'text':
       return (
         <text
-          class={classes('mark-text', mark.color, mark.mono && 'mono')}
+          class={stateClasses('mark-text', mark.color, mark.mono && 'mono')}
           x={x}
           y={y}
           font-size={mark.sizePx ?? 13}
@@ -32,7 +32,7 @@ export function Marked({ mark }: { mark: Exclude<Mark, { kind: 'tie' | 'packet' 
       )
     case 'node':
       return (
-        <g class={classes('mark-node', mark.own && 'own')}>
+        <g class={stateClasses('mark-node', mark.own && 'own')}>
           <circle cx={x} cy={y} r="19" />
           <text x={x} y={y}>
             {mark.id}
@@ -41,12 +41,16 @@ export function Marked({ mark }: { mark: Exclude<Mark, { kind: 'tie' | 'packet' 
       )
     case 'arc': {
       const { radius, from, to } = mark
-      const at = (turn: number): string =>
+      const pointAt = (turn: number): string =>
         `${x + radius * Math.sin(2 * Math.PI * turn)} ${y - radius * Math.cos(2 * Math.PI * turn)}`
       // Draw two halves, because one SVG arc cannot form a full circle.
-      const halves = [(from + to) / 2, to].map(turn => `A${radius} ${radius} 0 0 1 ${at(turn)}`)
+      const halves = [(from + to) / 2, to].map(turn => `A${radius} ${radius} 0 0 1 ${pointAt(turn)}`)
       return (
-        <path class={classes('mark-arc', mark.tone)} d={`M${at(from)}${halves.join('')}`} stroke-width={mark.width} />
+        <path
+          class={stateClasses('mark-arc', mark.tone)}
+          d={`M${pointAt(from)}${halves.join('')}`}
+          stroke-width={mark.width}
+        />
       )
     }
     case 'cross':

@@ -1,18 +1,25 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
-import { cutLabelAt, tearsOf } from '../../stage/layout.ts'
-import type { Spot, StageCut, StageHandle, StageNode, StageOptions, StageScene } from '../../stage/scene.ts'
+import { placePartitionLabel, computeTears } from '../../stage/layout.ts'
+import type {
+  NodePosition,
+  StagePartition,
+  StageHandle,
+  StageNode,
+  StageOptions,
+  StageScene,
+} from '../../stage/scene.ts'
 import { texts } from '../../texts/common.ts'
 
 export interface StageProps {
   /** Returns the current scene. Called repeatedly. */
   scene: () => StageScene
   /** Called when a node is picked. `position` is null until the canvas has loaded. */
-  onPick?: (id: string, spot: Spot | null) => void
+  onPick?: (id: string, position: NodePosition | null) => void
   /** Called with the key of an in-flight packet that is picked. */
-  onCatch?: (key: string) => void
-  onDrawCut?: (sides: [string[], string[]]) => void
-  onAimCut?: (sides: [string[], string[]] | null) => void
-  cutDrawing?: boolean
+  onPickPacket?: (key: string) => void
+  onDrawPartition?: (sides: [string[], string[]]) => void
+  onPreviewPartition?: (sides: [string[], string[]] | null) => void
+  isDrawingPartition?: boolean
   theme: 'dark' | 'light'
   label?: string
 }
@@ -24,16 +31,16 @@ function describeNode(node: StageNode): string {
     node.own ? texts.stage.own(node.id) : node.id,
     node.shape === 'square' ? texts.stage.bot : null,
     state,
-    node.tab,
-    node.pennant ? texts.stage.leads : null,
-    ...node.lines,
+    node.badge,
+    node.isLeader ? texts.stage.leads : null,
+    ...node.labelLines,
     node.unknown === true ? texts.stage.unknown : null,
   ]
     .filter(part => part !== null && part !== '')
     .join(', ')
 }
 
-const rendererOf = (search: string): NonNullable<StageOptions['renderer']> => {
+const parseRenderer = (search: string): NonNullable<StageOptions['renderer']> => {
   const requested = new URLSearchParams(search).get('renderer')
   return requested === 'canvas' || requested === 'webgl' ? requested : 'auto'
 }
@@ -45,52 +52,54 @@ const rendererOf = (search: string): NonNullable<StageOptions['renderer']> => {
 export function Stage({
   scene,
   onPick,
-  onCatch,
-  onDrawCut,
-  onAimCut,
-  cutDrawing = false,
+  onPickPacket,
+  onDrawPartition,
+  onPreviewPartition,
+  isDrawingPartition = false,
   theme,
   label = texts.stage.cluster,
 }: StageProps) {
   const container = useRef<HTMLDivElement>(null)
   const handle = useRef<StageHandle | null>(null)
-  const latest = useRef({ scene, onPick, onCatch, onDrawCut, onAimCut, cutDrawing })
-  latest.current = { scene, onPick, onCatch, onDrawCut, onAimCut, cutDrawing }
-  const [spots, setSpots] = useState<Record<string, Spot>>({})
+  const latest = useRef({ scene, onPick, onPickPacket, onDrawPartition, onPreviewPartition, isDrawingPartition })
+  latest.current = { scene, onPick, onPickPacket, onDrawPartition, onPreviewPartition, isDrawingPartition }
+  const [positions, setPositions] = useState<Record<string, NodePosition>>({})
   const [nodes, setNodes] = useState<StageNode[]>(() => scene().nodes)
-  const [cuts, setCuts] = useState<StageCut[]>([])
-  const [failure, setFailure] = useState(false)
+  const [partitions, setPartitions] = useState<StagePartition[]>([])
+  const [hasFailed, setHasFailed] = useState(false)
   /** The node whose list entry has the keyboard focus. It gets a ring on the canvas. */
   const [focused, setFocused] = useState<string | null>(null)
-  const ringed = focused === null ? undefined : spots[focused]
+  const focusedPosition = focused === null ? undefined : positions[focused]
 
   useEffect(() => {
     const element = container.current
     if (!element) return
-    let gone = false
+    let isUnmounted = false
     const refresh = () => {
-      const now = latest.current.scene()
-      setNodes(now.nodes)
-      setCuts(now.cuts)
-      if (handle.current) setSpots(handle.current.layout())
+      const current = latest.current.scene()
+      setNodes(current.nodes)
+      setPartitions(current.partitions)
+      if (handle.current) setPositions(handle.current.layout())
     }
     import('../../stage/mount.ts')
       .then(({ mountStage }) => {
-        if (gone) return
+        if (isUnmounted) return
         handle.current = mountStage(element, {
           scene: () => latest.current.scene(),
           theme,
-          renderer: rendererOf(location.search),
+          renderer: parseRenderer(location.search),
           onPick: id => latest.current.onPick?.(id, handle.current?.layout()[id] ?? null),
-          ...(latest.current.onCatch === undefined ? {} : { onCatch: key => latest.current.onCatch?.(key) }),
-          onDrawCut: sides => latest.current.onDrawCut?.(sides),
-          onAimCut: sides => latest.current.onAimCut?.(sides),
+          ...(latest.current.onPickPacket === undefined
+            ? {}
+            : { onPickPacket: key => latest.current.onPickPacket?.(key) }),
+          onDrawPartition: sides => latest.current.onDrawPartition?.(sides),
+          onPreviewPartition: sides => latest.current.onPreviewPartition?.(sides),
         })
-        handle.current.setCutDrawing(latest.current.cutDrawing)
+        handle.current.setDrawingPartition(latest.current.isDrawingPartition)
         refresh()
       })
       .catch(() => {
-        if (!gone) setFailure(true)
+        if (!isUnmounted) setHasFailed(true)
       })
     const timer = setInterval(refresh, 500)
     // Wait a frame, so that the canvas has handled the resize too.
@@ -99,7 +108,7 @@ export function Stage({
     })
     observer.observe(element)
     return () => {
-      gone = true
+      isUnmounted = true
       clearInterval(timer)
       observer.disconnect()
       handle.current?.destroy()
@@ -109,73 +118,73 @@ export function Stage({
 
   // A layout effect, so that drawing works by the time the page offers it.
   useLayoutEffect(() => {
-    handle.current?.setCutDrawing(cutDrawing)
-  }, [cutDrawing])
+    handle.current?.setDrawingPartition(isDrawingPartition)
+  }, [isDrawingPartition])
 
   return (
-    <section class={cutDrawing ? 'stage is-cutting' : 'stage'} aria-label={label}>
+    <section class={isDrawingPartition ? 'stage is-cutting' : 'stage'} aria-label={label}>
       <div class="stage-host" ref={container} aria-hidden="true" />
       <div class="stage-labels" aria-hidden="true">
         {nodes.map(node => {
-          const spot = spots[node.id]
+          const position = positions[node.id]
           return (
-            spot && (
+            position && (
               <div
                 class={`stage-label is-${node.state}${node.own ? ' is-own' : ''}`}
                 style={{
-                  left: `${spot.x}px`,
-                  top: `${spot.y + spot.r + (node.ring ? Math.max(7, spot.r * 0.24) : 0) + (node.tab ? 16 : 10)}px`,
+                  left: `${position.x}px`,
+                  top: `${position.y + position.r + (node.ring ? Math.max(7, position.r * 0.24) : 0) + (node.badge ? 16 : 10)}px`,
                 }}
               >
-                {node.lines.map((line, index) => (index === 0 ? <b>{line}</b> : <span>{line}</span>))}
+                {node.labelLines.map((line, index) => (index === 0 ? <b>{line}</b> : <span>{line}</span>))}
               </div>
             )
           )
         })}
-        {ringed && (
+        {focusedPosition && (
           <i
             class="stage-focus"
             style={{
-              left: `${ringed.x}px`,
-              top: `${ringed.y}px`,
-              width: `${ringed.r * 2 + 20}px`,
-              height: `${ringed.r * 2 + 20}px`,
+              left: `${focusedPosition.x}px`,
+              top: `${focusedPosition.y}px`,
+              width: `${focusedPosition.r * 2 + 20}px`,
+              height: `${focusedPosition.r * 2 + 20}px`,
             }}
           />
         )}
         {container.current &&
-          cuts.map(cut => {
+          partitions.map(partition => {
             const width = container.current?.clientWidth ?? 0
             const height = container.current?.clientHeight ?? 0
-            const tears = cut.label === '' ? [] : tearsOf(cut, spots, width, height)
+            const tears = partition.label === '' ? [] : computeTears(partition, positions, width, height)
             if (tears.length === 0) return null
-            const at = cutLabelAt(
+            const labelPosition = placePartitionLabel(
               tears.map(tear => tear.line),
-              spots,
+              positions,
               width,
               height,
             )
             return (
-              <div class="stage-label is-cut" style={{ left: `${at.x}px`, top: `${at.y}px` }}>
-                <b>{cut.label}</b>
-                <span>{cut.sublabel}</span>
+              <div class="stage-label is-cut" style={{ left: `${labelPosition.x}px`, top: `${labelPosition.y}px` }}>
+                <b>{partition.label}</b>
+                <span>{partition.sublabel}</span>
               </div>
             )
           })}
       </div>
-      {failure && (
+      {hasFailed && (
         <p class="stage-failure" role="alert">
           {texts.stage.failed}
         </p>
       )}
-      <ul class={failure ? 'stage-twin' : 'stage-twin sr-only'} aria-label={texts.stage.asList(label)}>
+      <ul class={hasFailed ? 'stage-twin' : 'stage-twin sr-only'} aria-label={texts.stage.asList(label)}>
         {nodes.map(node => (
           <li key={node.id}>
             {onPick && !node.own ? (
               <button
                 type="button"
                 data-node={node.id}
-                onClick={() => onPick(node.id, spots[node.id] ?? null)}
+                onClick={() => onPick(node.id, positions[node.id] ?? null)}
                 onFocus={event => setFocused(event.currentTarget.matches(':focus-visible') ? node.id : null)}
                 onBlur={() => setFocused(null)}
               >
@@ -186,12 +195,16 @@ export function Stage({
             )}
           </li>
         ))}
-        {cuts.map(cut => (
-          <li key={cut.key}>
+        {partitions.map(partition => (
+          <li key={partition.key}>
             {[
-              texts.stage.describePartition(cut.sides[0].join(' '), cut.sides[1].join(' '), cut.oneWay === true),
-              cut.label,
-              cut.sublabel,
+              texts.stage.describePartition(
+                partition.sides[0].join(' '),
+                partition.sides[1].join(' '),
+                partition.oneWay === true,
+              ),
+              partition.label,
+              partition.sublabel,
             ]
               .filter(part => part !== '')
               .join(', ')}

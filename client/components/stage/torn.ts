@@ -1,22 +1,22 @@
-interface Place {
+interface Point {
   x: number
   y: number
 }
 
 /** Returns the offset of a tear's n-th tooth, in px. */
-const tooth = (n: number): number => (n % 2 === 0 ? 1 : -1) * (3 + ((n * 7) % 5))
+const toothOffset = (n: number): number => (n % 2 === 0 ? 1 : -1) * (3 + ((n * 7) % 5))
 
 /** Returns the SVG path of a jagged line between two points. */
-export function tornLine([from, to]: readonly [Place, Place]): string {
+export function tornLine([from, to]: readonly [Point, Point]): string {
   const length = Math.hypot(to.x - from.x, to.y - from.y) || 1
   const x = (to.x - from.x) / length
   const y = (to.y - from.y) / length
   const teeth = Math.ceil(length / 16)
-  return `M${Array.from({ length: teeth + 1 }, (_, n) => `${from.x + (x * length * n) / teeth + y * tooth(n)} ${from.y + (y * length * n) / teeth - x * tooth(n)}`).join('L')}`
+  return `M${Array.from({ length: teeth + 1 }, (_, n) => `${from.x + (x * length * n) / teeth + y * toothOffset(n)} ${from.y + (y * length * n) / teeth - x * toothOffset(n)}`).join('L')}`
 }
 
 /** Returns the SVG path of a jagged circle around a point. */
-export function tornRing({ x, y }: Place, radius: number): string {
+export function tornRing({ x, y }: Point, radius: number): string {
   const teeth = 2 * Math.round(radius / 5)
-  return `M${Array.from({ length: teeth }, (_, n) => `${x + Math.cos((2 * Math.PI * n) / teeth) * (radius + tooth(n))} ${y + Math.sin((2 * Math.PI * n) / teeth) * (radius + tooth(n))}`).join('L')}z`
+  return `M${Array.from({ length: teeth }, (_, n) => `${x + Math.cos((2 * Math.PI * n) / teeth) * (radius + toothOffset(n))} ${y + Math.sin((2 * Math.PI * n) / teeth) * (radius + toothOffset(n))}`).join('L')}z`
 }

@@ -1,12 +1,12 @@
 import { useState } from 'preact/hooks'
 import { csvDialectFor } from '#shared/export/csv-dialect.ts'
 import type { CsvDialect } from '#shared/export/csv-dialect.ts'
-import { attempt } from '../../link/storage/attempt.ts'
+import { tryOr } from '../../link/storage/attempt.ts'
 import { saveFile } from '../../link/storage/save-file.ts'
 import { spreadsheetLocale } from '../../localized/spreadsheet-locale.ts'
 import { texts } from '../../texts/tables.ts'
 import { Button, Segmented } from '../controls.tsx'
-import { Sheet } from '../sheet.tsx'
+import { Dialog } from '../sheet.tsx'
 import './save-tables.css'
 
 /** A table that can be saved as CSV. `file` is its name without the extension. */
@@ -14,7 +14,7 @@ export interface TableFile {
   title: string
   file: string
   note?: string
-  refusal?: string | null
+  disabledReason?: string | null
   csv: (dialect: CsvDialect) => Iterable<string>
 }
 
@@ -28,42 +28,44 @@ const DIALECT_IDS = Object.keys(dialects) as DialectId[]
 const storageKey = 'netsplit-spreadsheet'
 
 /** Returns the CSV dialect that was chosen last time, or the one that the browser's locale suggests. */
-function firstDialect(): DialectId {
-  const stored = attempt(() => localStorage.getItem(storageKey), null)
-  const { separator, decimalMark: point } = csvDialectFor(spreadsheetLocale())
-  return DIALECT_IDS.find(id => id === stored) ?? (point === ',' ? 'comma' : separator === ';' ? 'swiss' : 'point')
+function getInitialDialect(): DialectId {
+  const stored = tryOr(() => localStorage.getItem(storageKey), null)
+  const { separator, decimalMark } = csvDialectFor(spreadsheetLocale())
+  return (
+    DIALECT_IDS.find(id => id === stored) ?? (decimalMark === ',' ? 'comma' : separator === ';' ? 'swiss' : 'point')
+  )
 }
 
 /** A dialog that saves each table as a CSV file, in the dialect of the user's spreadsheet. */
-export function SaveTables({ tables, onClose }: { tables: readonly TableFile[]; onClose: () => void }) {
-  const [chosen, setChosen] = useState(firstDialect)
-  const dialect = dialects[chosen]
+export function SaveTablesDialog({ tables, onClose }: { tables: readonly TableFile[]; onClose: () => void }) {
+  const [dialectId, setDialectId] = useState(getInitialDialect)
+  const dialect = dialects[dialectId]
   const choose = (id: DialectId): void => {
-    setChosen(id)
-    attempt(() => localStorage.setItem(storageKey, id), undefined)
+    setDialectId(id)
+    tryOr(() => localStorage.setItem(storageKey, id), undefined)
   }
   return (
-    <Sheet title={texts.title} closeLabel={texts.close} onClose={onClose}>
+    <Dialog title={texts.title} closeLabel={texts.close} onClose={onClose}>
       <div class="save-tables">
         <p>{texts.oneEach}</p>
         <ul>
-          {tables.map(({ title, file, note, refusal = null, csv }) => (
+          {tables.map(({ title, file, note, disabledReason = null, csv }) => (
             <li key={file}>
               <Button
                 icon="save"
-                refusal={refusal}
+                disabledReason={disabledReason}
                 onClick={() => saveFile(`${file}.csv`, [...csv(dialect)], 'text/csv')}
               >
                 {title}
               </Button>
-              <small>{refusal ?? note}</small>
+              <small>{disabledReason ?? note}</small>
             </li>
           ))}
         </ul>
         <h3>{texts.numbers}</h3>
         <Segmented
           label={texts.numbers}
-          value={chosen}
+          value={dialectId}
           onChange={choose}
           options={DIALECT_IDS.map(value => ({ value, label: texts.dialects[value] }))}
         />
@@ -71,6 +73,6 @@ export function SaveTables({ tables, onClose }: { tables: readonly TableFile[]; 
           {texts.separators[dialect.separator]} {texts.hint}
         </small>
       </div>
-    </Sheet>
+    </Dialog>
   )
 }

@@ -15,23 +15,23 @@ export interface ChartProps {
   times: readonly number[]
   series: readonly ChartSeries[]
   /** Drawn as thin vertical lines. */
-  marks?: readonly number[]
+  violationTimes?: readonly number[]
   theme: 'dark' | 'light'
 }
 
 /** A time-series chart on a canvas, in the page's colours. Fills its container and redraws when the data changes. */
-export function Chart({ label, times, series, marks = [], theme }: ChartProps) {
-  const place = useRef<HTMLDivElement>(null)
+export function Chart({ label, times, series, violationTimes = [], theme }: ChartProps) {
+  const container = useRef<HTMLDivElement>(null)
   const chart = useRef<uPlot | null>(null)
-  const latest = useRef({ times, series, marks })
-  latest.current = { times, series, marks }
-  const shape = JSON.stringify(series.map(({ label: name, dash, bold }) => [name, dash, bold]))
+  const latest = useRef({ times, series, violationTimes })
+  latest.current = { times, series, violationTimes }
+  const seriesKey = JSON.stringify(series.map(({ label: name, dash, bold }) => [name, dash, bold]))
   useEffect(() => {
-    const element = place.current
+    const element = container.current
     if (element === null) return
     const style = getComputedStyle(element)
     const colour = (name: string): string => style.getPropertyValue(name).trim()
-    const made = new uPlot(
+    const plot = new uPlot(
       {
         width: element.clientWidth,
         height: element.clientHeight,
@@ -56,8 +56,8 @@ export function Chart({ label, times, series, marks = [], theme }: ChartProps) {
               self.ctx.save()
               self.ctx.strokeStyle = colour('--fault')
               self.ctx.lineWidth = devicePixelRatio
-              for (const at of latest.current.marks) {
-                const x = Math.round(self.valToPos(at, 'x', true))
+              for (const time of latest.current.violationTimes) {
+                const x = Math.round(self.valToPos(time, 'x', true))
                 self.ctx.beginPath()
                 self.ctx.moveTo(x, self.bbox.top)
                 self.ctx.lineTo(x, self.bbox.top + self.bbox.height)
@@ -68,28 +68,28 @@ export function Chart({ label, times, series, marks = [], theme }: ChartProps) {
           ],
         },
       },
-      aligned(latest.current),
+      toAlignedData(latest.current),
       element,
     )
-    chart.current = made
+    chart.current = plot
     const observer = new ResizeObserver(() =>
-      made.setSize({ width: element.clientWidth, height: element.clientHeight }),
+      plot.setSize({ width: element.clientWidth, height: element.clientHeight }),
     )
     observer.observe(element)
     return () => {
       observer.disconnect()
-      made.destroy()
+      plot.destroy()
       chart.current = null
     }
-  }, [theme, shape])
-  const key = JSON.stringify([times, series.map(({ values }) => values), marks])
+  }, [theme, seriesKey])
+  const key = JSON.stringify([times, series.map(({ values }) => values), violationTimes])
   useEffect(() => {
-    chart.current?.setData(aligned(latest.current))
+    chart.current?.setData(toAlignedData(latest.current))
   }, [key])
-  return <div class="chart" ref={place} role="img" aria-label={label} />
+  return <div class="chart" ref={container} role="img" aria-label={label} />
 }
 
-const aligned = ({
+const toAlignedData = ({
   times,
   series,
 }: {

@@ -7,14 +7,14 @@ export interface TimelineBand extends TimeBand {
 
 /** The operations on an editable band. */
 export interface BandEdit {
-  chosen: boolean
-  choose(): void
-  move(byMs: number): void
+  isSelected: boolean
+  select(): void
+  move(deltaMs: number): void
   remove(): void
 }
 
 /** A shorter pointer movement counts as a click. */
-const pressPx = 4
+const DRAG_THRESHOLD_PX = 4
 
 /**
  * One fault on the timeline. A planned fault can be dragged, moved with the arrow keys (1 s, or 10 s with Shift) and
@@ -29,8 +29,8 @@ export function Band({
   style: { [name: string]: string }
   msPerPx: () => number
 }) {
-  const from = useRef(0)
-  const [byPx, setByPx] = useState(0)
+  const dragStartX = useRef(0)
+  const [offsetPx, setOffsetPx] = useState(0)
   const { edit } = band
   if (edit === undefined)
     return (
@@ -38,10 +38,10 @@ export function Band({
         <i>{band.label}</i>
       </span>
     )
-  const keys = (event: KeyboardEvent): void => {
-    const far = event.shiftKey ? 10_000 : 1_000
-    const byMs = event.key === 'ArrowLeft' ? -far : event.key === 'ArrowRight' ? far : 0
-    if (byMs !== 0) edit.move(byMs)
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const stepMs = event.shiftKey ? 10_000 : 1_000
+    const deltaMs = event.key === 'ArrowLeft' ? -stepMs : event.key === 'ArrowRight' ? stepMs : 0
+    if (deltaMs !== 0) edit.move(deltaMs)
     else if (event.key === 'Delete' || event.key === 'Backspace') edit.remove()
     else return
     event.preventDefault()
@@ -52,26 +52,26 @@ export function Band({
       type="button"
       class={`band band-${band.kind} band-edit`}
       title={band.label}
-      aria-pressed={edit.chosen}
+      aria-pressed={edit.isSelected}
       data-band={band.key}
-      style={{ ...style, ...(byPx === 0 ? {} : { transform: `translateX(${byPx}px)` }) }}
-      onKeyDown={keys}
+      style={{ ...style, ...(offsetPx === 0 ? {} : { transform: `translateX(${offsetPx}px)` }) }}
+      onKeyDown={onKeyDown}
       onPointerDown={event => {
         event.stopPropagation()
         event.currentTarget.setPointerCapture(event.pointerId)
-        from.current = event.clientX
+        dragStartX.current = event.clientX
       }}
       onPointerMove={event => {
-        if (event.currentTarget.hasPointerCapture(event.pointerId)) setByPx(event.clientX - from.current)
+        if (event.currentTarget.hasPointerCapture(event.pointerId)) setOffsetPx(event.clientX - dragStartX.current)
       }}
-      onPointerCancel={() => setByPx(0)}
+      onPointerCancel={() => setOffsetPx(0)}
       onPointerUp={event => {
-        const moved = event.clientX - from.current
-        setByPx(0)
-        if (Math.abs(moved) >= pressPx) edit.move(Math.round((moved * msPerPx()) / 1_000) * 1_000)
+        const moved = event.clientX - dragStartX.current
+        setOffsetPx(0)
+        if (Math.abs(moved) >= DRAG_THRESHOLD_PX) edit.move(Math.round((moved * msPerPx()) / 1_000) * 1_000)
       }}
       onClick={event => {
-        if (event.detail === 0 || Math.abs(event.clientX - from.current) < pressPx) edit.choose()
+        if (event.detail === 0 || Math.abs(event.clientX - dragStartX.current) < DRAG_THRESHOLD_PX) edit.select()
       }}
     >
       <i>{band.label}</i>

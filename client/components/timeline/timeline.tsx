@@ -1,7 +1,7 @@
 import type { TimelineBand } from './timeline-band.tsx'
 import type { ComponentChildren } from 'preact'
 import { useRef } from 'preact/hooks'
-import { bandRows, groupViolationMarkers } from '../../model/timeline.ts'
+import { assignBandRows, groupViolationMarkers } from '../../model/timeline.ts'
 import { texts } from '../../texts/common.ts'
 import { Icon } from '../icon.tsx'
 import type { IconName } from '../icon.tsx'
@@ -15,7 +15,7 @@ export interface TimelineProps {
   /** The latest time that the keyboard can seek to. Defaults to the end of the visible range. */
   endMs?: number
   /** Bookmarked instants, each drawn as its icon. */
-  marks?: readonly { key: string; atMs: number; label: string; icon: IconName }[]
+  bookmarks?: readonly { key: string; atMs: number; label: string; icon: IconName }[]
   bands: readonly TimelineBand[]
   violations?: readonly { key: string; atMs: number; label: string }[]
   cursorMs?: number | null
@@ -50,10 +50,11 @@ function ViolationGlyph() {
 
 const tickWidthPx = 44
 /** Keeps every n-th of a list of evenly spaced ticks, so that their labels do not overlap. */
-function readable<T extends { atMs: number }>(ticks: readonly T[], msPerPx: number): readonly T[] {
-  const apartMs = (ticks[1]?.atMs ?? 0) - (ticks[0]?.atMs ?? 0)
-  const every = apartMs <= 0 ? 1 : ([1, 2, 5, 10, 20, 30].find(count => count * apartMs >= tickWidthPx * msPerPx) ?? 60)
-  return ticks.filter(({ atMs }) => Math.round(atMs / Math.max(1, apartMs)) % every === 0)
+function thinTicks<T extends { atMs: number }>(ticks: readonly T[], msPerPx: number): readonly T[] {
+  const spacingMs = (ticks[1]?.atMs ?? 0) - (ticks[0]?.atMs ?? 0)
+  const stride =
+    spacingMs <= 0 ? 1 : ([1, 2, 5, 10, 20, 30].find(count => count * spacingMs >= tickWidthPx * msPerPx) ?? 60)
+  return ticks.filter(({ atMs }) => Math.round(atMs / Math.max(1, spacingMs)) % stride === 0)
 }
 
 /**
@@ -63,7 +64,7 @@ export function Timeline({
   durationMs,
   fromMs = 0,
   endMs = fromMs + durationMs,
-  marks = [],
+  bookmarks = [],
   bands: allBands,
   violations: allViolations = [],
   cursorMs = null,
@@ -75,26 +76,26 @@ export function Timeline({
   rowsMax = Infinity,
   children,
 }: TimelineProps) {
-  const place = useRef<HTMLDivElement>(null)
-  const { width } = useSize(place)
+  const container = useRef<HTMLDivElement>(null)
+  const { width } = useSize(container)
   const toMs = fromMs + durationMs
-  const isIn = ({ atMs }: { atMs: number }) => atMs >= fromMs && atMs <= toMs
+  const isVisible = ({ atMs }: { atMs: number }) => atMs >= fromMs && atMs <= toMs
   const bands = allBands.filter(band => band.fromMs <= toMs && band.toMs >= fromMs)
-  const violations = allViolations.filter(isIn)
-  const ticks = readable(allTicks, durationMs / Math.max(1, width)).filter(isIn)
+  const violations = allViolations.filter(isVisible)
+  const ticks = thinTicks(allTicks, durationMs / Math.max(1, width)).filter(isVisible)
   const percent = (atMs: number) => `${Math.max(0, Math.min(1, (atMs - fromMs) / Math.max(1, durationMs))) * 100}%`
-  const rows = bandRows(bands).map(row => Math.min(row, rowsMax - 1))
+  const rows = assignBandRows(bands).map(row => Math.min(row, rowsMax - 1))
   const rowCount = Math.max(1, ...rows.map(row => row + 1))
   const seek = (event: PointerEvent) => {
     if (!onSeek || !(event.currentTarget instanceof HTMLElement)) return
     const box = event.currentTarget.getBoundingClientRect()
     onSeek(Math.round(fromMs + Math.max(0, Math.min(1, (event.clientX - box.left) / box.width)) * durationMs))
   }
-  const keys: Record<string, number> = { ArrowLeft: -1000, ArrowRight: 1000, PageDown: -10_000, PageUp: 10_000 }
+  const seekMsByKey: Record<string, number> = { ArrowLeft: -1000, ArrowRight: 1000, PageDown: -10_000, PageUp: 10_000 }
   return (
     <div
       class="timeline"
-      ref={place}
+      ref={container}
       style={{ '--rows': rowCount }}
       onPointerDown={event => {
         if (onSeek) {
@@ -111,7 +112,7 @@ export function Timeline({
         <Band
           key={band.key}
           band={band}
-          msPerPx={() => durationMs / Math.max(1, place.current?.clientWidth ?? 1)}
+          msPerPx={() => durationMs / Math.max(1, container.current?.clientWidth ?? 1)}
           style={{
             left: percent(band.fromMs),
             width: `calc(${percent(band.toMs)} - ${percent(band.fromMs)})`,
@@ -140,7 +141,7 @@ export function Timeline({
               } as const)
             : { 'aria-hidden': true })}
           onKeyDown={event => {
-            const step = keys[event.key]
+            const step = seekMsByKey[event.key]
             if (step !== undefined && onSeek) {
               event.preventDefault()
               event.stopPropagation()
@@ -151,7 +152,7 @@ export function Timeline({
       )}
       {groupViolationMarkers(violations, durationMs, width).map(({ first: violation, more }) => {
         const description = more === 0 ? violation.label : texts.andMore(violation.label, more)
-        const at = {
+        const attributes = {
           class: 'breach-mark',
           style: { left: percent(violation.atMs) },
           'aria-label': description,
@@ -159,13 +160,13 @@ export function Timeline({
         }
         if (!onViolation && !onSeek)
           return (
-            <span {...at} key={violation.key} role="img">
+            <span {...attributes} key={violation.key} role="img">
               <ViolationGlyph />
             </span>
           )
         return (
           <button
-            {...at}
+            {...attributes}
             key={violation.key}
             type="button"
             onPointerDown={event => event.stopPropagation()}
@@ -178,27 +179,27 @@ export function Timeline({
           </button>
         )
       })}
-      {marks.filter(isIn).map(mark => {
-        const at = {
+      {bookmarks.filter(isVisible).map(bookmark => {
+        const attributes = {
           class: 'timeline-mark',
-          style: { left: percent(mark.atMs) },
-          'aria-label': mark.label,
-          title: mark.label,
+          style: { left: percent(bookmark.atMs) },
+          'aria-label': bookmark.label,
+          title: bookmark.label,
         }
-        const sign = <Icon name={mark.icon} sizePx={14} />
+        const icon = <Icon name={bookmark.icon} sizePx={14} />
         return onSeek ? (
           <button
-            {...at}
-            key={mark.key}
+            {...attributes}
+            key={bookmark.key}
             type="button"
             onPointerDown={event => event.stopPropagation()}
-            onClick={() => onSeek(mark.atMs)}
+            onClick={() => onSeek(bookmark.atMs)}
           >
-            {sign}
+            {icon}
           </button>
         ) : (
-          <span {...at} key={mark.key} role="img">
-            {sign}
+          <span {...attributes} key={bookmark.key} role="img">
+            {icon}
           </span>
         )
       })}

@@ -7,11 +7,11 @@ import { PHASES } from '#shared/classroom/phase.ts'
  * HTTP requests of the pages that have not joined a room yet. Do not import the Colyseus SDK here: the join page must
  * stay small.
  */
-const answerMsMax = 10_000
+const timeoutMs = 10_000
 
 /** Creates a class. Throws an error whose message can be shown to the user. */
-export async function openClass(title: string): Promise<CreatedClass> {
-  const result = await fetchJson<CreatedClass>('/api/classes', { method: 'POST', body: { title }, answerMsMax })
+export async function createClass(title: string): Promise<CreatedClass> {
+  const result = await fetchJson<CreatedClass>('/api/classes', { method: 'POST', body: { title }, timeoutMs })
   if (!result.ok) throw new Error(result.reason)
   if (typeof result.value.secret !== 'string') throw new Error(texts.link.noAnswerTry)
   return result.value
@@ -20,9 +20,9 @@ export async function openClass(title: string): Promise<CreatedClass> {
 /**
  * Returns a class's summary, or null if it does not exist. Other failures throw an error that can be shown to the user.
  */
-export async function glance(code: string): Promise<ClassSummary | null> {
-  const result = await fetchJson<ClassSummary>(`/api/classes/${encodeURIComponent(code)}`, { answerMsMax })
-  if (!result.ok && !result.gone) throw new Error(result.reason)
+export async function fetchClassSummary(code: string): Promise<ClassSummary | null> {
+  const result = await fetchJson<ClassSummary>(`/api/classes/${encodeURIComponent(code)}`, { timeoutMs })
+  if (!result.ok && !result.isNotFound) throw new Error(result.reason)
   if (result.ok && !PHASES.includes(result.value.phase)) throw new Error(texts.link.noAnswerTry)
   return result.ok ? result.value : null
 }

@@ -6,35 +6,35 @@ import { fetchJson } from './http.ts'
 export const origins = signal<readonly string[]>([])
 
 /** Returns the URL of the start page for sharing with others, without a trailing slash. */
-export const ownAddress = (): string => origins.value[0] ?? location.origin + basePath
+export const getPublicUrl = (): string => origins.value[0] ?? location.origin + basePath
 
 /** Tests whether a hostname refers to the local machine. */
-export const isLocal = (hostname: string): boolean =>
+export const isLoopbackHost = (hostname: string): boolean =>
   /^(?:(?:.+\.)?localhost|\[::1?\]|127(?:\.\d+){3}|0\.0\.0\.0)$/.test(hostname)
 
 const POLL_INTERVAL_MS = 3_000
-let isFollowing = false
+let isPolling = false
 
 /**
  * On a page opened as localhost, starts polling the server for addresses that other machines can reach. A laptop
  * changes networks on the way to the classroom, and no event reports that.
  */
-export function followOrigins(): void {
-  if (isFollowing || !isLocal(location.hostname)) return
-  isFollowing = true
+export function startPollingOrigins(): void {
+  if (isPolling || !isLoopbackHost(location.hostname)) return
+  isPolling = true
   const port = location.port === '' ? '' : `:${location.port}`
   const pollOnce = async (): Promise<void> => {
-    const result = await fetchJson<{ addresses: string[] }>('/api/addresses', { answerMsMax: POLL_INTERVAL_MS })
-    const found = result.ok
+    const result = await fetchJson<{ addresses: string[] }>('/api/addresses', { timeoutMs: POLL_INTERVAL_MS })
+    const urls = result.ok
       ? result.value.addresses.map(hostname => `http://${hostname}${port}${basePath}`)
       : origins.value
-    if (found.join() !== origins.value.join()) origins.value = found
+    if (urls.join() !== origins.value.join()) origins.value = urls
     setTimeout(() => void pollOnce(), POLL_INTERVAL_MS)
   }
   void pollOnce()
 }
 
-export const bare = (origin: string): string => origin.replace(/^https?:\/\//, '')
+export const stripProtocol = (origin: string): string => origin.replace(/^https?:\/\//, '')
 
 /** Returns the URL for joining a class. */
-export const joinUrl = (code: string): string => `${ownAddress()}/?code=${code}`
+export const joinUrl = (code: string): string => `${getPublicUrl()}/?code=${code}`

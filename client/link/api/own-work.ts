@@ -1,10 +1,10 @@
 import type { OwnWork } from '#shared/wire/work.ts'
 import { fetchClassJson } from './access.ts'
-import type { Access } from './access.ts'
+import type { ClassAccess } from './access.ts'
 import type { ApiResult } from './http.ts'
 
 /**
  * Fetches a student's assignments, submissions and grades. Separate from `work.ts`, because the play page needs only
  * this.
  */
-export const fetchOwnWork = (access: Access): Promise<ApiResult<OwnWork>> => fetchClassJson(access, '/work/own')
+export const fetchOwnWork = (access: ClassAccess): Promise<ApiResult<OwnWork>> => fetchClassJson(access, '/work/own')

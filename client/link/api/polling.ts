@@ -4,12 +4,12 @@ import type { ApiResult } from './http.ts'
  * `value` is the latest response, and stays the same object while it is unchanged. It is null before the first response
  * and after a refusal. `errorText` says why the latest request failed, or is null.
  */
-export interface Polled<T> {
+export interface PollState<T> {
   value: T | null
-  trouble: string | null
+  errorText: string | null
 }
 
-export interface Polling {
+export interface Poller {
   /** Polls now, even after a refusal. Resolves once the result has been applied. */
   refresh: () => Promise<void>
   /** Stops polling and discards pending responses. */
@@ -22,39 +22,39 @@ export interface Polling {
  */
 export function poll<T>(
   fetchValue: () => Promise<ApiResult<T>>,
-  everyMs: number,
-  onChange: (polled: Polled<T>) => void,
-): Polling {
-  let known: Polled<T> = { value: null, trouble: null }
-  let begun = 0
-  let shown = 0
+  intervalMs: number,
+  onChange: (polled: PollState<T>) => void,
+): Poller {
+  let state: PollState<T> = { value: null, errorText: null }
+  let lastStarted = 0
+  let lastApplied = 0
   let isRefused = false
   async function refresh(): Promise<void> {
-    const mine = ++begun
+    const requestNumber = ++lastStarted
     const result = await fetchValue()
     // Ignore a response that a later one has overtaken.
-    if (mine < shown) return
-    shown = mine
-    isRefused = !result.ok && result.passing !== true
-    const isNews = result.ok && JSON.stringify(result.value) !== JSON.stringify(known.value)
-    const value = isRefused ? null : isNews ? result.value : known.value
-    const trouble = result.ok ? null : result.reason
-    if (value === known.value && trouble === known.trouble) return
-    known = { value, trouble }
-    onChange(known)
+    if (requestNumber < lastApplied) return
+    lastApplied = requestNumber
+    isRefused = !result.ok && result.isTransient !== true
+    const hasChanged = result.ok && JSON.stringify(result.value) !== JSON.stringify(state.value)
+    const value = isRefused ? null : hasChanged ? result.value : state.value
+    const errorText = result.ok ? null : result.reason
+    if (value === state.value && errorText === state.errorText) return
+    state = { value, errorText }
+    onChange(state)
   }
-  const again = (): void => {
+  const refreshIfVisible = (): void => {
     if (!document.hidden && !isRefused) void refresh()
   }
-  const timer = setInterval(again, everyMs)
-  document.addEventListener('visibilitychange', again)
+  const timer = setInterval(refreshIfVisible, intervalMs)
+  document.addEventListener('visibilitychange', refreshIfVisible)
   void refresh()
   return {
     refresh,
     stop() {
-      shown = Infinity
+      lastApplied = Infinity
       clearInterval(timer)
-      document.removeEventListener('visibilitychange', again)
+      document.removeEventListener('visibilitychange', refreshIfVisible)
     },
   }
 }

@@ -5,21 +5,20 @@ import type { ApiResult } from './http.ts'
 
 /** Requests that read and set a class's retention, and delete it. `key` is the primary instructor's key. */
 
-const answerMsMax = 20_000
+const timeoutMs = 20_000
 
-export const fetchRetentionPolicy = (): Promise<ApiResult<RetentionPolicy>> =>
-  fetchJson('/api/privacy', { answerMsMax })
+export const fetchRetentionPolicy = (): Promise<ApiResult<RetentionPolicy>> => fetchJson('/api/privacy', { timeoutMs })
 export const fetchClassRetention = (code: string, key: string): Promise<ApiResult<ClassRetention>> =>
-  fetchClassJson({ code, key }, '/keeping', { answerMsMax })
+  fetchClassJson({ code, key }, '/keeping', { timeoutMs })
 export const setClassRetention = (
   code: string,
   key: string,
   option: RetentionOption,
 ): Promise<ApiResult<ClassRetention>> =>
-  fetchClassJson({ code, key }, '/keeping', { answerMsMax, method: 'PUT', body: { option } })
-export const bringBack = (code: string, key: string): Promise<ApiResult<ClassRetention>> =>
-  fetchClassJson({ code, key }, '/back', { answerMsMax, method: 'POST' })
+  fetchClassJson({ code, key }, '/keeping', { timeoutMs, method: 'PUT', body: { option } })
+export const restoreClass = (code: string, key: string): Promise<ApiResult<ClassRetention>> =>
+  fetchClassJson({ code, key }, '/back', { timeoutMs, method: 'POST' })
 export const eraseNames = (code: string, key: string): Promise<ApiResult<null>> =>
-  fetchClassJson({ code, key }, '/names', { answerMsMax, method: 'DELETE' })
+  fetchClassJson({ code, key }, '/names', { timeoutMs, method: 'DELETE' })
 export const eraseClass = (code: string, key: string): Promise<ApiResult<null>> =>
-  fetchClassJson({ code, key }, '', { answerMsMax, method: 'DELETE' })
+  fetchClassJson({ code, key }, '', { timeoutMs, method: 'DELETE' })

@@ -1,9 +1,9 @@
 import type { PlayedRound, PlayedRounds, SeatedRounds } from '#shared/wire/rounds.ts'
 import { fetchClassJson } from './access.ts'
-import type { Access } from './access.ts'
+import type { ClassAccess } from './access.ts'
 import type { ApiResult } from './http.ts'
 
-const fetchRecordings = (access: Access): Promise<ApiResult<PlayedRounds>> => fetchClassJson(access, '/recordings')
+const fetchRecordings = (access: ClassAccess): Promise<ApiResult<PlayedRounds>> => fetchClassJson(access, '/recordings')
 
 /**
  * Fetches the rounds that an instructor key or seat token may view, latest first. Returns `deleted` if the class no
@@ -11,17 +11,18 @@ const fetchRecordings = (access: Access): Promise<ApiResult<PlayedRounds>> => fe
  */
 export async function fetchRounds(code: string, key: string): Promise<readonly PlayedRound[] | 'silent' | 'deleted'> {
   const result = await fetchRecordings({ code, key })
-  return result.ok ? result.value.rounds : result.gone ? 'deleted' : 'silent'
+  return result.ok ? result.value.rounds : result.isNotFound ? 'deleted' : 'silent'
 }
 
 /** Fetches all finished rounds with their seat assignments. Needs an instructor key. */
-export const fetchSeatings = (access: Access): Promise<ApiResult<SeatedRounds>> => fetchClassJson(access, '/seatings')
+export const fetchSeatings = (access: ClassAccess): Promise<ApiResult<SeatedRounds>> =>
+  fetchClassJson(access, '/seatings')
 
 /**
  * Tests whether a class has been deleted, as opposed to closed. Needs no key. Returns false if the server is
  * unreachable.
  */
-export async function isDeleted(code: string): Promise<boolean> {
+export async function isClassDeleted(code: string): Promise<boolean> {
   const result = await fetchRecordings({ code, key: '' })
-  return !result.ok && result.gone
+  return !result.ok && result.isNotFound
 }

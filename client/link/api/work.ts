@@ -14,33 +14,36 @@ import type {
   PieceWriteResult,
 } from '#shared/wire/work.ts'
 import { fetchClassJson } from './access.ts'
-import type { Access } from './access.ts'
-import type { ApiResult, Question } from './http.ts'
+import type { ClassAccess } from './access.ts'
+import type { ApiResult, RequestOptions } from './http.ts'
 
 /** The HTTP API for student work and grades, in open and closed classes. No function here rejects. */
 
 /** How long a write is retried. By then a crashed server has restarted, or another has taken over its classes. */
-const TRYING_MS = 60_000
+const RETRY_WINDOW_MS = 60_000
 /** The first retry delay. It doubles up to `BACKOFF_MS_MAX`. */
-const WAIT_MS_MIN = 250
-const WAIT_MS_MAX = 4_000
+const BACKOFF_MS_MIN = 250
+const BACKOFF_MS_MAX = 4_000
 
 /** Sends one request to a path under the class's `/work`. */
 export const fetchWorkJson = <T>(
-  access: Access,
+  access: ClassAccess,
   path: string,
-  sent: Pick<Question, 'method' | 'body'> = {},
-): Promise<ApiResult<T>> => fetchClassJson(access, `/work${path}`, sent)
+  options: Pick<RequestOptions, 'method' | 'body'> = {},
+): Promise<ApiResult<T>> => fetchClassJson(access, `/work${path}`, options)
 
 /** Retries transient failures until `windowMs` has passed. Only for idempotent requests. */
-export async function insist<T>(request: () => Promise<ApiResult<T>>, forMs = TRYING_MS): Promise<ApiResult<T>> {
-  const untilMs = performance.now() + forMs
-  for (let waitMs = WAIT_MS_MIN; ; waitMs = Math.min(2 * waitMs, WAIT_MS_MAX)) {
+export async function retryWithBackoff<T>(
+  request: () => Promise<ApiResult<T>>,
+  windowMs = RETRY_WINDOW_MS,
+): Promise<ApiResult<T>> {
+  const deadlineMs = performance.now() + windowMs
+  for (let waitMs = BACKOFF_MS_MIN; ; waitMs = Math.min(2 * waitMs, BACKOFF_MS_MAX)) {
     const result = await request()
-    if (result.ok || result.passing !== true || performance.now() + waitMs > untilMs) return result
+    if (result.ok || result.isTransient !== true || performance.now() + waitMs > deadlineMs) return result
     // Add jitter, so that pages that lost the server together do not retry together.
-    await new Promise(wake => {
-      setTimeout(wake, waitMs * (0.5 + Math.random() / 2))
+    await new Promise(resolve => {
+      setTimeout(resolve, waitMs * (0.5 + Math.random() / 2))
     })
   }
 }
@@ -52,14 +55,14 @@ export const enrol = (code: string, name: string): Promise<ApiResult<StudentCred
   fetchWorkJson({ code, key: '' }, '/students', { method: 'POST', body: { name } })
 
 /** Fetches the student's work on an item. If there is none yet, it has revision 0 and no content. */
-export const fetchOwnPiece = (access: Access, item: WorkItem): Promise<ApiResult<OwnPiece>> =>
+export const fetchOwnPiece = (access: ClassAccess, item: WorkItem): Promise<ApiResult<OwnPiece>> =>
   fetchWorkJson(access, `/own/${itemKey(item)}`)
 
 export interface PieceWriter {
   /** Saves a draft. Not retried, because the next save supersedes it. */
   save(content: Json): Promise<ApiResult<PieceWriteResult>>
   /** Submits the work. Retries for a minute while the server is unreachable. */
-  handIn(content: Json): Promise<ApiResult<PieceWriteResult>>
+  submit(content: Json): Promise<ApiResult<PieceWriteResult>>
 }
 
 /**
@@ -67,60 +70,67 @@ export interface PieceWriter {
  * After the outcome `newer` (a conflict), every later write gets that outcome too. To continue with either version,
  * create a new writer with the revision in the response.
  */
-export function pieceWriter(access: Access, item: WorkItem, revision: number): PieceWriter {
+export function createPieceWriter(access: ClassAccess, item: WorkItem, revision: number): PieceWriter {
   const writer = Array.from(crypto.getRandomValues(new Uint32Array(2)), part => part.toString(36)).join('-')
-  let base = revision
+  let baseRevision = revision
   let count = 0
-  let last: Promise<unknown> = Promise.resolve()
+  let lastWrite: Promise<unknown> = Promise.resolve()
 
-  function write(what: Pick<PieceWrite, 'content' | 'submit'>, forMs: number): Promise<ApiResult<PieceWriteResult>> {
-    const done = last.then(async () => {
-      const body: PieceWrite = { ...what, baseRevision: base, writer, count: ++count }
-      const result = await insist(
+  function write(
+    change: Pick<PieceWrite, 'content' | 'submit'>,
+    windowMs: number,
+  ): Promise<ApiResult<PieceWriteResult>> {
+    const pending = lastWrite.then(async () => {
+      const body: PieceWrite = { ...change, baseRevision, writer, count: ++count }
+      const result = await retryWithBackoff(
         () => fetchWorkJson<PieceWriteResult>(access, `/own/${itemKey(item)}`, { method: 'PUT', body }),
-        forMs,
+        windowMs,
       )
-      if (result.ok && result.value.outcome === 'kept') base = result.value.piece.revision
+      if (result.ok && result.value.outcome === 'kept') baseRevision = result.value.piece.revision
       return result
     })
-    last = done
-    return done
+    lastWrite = pending
+    return pending
   }
 
   return {
     save: content => write({ content, submit: false }, 0),
-    handIn: content => write({ content, submit: true }, TRYING_MS),
+    submit: content => write({ content, submit: true }, RETRY_WINDOW_MS),
   }
 }
 
 // Requests that need an instructor key.
 
-const pathOf = ({ student, item }: Pick<SubmittedPiece, 'student' | 'item'>): string =>
+const submissionPath = ({ student, item }: Pick<SubmittedPiece, 'student' | 'item'>): string =>
   `/handed/${itemKey(item)}/${encodeURIComponent(student)}`
 
-export const fetchClassWork = (access: Access): Promise<ApiResult<ClassWork>> => fetchWorkJson(access, '')
+export const fetchClassWork = (access: ClassAccess): Promise<ApiResult<ClassWork>> => fetchWorkJson(access, '')
 
 export const fetchSubmission = (
-  access: Access,
+  access: ClassAccess,
   piece: Pick<SubmittedPiece, 'student' | 'item'>,
-): Promise<ApiResult<SubmittedPieceWithContent>> => fetchWorkJson(access, pathOf(piece))
+): Promise<ApiResult<SubmittedPieceWithContent>> => fetchWorkJson(access, submissionPath(piece))
 
 /** Grades a submission. Retries for a minute while the server is unreachable. */
-export const markPiece = (
-  access: Access,
+export const gradeSubmission = (
+  access: ClassAccess,
   piece: Pick<SubmittedPiece, 'student' | 'item'>,
   body: GradeRequest,
 ): Promise<ApiResult<GradeResult>> =>
-  insist(() => fetchWorkJson(access, `${pathOf(piece)}/mark`, { method: 'PUT', body }))
+  retryWithBackoff(() => fetchWorkJson(access, `${submissionPath(piece)}/mark`, { method: 'PUT', body }))
 
 /** Submits work on a student's behalf, from a file or a code. The server validates it like any other submission. */
-export const putIn = (access: Access, item: WorkItem, body: WorkImport): Promise<ApiResult<SubmittedPiece>> =>
-  insist(() => fetchWorkJson(access, `/handed/${itemKey(item)}`, { method: 'POST', body }))
+export const importSubmission = (
+  access: ClassAccess,
+  item: WorkItem,
+  body: WorkImport,
+): Promise<ApiResult<SubmittedPiece>> =>
+  retryWithBackoff(() => fetchWorkJson(access, `/handed/${itemKey(item)}`, { method: 'POST', body }))
 
 /** Issues a new token to a student who lost theirs, and invalidates the old one. */
-export const renewSeat = (access: Access, student: string): Promise<ApiResult<StudentCredentials>> =>
+export const renewSeatToken = (access: ClassAccess, student: string): Promise<ApiResult<StudentCredentials>> =>
   fetchWorkJson(access, `/students/${encodeURIComponent(student)}/seat`, { method: 'POST' })
 
 /** Removes students from the roster, with all their work. Ignores students who are already gone. */
-export const takeOff = (access: Access, students: readonly string[]): Promise<ApiResult<object>> =>
+export const removeStudents = (access: ClassAccess, students: readonly string[]): Promise<ApiResult<object>> =>
   fetchWorkJson(access, '/students', { method: 'DELETE', body: { students } })

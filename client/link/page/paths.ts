@@ -12,5 +12,5 @@ export const basePath = home === null ? '' : new URL(home.href).pathname.replace
 export const pathTo = (path: string): string => basePath + path
 
 /** Returns this page's path without the base path, such as `/replay/ID`. */
-export const ownPath = (): string =>
+export const currentPath = (): string =>
   `${location.pathname}/`.startsWith(`${basePath}/`) ? location.pathname.slice(basePath.length) : location.pathname

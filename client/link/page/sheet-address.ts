@@ -11,21 +11,21 @@ export interface SheetAddress {
   /** Defaults to the occasion that the student has started, otherwise the current one. */
   occasion?: Occasion | undefined
   /** Whether to use the recording that this tab stored with `handOverRecording`. */
-  isHanded?: boolean
+  isHandedOver?: boolean
   /** The question that the class is to answer, counted from 1. */
   question?: number | undefined
   /** The deadline, as Unix time on the server's clock. It is displayed but not enforced. */
   untilMs?: number | undefined
 }
 
-export function sheetPath({ code, sheet, occasion, isHanded = false, question, untilMs }: SheetAddress): string {
+export function sheetPath({ code, sheet, occasion, isHandedOver = false, question, untilMs }: SheetAddress): string {
   const params = Object.entries({
     class: code,
     sheet,
     ...occasion,
     question,
     until: untilMs,
-    handed: isHanded ? '' : undefined,
+    handed: isHandedOver ? '' : undefined,
   })
   const search = new URLSearchParams(
     params.flatMap(([name, value]) => (value === undefined ? [] : [[name, String(value)]])),

@@ -1,46 +1,46 @@
 import { BUILD_HEADER } from '#shared/wire/headers.ts'
-import { proxyFault } from '../api/proxy-fault.ts'
-import { historyEntry, updateHistoryState } from './history-entry.ts'
+import { detectProxyError } from '../api/proxy-fault.ts'
+import { getHistoryState, updateHistoryState } from './history-entry.ts'
 import { pathTo } from './paths.ts'
 
 /** Reloads a page that was open while the server was updated. The page's URL leads back to its seat or class. */
 
 /** Prevents a reload loop when servers of different versions answer in turn, or a file stays missing. */
-const reloadEveryMsMin = 30_000
+const RELOAD_INTERVAL_MS_MIN = 30_000
 const POLL_INTERVAL_MS = 3_000
 
 /** The page's build id. Undefined in development. */
 const build =
   typeof document === 'undefined' ? undefined : document.querySelector<HTMLMetaElement>('meta[name="build"]')?.content
 
-let isLeaving = false
+let isReloading = false
 
 /** Reloads unless the page did so recently. Returns whether it is reloading. */
 function reload(): boolean {
-  const sinceMs = Math.abs(Date.now() - (historyEntry().reloadedAtMs ?? 0))
-  if (sinceMs >= reloadEveryMsMin && updateHistoryState({ reloadedAtMs: Date.now() })) {
-    isLeaving = true
+  const elapsedMs = Math.abs(Date.now() - (getHistoryState().reloadedAtMs ?? 0))
+  if (elapsedMs >= RELOAD_INTERVAL_MS_MIN && updateHistoryState({ reloadedAtMs: Date.now() })) {
+    isReloading = true
     location.reload()
   }
-  return isLeaving
+  return isReloading
 }
 
 /** Reloads the page if the response comes from a different build. Returns whether it is reloading. */
 export function reloadIfOutdated({ headers }: Response): boolean {
-  const served = headers.get(BUILD_HEADER)
-  return build !== undefined && served !== null && served !== build && reload()
+  const serverBuild = headers.get(BUILD_HEADER)
+  return build !== undefined && serverBuild !== null && serverBuild !== build && reload()
 }
 
 let isWaiting = false
-let loadingAhead = 0
+let preloadCount = 0
 
 /**
  * Preloads code that is needed later. A failure is ignored and triggers no reload, so that it cannot interrupt a round.
  */
-export async function loadAhead(load: () => Promise<unknown>): Promise<void> {
-  loadingAhead++
+export async function preload(load: () => Promise<unknown>): Promise<void> {
+  preloadCount++
   await load().catch(() => undefined)
-  loadingAhead--
+  preloadCount--
 }
 
 /**
@@ -48,13 +48,14 @@ export async function loadAhead(load: () => Promise<unknown>): Promise<void> {
  * not retry. Reloads once the server responds: reloading earlier would show the browser's error page.
  */
 export function reloadForMissingFile(): void {
-  if (isWaiting || loadingAhead > 0) return
+  if (isWaiting || preloadCount > 0) return
   isWaiting = true
   const pollServer = async (): Promise<void> => {
-    const answer = await fetch(pathTo('/api/addresses'), { signal: AbortSignal.timeout(POLL_INTERVAL_MS) }).catch(
+    const response = await fetch(pathTo('/api/addresses'), { signal: AbortSignal.timeout(POLL_INTERVAL_MS) }).catch(
       () => null,
     )
-    if (answer === null || (await proxyFault(answer)) !== null) setTimeout(() => void pollServer(), POLL_INTERVAL_MS)
+    if (response === null || (await detectProxyError(response)) !== null)
+      setTimeout(() => void pollServer(), POLL_INTERVAL_MS)
     else isWaiting = reload()
   }
   void pollServer()

@@ -6,29 +6,29 @@ type Handlers = { [name: string]: (message: never) => void }
  * handled in arrival order. `getPrerequisite` returns a promise that never rejects, or null if there is nothing to wait
  * for.
  */
-export function inOrder<H extends Handlers>(
+export function orderHandlers<H extends Handlers>(
   handlers: H,
-  needs: (name: keyof H, message: unknown) => Promise<unknown> | null,
+  getPrerequisite: (name: keyof H, message: unknown) => Promise<unknown> | null,
 ): H {
-  const waiting: (() => void)[] = []
-  let busy = false
-  const take = (name: keyof H, message: never): void => {
-    if (busy) {
-      waiting.push(() => take(name, message))
+  const queue: (() => void)[] = []
+  let isBlocked = false
+  const dispatch = (name: keyof H, message: never): void => {
+    if (isBlocked) {
+      queue.push(() => dispatch(name, message))
       return
     }
-    const needed = needs(name, message)
-    if (needed === null) {
+    const prerequisite = getPrerequisite(name, message)
+    if (prerequisite === null) {
       handlers[name]?.(message)
       return
     }
-    busy = true
-    void needed.then(() => {
-      busy = false
+    isBlocked = true
+    void prerequisite.then(() => {
+      isBlocked = false
       handlers[name]?.(message)
       // A queued message may block in turn. Those behind it are then queued again, in order.
-      for (const next of waiting.splice(0)) next()
+      for (const next of queue.splice(0)) next()
     })
   }
-  return Object.fromEntries(Object.keys(handlers).map(name => [name, (message: never) => take(name, message)])) as H
+  return Object.fromEntries(Object.keys(handlers).map(name => [name, (message: never) => dispatch(name, message)])) as H
 }

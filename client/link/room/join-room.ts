@@ -3,33 +3,33 @@ import type { Lobby } from '#shared/wire/lobby.ts'
 import type { JoinOptions, ToClient, ToServer } from '#shared/wire/messages.ts'
 import { texts } from '../../texts/common.ts'
 import { basePath } from '../page/paths.ts'
-import { proxyFault } from '../api/proxy-fault.ts'
+import { detectProxyError } from '../api/proxy-fault.ts'
 import { reloadIfOutdated } from '../page/updates.ts'
 
 /** One open connection to a room. */
-export interface Wire {
+export interface RoomSocket {
   send<K extends keyof ToServer>(type: K, message: ToServer[K]): void
   close(): void
 }
 
 /** The events of a socket. None follows `closed`. */
-export interface WireEvents {
+export interface RoomSocketEvents {
   message<K extends keyof ToClient>(type: K, message: ToClient[K]): void
   lobby(state: Lobby): void
   closed(code: number, reason: string): void
   /** The HTTP part of the join succeeded some seconds ago, but the WebSocket has not opened. */
-  lineWaits(): void
+  socketStalled(): void
 }
 
 /** A failed join. `code` is an HTTP status, a close code, or null if there was no response. */
 export class DialError extends Error {
   readonly code: number | null
   /** The HTTP part of the join succeeded, but the WebSocket did not open. */
-  readonly lineShut: boolean
-  constructor(message: string, code: number | null, lineShut = false) {
+  readonly didSocketFail: boolean
+  constructor(message: string, code: number | null, didSocketFail = false) {
     super(message)
     this.code = code
-    this.lineShut = lineShut
+    this.didSocketFail = didSocketFail
   }
 }
 
@@ -37,10 +37,15 @@ export class DialError extends Error {
 export class ProxyError extends Error {}
 
 /** Opens a socket to a class's room. If `signal` aborts, it must leave no connection open. */
-export type Dial = (code: string, options: JoinOptions, events: WireEvents, givenUp: AbortSignal) => Promise<Wire>
+export type Dial = (
+  code: string,
+  options: JoinOptions,
+  events: RoomSocketEvents,
+  signal: AbortSignal,
+) => Promise<RoomSocket>
 
 /** Every message type that a room may send. Must list all keys of `ToClient`. */
-const kinds: { readonly [K in keyof ToClient]: true } = {
+const MESSAGE_TYPES: { readonly [K in keyof ToClient]: true } = {
   ack: true,
   nack: true,
   pong: true,
@@ -70,14 +75,14 @@ const kinds: { readonly [K in keyof ToClient]: true } = {
   recordings: true,
   notice: true,
 }
-const isKind = (name: string): name is keyof ToClient => Object.hasOwn(kinds, name)
+const isMessageType = (name: string): name is keyof ToClient => Object.hasOwn(MESSAGE_TYPES, name)
 
-const answerMsMax = 8_000
+const TIMEOUT_MS = 8_000
 /**
  * A WebSocket normally opens as fast as an HTTP response arrives. A delay this long means that the network is stalling
  * it.
  */
-const lineSlowMs = 3_000
+const SOCKET_STALL_MS = 3_000
 
 /** Returns the Colyseus endpoint: the page's own origin, behind Vite's proxy in development. */
 export const endpoint = (): string => location.origin + (import.meta.env.DEV ? '/colyseus' : basePath)
@@ -86,15 +91,15 @@ export const endpoint = (): string => location.origin + (import.meta.env.DEV ? '
  * Creates a function that joins a class's room at `endpoint`. It loads the SDK on first use, and throws a `DialError`
  * or a `ProxyError`.
  */
-export const dialAt =
+export const createDialer =
   (endpoint: () => string): Dial =>
-  async (code, options, events, givenUp) => {
+  async (code, options, events, signal) => {
     const { Client } = await import('@colyseus/sdk')
-    let begun = false
-    let byProxy: ProxyError | null = null
-    let letGo = (): void => {}
-    let slow: ReturnType<typeof setTimeout> | undefined
-    let late: ReturnType<typeof setTimeout> | undefined
+    let hasSocketStarted = false
+    let proxyError: ProxyError | null = null
+    let closeSocket = (): void => {}
+    let stallTimer: ReturnType<typeof setTimeout> | undefined
+    let timeoutTimer: ReturnType<typeof setTimeout> | undefined
     const client = new (class extends Client {
       /**
        * The SDK creates the room after the HTTP response and then opens its WebSocket. It sets no timeout and does not
@@ -102,58 +107,62 @@ export const dialAt =
        */
       protected override createRoom<T>(name: string): Room<unknown, T> {
         const room: Room<unknown, T> = super.createRoom<T>(name)
-        begun = true
-        letGo = () => room.connection?.close()
-        slow = setTimeout(() => {
-          if (!room.connection.isOpen) events.lineWaits()
-        }, lineSlowMs)
+        hasSocketStarted = true
+        closeSocket = () => room.connection?.close()
+        stallTimer = setTimeout(() => {
+          if (!room.connection.isOpen) events.socketStalled()
+        }, SOCKET_STALL_MS)
         // Browsers open one WebSocket per server at a time, so a hanging one would block the next attempt for minutes.
-        late = setTimeout(letGo, answerMsMax)
+        timeoutTimer = setTimeout(closeSocket, TIMEOUT_MS)
         return room
       }
     })(endpoint(), {
       async fetchFn(url, init) {
         // The oldest supported browsers lack `AbortSignal.any`.
-        const either = new AbortController()
-        const timer = setTimeout(() => either.abort(), answerMsMax)
-        givenUp.addEventListener('abort', () => {
+        const controller = new AbortController()
+        const timer = setTimeout(() => controller.abort(), TIMEOUT_MS)
+        signal.addEventListener('abort', () => {
           clearTimeout(timer)
-          either.abort()
+          controller.abort()
         })
-        givenUp.throwIfAborted()
-        const answer = await fetch(url, { ...init, signal: either.signal })
-        const fault = await proxyFault(answer)
+        signal.throwIfAborted()
+        const response = await fetch(url, { ...init, signal: controller.signal })
+        const proxyErrorText = await detectProxyError(response)
         // Remember the error, because the SDK passes on only its message.
-        if (fault !== null) throw (byProxy = new ProxyError(fault))
-        if (reloadIfOutdated(answer)) throw new Error(texts.link.noAnswer)
-        return answer
+        if (proxyErrorText !== null) throw (proxyError = new ProxyError(proxyErrorText))
+        if (reloadIfOutdated(response)) throw new Error(texts.link.noAnswer)
+        return response
       },
     })
     const joining = client.joinById<Lobby>(code, options)
-    const leftAlone = new Promise<never>((_resolve, reject) => {
-      givenUp.addEventListener('abort', () => reject(new DialError(texts.link.noAnswer, null)))
+    const aborted = new Promise<never>((_resolve, reject) => {
+      signal.addEventListener('abort', () => reject(new DialError(texts.link.noAnswer, null)))
     })
-    const room = await Promise.race([joining, leftAlone])
+    const room = await Promise.race([joining, aborted])
       .catch((error: unknown) => {
         // If the join succeeds after all, leave, so that no second connection stays open.
         void joining.then(
           room => room.leave(false),
           () => undefined,
         )
-        letGo()
-        if (byProxy !== null) throw byProxy
+        closeSocket()
+        if (proxyError !== null) throw proxyError
         if (error instanceof DialError) throw error
         const code = error instanceof Error && 'code' in error && typeof error.code === 'number' ? error.code : null
-        throw new DialError(error instanceof Error ? error.message : texts.link.refused, code, begun && code === null)
+        throw new DialError(
+          error instanceof Error ? error.message : texts.link.refused,
+          code,
+          hasSocketStarted && code === null,
+        )
       })
       .finally(() => {
-        clearTimeout(slow)
-        clearTimeout(late)
+        clearTimeout(stallTimer)
+        clearTimeout(timeoutTimer)
       })
     // `connection.ts` reconnects instead of the SDK, because only the seat token survives a server restart.
     room.reconnection.enabled = false
-    for (const kind of Object.keys(kinds))
-      if (isKind(kind)) room.onMessage<never>(kind, (message: never) => events.message(kind, message))
+    for (const kind of Object.keys(MESSAGE_TYPES))
+      if (isMessageType(kind)) room.onMessage<never>(kind, (message: never) => events.message(kind, message))
     room.onStateChange(state => events.lobby(state))
     room.onError(() => undefined)
     room.onLeave((closeCode, reason) => events.closed(closeCode, reason ?? ''))
@@ -168,4 +177,4 @@ export const dialAt =
   }
 
 /** Joins a room on the page's own server. */
-export const dial: Dial = dialAt(endpoint)
+export const dial: Dial = createDialer(endpoint)

@@ -21,12 +21,12 @@ export interface LobbyView {
   level: Level
   clusterSize: number
   minutes: number
-  sameLuck: boolean
+  sameSeed: boolean
   chosen: { readonly [name: string]: number }
   /** The start position. Undefined for the mission's normal start. */
   position?: string | undefined
   paused: boolean
-  whyPaused: string
+  pauseReason: string
   readback: RoundLoadState
   speed: number
   elapsedMs: number
@@ -45,14 +45,14 @@ export interface LobbyView {
  * Converts the Colyseus room state to a plain object. Keeps `readAtMs` from `previous` while the timer's fields are
  * unchanged.
  */
-export function lobbyView(state: Lobby, nowMs: number, before: LobbyView | null): LobbyView {
-  const same =
-    before !== null &&
-    before.elapsedMs === state.elapsedMs &&
-    before.paused === state.paused &&
-    before.speed === state.speed &&
-    before.round === state.round &&
-    before.phase === state.phase
+export function toLobbyView(state: Lobby, nowMs: number, previous: LobbyView | null): LobbyView {
+  const isTimerUnchanged =
+    previous !== null &&
+    previous.elapsedMs === state.elapsedMs &&
+    previous.paused === state.paused &&
+    previous.speed === state.speed &&
+    previous.round === state.round &&
+    previous.phase === state.phase
   return {
     title: state.title,
     code: state.code,
@@ -60,13 +60,13 @@ export function lobbyView(state: Lobby, nowMs: number, before: LobbyView | null)
     missionId: state.scenario,
     clusterSize: state.clusterSize,
     minutes: state.minutes,
-    sameLuck: state.sameLuck,
+    sameSeed: state.sameLuck,
     chosen: JSON.parse(state.chosen || '{}') as LobbyView['chosen'],
     position: state.position || undefined,
     phase: PHASES.find(each => each === state.phase) ?? 'lobby',
     level: LEVELS.find(each => each === state.level) ?? 'L2',
     paused: state.paused,
-    whyPaused: state.whyPaused,
+    pauseReason: state.whyPaused,
     readback: ROUND_LOAD_STATES.find(each => each === state.readback) ?? '',
     speed: state.speed,
     elapsedMs: state.elapsedMs,
@@ -87,16 +87,16 @@ export function lobbyView(state: Lobby, nowMs: number, before: LobbyView | null)
         ...(role === '' ? {} : { role }),
       })),
     })),
-    readAtMs: same ? before.readAtMs : nowMs,
+    readAtMs: isTimerUnchanged ? previous.readAtMs : nowMs,
   }
 }
 
 /** Returns the round's elapsed simulated time, extrapolated at the room's speed unless paused. */
-export function elapsedAt(lobby: LobbyView, nowMs: number): number {
+export function elapsedMsAt(lobby: LobbyView, nowMs: number): number {
   const running = lobby.phase === 'round' && !lobby.paused
   return Math.min(lobby.durationMs, lobby.elapsedMs + (running ? (nowMs - lobby.readAtMs) * lobby.speed : 0))
 }
 
 /** Returns the wall-clock time left in the round, at the current speed. */
-export const leftAt = (lobby: LobbyView, nowMs: number): number =>
-  (lobby.durationMs - elapsedAt(lobby, nowMs)) / lobby.speed
+export const remainingMsAt = (lobby: LobbyView, nowMs: number): number =>
+  (lobby.durationMs - elapsedMsAt(lobby, nowMs)) / lobby.speed

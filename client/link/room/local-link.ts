@@ -19,9 +19,9 @@ import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import type { ToClient } from '#shared/wire/messages.ts'
-import type { Link, LobbyView } from './connection.ts'
-import type { Answer, RequestType, Bodies } from './requests.ts'
-import { sleptMs } from './wake-events.ts'
+import type { RoomConnection, LobbyView } from './connection.ts'
+import type { RequestResult, RequestType, RequestBodies } from './requests.ts'
+import { SLEEP_GAP_MS } from './wake-events.ts'
 
 /** A round that runs in the page, without a server. */
 export interface LocalRound {
@@ -35,28 +35,28 @@ export interface LocalRound {
   /** The cluster's name. */
   cluster: string
   /** The progress before a reload. The round resumes there, paused. */
-  played?: PlayedSoFar
+  played?: RoundProgress
 }
 
 /** The inputs of a round up to a simulated time. */
-export interface PlayedSoFar {
+export interface RoundProgress {
   inputs: readonly Input[]
   untilMs: number
 }
 
 /** An input without `atMs`. It takes effect at the current time. */
-type Now = Input extends infer One ? (One extends Input ? Omit<One, 'atMs'> : never) : never
+type UntimedInput = Input extends infer Variant ? (Variant extends Input ? Omit<Variant, 'atMs'> : never) : never
 
-export interface LocalLink extends Link {
+export interface LocalConnection extends RoomConnection {
   readonly sim: Simulation
   /** All inputs so far, from which a recording can be built. */
   readonly inputs: readonly Input[]
   readonly lobby: ReadonlySignal<LobbyView>
-  submit(input: Now): void
+  submit(input: UntimedInput): void
   pause(on: boolean): void
   end(): void
   /** Simulates the rest of the round at once, with no further actions by the student. */
-  runOut(): void
+  runToEnd(): void
 }
 
 const TIMER_MS_MAX = 1_000
@@ -67,11 +67,11 @@ const METRICS_INTERVAL_MS = 500
  * Starts a round in the page and sends one seat exactly the messages that a room would send. `onFact` receives every
  * fact, as the instructor would.
  */
-export function localLink(
+export function createLocalConnection(
   round: LocalRound,
   on: { [K in keyof ToClient]?: (message: ToClient[K]) => void },
   onFact: (fact: Fact) => void,
-): LocalLink {
+): LocalConnection {
   const { mission, settings, seed, seat } = round
   const { durationMs } = settings
   const now = (): number => performance.now()
@@ -100,10 +100,10 @@ export function localLink(
       on[type]?.(message)
     },
   }
-  const pace = new SimClock(0, mission.speed(settings.level))
+  const clock = new SimClock(0, mission.speed(settings.level))
   const plan = new RunningPlan(round.steps, { seed: null })
   let timer: ReturnType<typeof setTimeout> | undefined
-  let ranMs = now()
+  let lastRunMs = now()
   let closed = false
 
   const lobby = signal<LobbyView>({
@@ -115,12 +115,12 @@ export function localLink(
     level: settings.level,
     clusterSize: settings.nodes,
     minutes: durationMs / 60_000,
-    sameLuck: false,
+    sameSeed: false,
     chosen: {},
     paused: false,
-    whyPaused: '',
+    pauseReason: '',
     readback: '',
-    speed: pace.speed,
+    speed: clock.speed,
     elapsedMs: 0,
     durationMs,
     here: 1,
@@ -131,12 +131,12 @@ export function localLink(
     clusters: [
       {
         name: round.cluster,
-        seats: ids.map((node, at) => ({
+        seats: ids.map((node, index) => ({
           node,
-          student: at === seat ? '1' : '',
-          name: at === seat ? round.name : '',
-          here: at === seat,
-          playedBy: settings.playedBy[at] ?? 'bot',
+          student: index === seat ? '1' : '',
+          name: index === seat ? round.name : '',
+          here: index === seat,
+          playedBy: settings.playedBy[index] ?? 'bot',
         })),
       },
     ],
@@ -144,15 +144,15 @@ export function localLink(
   const publishLobby = (): void => {
     lobby.value = {
       ...lobby.value,
-      paused: !pace.running,
-      speed: pace.speed,
+      paused: !clock.running,
+      speed: clock.speed,
       elapsedMs: sim.world.nowMs,
       readAtMs: now(),
       phase: sim.world.ended ? 'debrief' : 'round',
     }
   }
 
-  const put = (input: Input): void => {
+  const applyInput = (input: Input): void => {
     inputs.push(input)
     sim.submit(input)
     plan.markApplied(input)
@@ -160,10 +160,10 @@ export function localLink(
 
   /** Skips the time that the laptop slept. The clock kept running, but nobody could play. */
   function skipSleep(): void {
-    const hasSlept = pace.running && now() - ranMs > sleptMs
-    ranMs = now()
+    const hasSlept = clock.running && now() - lastRunMs > SLEEP_GAP_MS
+    lastRunMs = now()
     if (!hasSlept) return
-    pace.set(sim.world.nowMs, ranMs)
+    clock.set(sim.world.nowMs, lastRunMs)
     // Resynchronise the page, whose clocks have run ahead.
     view.sendSnapshot(page)
     publishLobby()
@@ -172,10 +172,10 @@ export function localLink(
   /** Advances the simulation to the current time, applying the fault plan on the way. */
   function run(): void {
     skipSleep()
-    const target = Math.min(durationMs, Math.floor(pace.simTimeAt(now())))
-    runPlanUntil(sim, leaders, plan, Math.min(durationMs, target + 1), put)
+    const target = Math.min(durationMs, Math.floor(clock.simTimeAt(now())))
+    runPlanUntil(sim, leaders, plan, Math.min(durationMs, target + 1), applyInput)
     if (!sim.world.ended) sim.runUntil(Math.max(sim.world.nowMs, target))
-    if (target >= durationMs && !sim.world.ended) put({ kind: 'end', atMs: durationMs })
+    if (target >= durationMs && !sim.world.ended) applyInput({ kind: 'end', atMs: durationMs })
   }
 
   function pump(): void {
@@ -185,7 +185,7 @@ export function localLink(
     // As in a class, metrics are live at L3 and are sent at the end at every level.
     if (
       sim.world.ended ||
-      (settings.level === 'L3' && (now() - metricsSentAtMs >= METRICS_INTERVAL_MS || !pace.running))
+      (settings.level === 'L3' && (now() - metricsSentAtMs >= METRICS_INTERVAL_MS || !clock.running))
     ) {
       metricsSentAtMs = now()
       page.send('figures', metrics.valuesAt(sim.world.nowMs))
@@ -193,46 +193,47 @@ export function localLink(
     clearTimeout(timer)
     if (sim.world.ended) {
       if (lobby.value.phase === 'round') {
-        pace.pause(now())
+        clock.pause(now())
         publishLobby()
       }
       return
     }
     const nextMs = Math.min(sim.nextAtMs() ?? durationMs, plan.nextAtMs() ?? durationMs, durationMs)
-    const waitMs = pace.wallTimeAt(nextMs) - now()
+    const waitMs = clock.wallTimeAt(nextMs) - now()
     if (waitMs < Infinity) timer = setTimeout(pump, Math.min(TIMER_MS_MAX, Math.max(0, Math.ceil(waitMs))))
   }
 
-  const putNow = (input: Now): void => {
-    if (!sim.world.ended) put({ ...input, atMs: sim.world.nowMs } as Input)
+  const applyInputNow = (input: UntimedInput): void => {
+    if (!sim.world.ended) applyInput({ ...input, atMs: sim.world.nowMs } as Input)
     pump()
   }
 
-  const submit = (input: Now): void => {
+  const submit = (input: UntimedInput): void => {
     run()
-    putNow(input)
+    applyInputNow(input)
   }
 
-  const act = (action: SentAction): Answer => {
+  const act = (action: SentAction): RequestResult => {
     run()
-    const read = parseAction({ mission, sim }, seat, action)
-    if (!read.ok) return { ok: false, reason: read.refusal }
+    const parsed = parseAction({ mission, sim }, seat, action)
+    if (!parsed.ok) return { ok: false, reason: parsed.refusal }
     // Submit at the instant at which the action was parsed, because homework verification parses it again at that
     // instant.
-    putNow({ kind: 'act', seat, action: read.action })
+    applyInputNow({ kind: 'act', seat, action: parsed.action })
     return { ok: true }
   }
 
   /** Answers the only question of a local round: the prediction about the node's own crash. */
-  const answer = (given: { option: number; confidence: number }): Answer => {
+  const answer = (choice: { option: number; confidence: number }): RequestResult => {
     run()
-    const input = view.sentState === null ? null : toCrashPredictionInput({ mission, sim }, seat, view.sentState, given)
+    const input =
+      view.sentState === null ? null : toCrashPredictionInput({ mission, sim }, seat, view.sentState, choice)
     if (input === null) return { ok: false, reason: '' }
     submit(input)
     return { ok: true }
   }
 
-  function receive(body: Bodies[RequestType]): Answer {
+  function receive(body: RequestBodies[RequestType]): RequestResult {
     if ('action' in body) return act(body.action as SentAction)
     if ('option' in body) return answer(body)
     if (!('bet' in body)) return { ok: false, reason: '' }
@@ -243,22 +244,22 @@ export function localLink(
   /**
    * Replays recorded inputs. The plan re-creates its own inputs, so that it knows how long it has waited for a leader.
    */
-  function playAgain({ inputs: before, untilMs }: PlayedSoFar): void {
-    for (const input of before) {
+  function replayProgress({ inputs: recordedInputs, untilMs }: RoundProgress): void {
+    for (const input of recordedInputs) {
       if (input.kind === 'fault' || input.kind === 'halt') continue
-      pace.set(input.atMs, now())
+      clock.set(input.atMs, now())
       run()
-      if (!sim.world.ended) put(input)
+      if (!sim.world.ended) applyInput(input)
     }
-    pace.set(untilMs, now())
+    clock.set(untilMs, now())
     run()
     publishLobby()
   }
 
-  if (round.played === undefined) pace.run(now())
+  if (round.played === undefined) clock.run(now())
   // Defer the first message until the caller has the connection.
   queueMicrotask(() => {
-    if (round.played !== undefined) playAgain(round.played)
+    if (round.played !== undefined) replayProgress(round.played)
     page.send('welcome', { token: '', student: '1', nextSeq: 1 })
     view.sendSnapshot(page)
     pump()
@@ -272,20 +273,20 @@ export function localLink(
     refusedBy: signal(null),
     blocked: signal(false),
     busy: signal(false),
-    proxyFault: signal(null),
+    proxyError: signal(null),
     rttMs: signal(null),
     request: (_type, body) => Promise.resolve(receive(body)),
     resync: () => view.sendSnapshot(page),
-    look: () => undefined,
+    inspectNode: () => undefined,
     requestSimilarNames: () => undefined,
     submit,
-    pause(stand) {
-      if (stand) {
+    pause(shouldPause) {
+      if (shouldPause) {
         run()
-        pace.pause(now())
+        clock.pause(now())
       } else {
-        ranMs = now()
-        pace.run(ranMs)
+        lastRunMs = now()
+        clock.run(lastRunMs)
       }
       pump()
       publishLobby()
@@ -293,9 +294,9 @@ export function localLink(
     end() {
       submit({ kind: 'end' })
     },
-    runOut() {
+    runToEnd() {
       run()
-      pace.set(durationMs, now())
+      clock.set(durationMs, now())
       pump()
     },
     close() {

@@ -3,7 +3,7 @@ import { texts } from '../../texts/common.ts'
 import { translateServerText } from '../../texts/said.ts'
 
 /** The reasons why a page cannot reconnect automatically. */
-export type RefusedBy =
+export type RefusalCause =
   | 'noClass'
   | 'replaced'
   | 'removed'
@@ -15,14 +15,14 @@ export type RefusedBy =
   | 'badSecret'
   | 'malformed'
 export interface Refusal {
-  by: RefusedBy
+  by: RefusalCause
   text: string
 }
 
 /** The codes with which Colyseus and the server report a missing room. */
-const noClassCodes: readonly number[] = [404, 520, 521, 522, JOIN_ERROR_CODES.noClass]
+const NO_CLASS_CODES: readonly number[] = [404, 520, 521, 522, JOIN_ERROR_CODES.noClass]
 
-const codes: { readonly [code: number]: RefusedBy } = {
+const CAUSE_BY_CODE: { readonly [code: number]: RefusalCause } = {
   [CLOSE_CODES.replaced]: 'replaced',
   [CLOSE_CODES.removed]: 'removed',
   [CLOSE_CODES.flood]: 'flood',
@@ -40,15 +40,15 @@ const codes: { readonly [code: number]: RefusedBy } = {
 
 /** The page's own texts, so that a refusal reads the same whether it came from a join or a closed socket. */
 const { noClass, replaced, removed, ended, badToken } = texts.link
-const sentences: { readonly [By in RefusedBy]?: string } = { noClass, replaced, removed, ended, badToken }
+const REFUSAL_TEXTS: { readonly [By in RefusalCause]?: string } = { noClass, replaced, removed, ended, badToken }
 
 /**
  * Classifies a failed join or a closed connection. Returns a refusal, or null if a retry may help (no response, a
  * restart, rate limiting). `reason` is the server's text.
  */
-export function refusalOf(code: number | null, reason: string): Refusal | null {
+export function classifyFailure(code: number | null, reason: string): Refusal | null {
   if (code === null) return null
-  const by = noClassCodes.includes(code) ? 'noClass' : codes[code]
+  const by = NO_CLASS_CODES.includes(code) ? 'noClass' : CAUSE_BY_CODE[code]
   if (by === undefined) return null
-  return { by, text: sentences[by] ?? (reason === '' ? texts.link.refused : translateServerText(reason)) }
+  return { by, text: REFUSAL_TEXTS[by] ?? (reason === '' ? texts.link.refused : translateServerText(reason)) }
 }

@@ -3,29 +3,29 @@ const tickMs = 1_000
  * A gap this long means that the page slept or was throttled in the background. Measured on the wall clock, because
  * `performance.now()` may stop during sleep.
  */
-export const sleptMs = 5_000
+export const SLEEP_GAP_MS = 5_000
 
 /**
  * Calls `listener` whenever the connection may have gone stale: the computer woke up, came online, or the page became
  * visible. A socket takes many seconds to notice. Several calls often arrive together. Returns a function that stops
  * listening.
  */
-export function onWake(hear: () => void): () => void {
+export function onWake(listener: () => void): () => void {
   let lastMs = Date.now()
-  const ticking = setInterval(() => {
-    const beforeMs = lastMs
+  const timer = setInterval(() => {
+    const previousMs = lastMs
     lastMs = Date.now()
-    if (lastMs - beforeMs > sleptMs) hear()
+    if (lastMs - previousMs > SLEEP_GAP_MS) listener()
   }, tickMs)
-  const seen = (): void => {
-    if (!document.hidden) hear()
+  const onVisibilityChange = (): void => {
+    if (!document.hidden) listener()
   }
-  const over = new AbortController()
-  const { signal } = over
-  if (typeof addEventListener === 'function') addEventListener('online', hear, { signal })
-  if (typeof document === 'object') document.addEventListener('visibilitychange', seen, { signal })
+  const controller = new AbortController()
+  const { signal } = controller
+  if (typeof addEventListener === 'function') addEventListener('online', listener, { signal })
+  if (typeof document === 'object') document.addEventListener('visibilitychange', onVisibilityChange, { signal })
   return () => {
-    clearInterval(ticking)
-    over.abort()
+    clearInterval(timer)
+    controller.abort()
   }
 }

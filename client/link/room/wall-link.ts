@@ -2,19 +2,19 @@ import { signal } from '@preact/signals'
 import type { ReadonlySignal } from '@preact/signals'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import type { ProjectorView } from '#shared/wire/messages.ts'
-import { isDeleted } from '../api/rounds.ts'
+import { isClassDeleted } from '../api/rounds.ts'
 import { isClassCode } from '#shared/classroom/class-code.ts'
 import { setTabItem, getTabItem } from '../storage/tab.ts'
 import { pathTo } from '../page/paths.ts'
-import { proxyFault } from '../api/proxy-fault.ts'
+import { detectProxyError } from '../api/proxy-fault.ts'
 import { reloadIfOutdated } from '../page/updates.ts'
-import { showAddress } from '../page/history-entry.ts'
+import { replaceUrl } from '../page/history-entry.ts'
 import { KEYS_HEADER } from '#shared/wire/headers.ts'
 
-const everyMs = 500
-const hiddenMs = 5_000
-const retryMs = 3_000
-const answerMsMax = 8_000
+const POLL_INTERVAL_MS = 500
+const HIDDEN_POLL_INTERVAL_MS = 5_000
+const RETRY_DELAY_MS = 3_000
+const TIMEOUT_MS = 8_000
 
 export interface ProjectorKey {
   code: string
@@ -39,7 +39,7 @@ function readProjectorHash(hash: string): ProjectorKey | null {
 export function takeProjectorKey(): ProjectorKey | null {
   const fromUrl = readProjectorHash(location.hash)
   if (fromUrl !== null && setTabItem('wall', `${fromUrl.code}.${fromUrl.key}`))
-    showAddress(location.pathname + location.search)
+    replaceUrl(location.pathname + location.search)
   return fromUrl ?? readProjectorHash(getTabItem('wall') ?? '')
 }
 
@@ -51,7 +51,8 @@ export interface ProjectorConnection {
   close(): void
 }
 
-const stateOf = (status: number): ProjectorState => (status === 403 ? 'wrong' : status === 429 ? 'tooMany' : 'lost')
+const stateForStatus = (status: number): ProjectorState =>
+  status === 403 ? 'wrong' : status === 429 ? 'tooMany' : 'lost'
 
 /**
  * Polls the projector view twice a second, and less often in a hidden tab. Keeps the last view while the server is
@@ -64,18 +65,18 @@ export function connectProjector({ code, key }: ProjectorKey): ProjectorConnecti
   let timer: ReturnType<typeof setTimeout> | undefined
   let closed = false
   // The endpoint gives the same response for a closed class and a deleted one.
-  const howGone = async (): Promise<ProjectorState> => ((await isDeleted(code)) ? 'deleted' : 'gone')
+  const checkDeleted = async (): Promise<ProjectorState> => ((await isClassDeleted(code)) ? 'deleted' : 'gone')
   const fetchView = async (): Promise<ProjectorState> => {
     try {
-      const answer = await fetch(pathTo(`/api/wall/${code}`), {
+      const response = await fetch(pathTo(`/api/wall/${code}`), {
         headers: { [KEYS_HEADER]: `Bearer ${key}` },
-        signal: AbortSignal.timeout(answerMsMax),
+        signal: AbortSignal.timeout(TIMEOUT_MS),
       })
-      if (reloadIfOutdated(answer) || (await proxyFault(answer)) !== null) return 'lost'
-      if (answer.status === JOIN_ERROR_CODES.noClass) return await howGone()
-      if (!answer.ok) return stateOf(answer.status)
+      if (reloadIfOutdated(response) || (await detectProxyError(response)) !== null) return 'lost'
+      if (response.status === JOIN_ERROR_CODES.noClass) return await checkDeleted()
+      if (!response.ok) return stateForStatus(response.status)
       // The response comes from our own server, so its type is trusted.
-      const next = (await answer.json()) as ProjectorView
+      const next = (await response.json()) as ProjectorView
       readAtMs.value = performance.now()
       view.value = next
       return 'live'
@@ -83,15 +84,18 @@ export function connectProjector({ code, key }: ProjectorKey): ProjectorConnecti
       return 'lost'
     }
   }
-  const turn = (): void => {
-    void (state.value === 'gone' ? howGone() : fetchView()).then(now => {
+  const pollOnce = (): void => {
+    void (state.value === 'gone' ? checkDeleted() : fetchView()).then(nextState => {
       if (closed) return
-      state.value = now
-      if (now === 'wrong' || now === 'deleted') return
-      timer = setTimeout(turn, now === 'live' ? (document.hidden ? hiddenMs : everyMs) : retryMs)
+      state.value = nextState
+      if (nextState === 'wrong' || nextState === 'deleted') return
+      timer = setTimeout(
+        pollOnce,
+        nextState === 'live' ? (document.hidden ? HIDDEN_POLL_INTERVAL_MS : POLL_INTERVAL_MS) : RETRY_DELAY_MS,
+      )
     })
   }
-  turn()
+  pollOnce()
   return {
     view,
     readAtMs,

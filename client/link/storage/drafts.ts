@@ -1,8 +1,8 @@
-import { attempt } from './attempt.ts'
+import { tryOr } from './attempt.ts'
 
 /** Stores worksheets in the browser: those without a class, and changes that the server does not have yet. */
 
-const keyStart = 'netsplit-draft-'
+const KEY_PREFIX = 'netsplit-draft-'
 
 /** The storage entry of one draft. */
 export interface DraftSlot {
@@ -11,7 +11,7 @@ export interface DraftSlot {
   /** Stores a value, or removes it if null. Returns whether that succeeded. */
   write(value: object | null): boolean
   /** Calls `onChange` when another tab writes the draft. Returns a function that stops watching. */
-  watch(onWritten: () => void): () => void
+  watch(onChange: () => void): () => void
 }
 
 /**
@@ -19,28 +19,29 @@ export interface DraftSlot {
  * too.
  */
 export function draftSlot(code: string, name: string): DraftSlot {
-  const key = `${keyStart}${code}-${name}`
+  const key = `${KEY_PREFIX}${code}-${name}`
   return {
-    read: () => attempt<unknown>(() => JSON.parse(localStorage.getItem(key) ?? 'null'), null),
+    read: () => tryOr<unknown>(() => JSON.parse(localStorage.getItem(key) ?? 'null'), null),
     write: value =>
-      attempt(() => {
+      tryOr(() => {
         if (value === null) localStorage.removeItem(key)
         else localStorage.setItem(key, JSON.stringify(value))
         return true
       }, false),
-    watch(onWritten) {
-      const hear = (event: StorageEvent): void => {
-        if (event.key === key) onWritten()
+    watch(onChange) {
+      const onStorage = (event: StorageEvent): void => {
+        if (event.key === key) onChange()
       }
-      addEventListener('storage', hear)
-      return () => removeEventListener('storage', hear)
+      addEventListener('storage', onStorage)
+      return () => removeEventListener('storage', onStorage)
     },
   }
 }
 
 /** Deletes all drafts of a class. */
-export function forgetDrafts(code: string): void {
-  attempt(() => {
-    for (const key of Object.keys(localStorage)) if (key.startsWith(`${keyStart}${code}-`)) localStorage.removeItem(key)
+export function deleteDrafts(code: string): void {
+  tryOr(() => {
+    for (const key of Object.keys(localStorage))
+      if (key.startsWith(`${KEY_PREFIX}${code}-`)) localStorage.removeItem(key)
   }, undefined)
 }

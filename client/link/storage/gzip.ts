@@ -1,6 +1,6 @@
 /** Compresses and decompresses text with the browser's gzip streams. */
 
-export async function gzipped(text: string): Promise<Blob> {
+export async function gzip(text: string): Promise<Blob> {
   return new Response(new Blob([text]).stream().pipeThrough(new CompressionStream('gzip'))).blob()
 }
 
@@ -10,27 +10,27 @@ export async function isGzip(file: Blob): Promise<boolean> {
   return first === 0x1f && second === 0x8b
 }
 
-export type Unpacked = { ok: true; text: string } | { ok: false; why: 'damaged' | 'tooLarge' }
+export type GunzipResult = { ok: true; text: string } | { ok: false; reason: 'damaged' | 'tooLarge' }
 
 /**
  * Decompresses a gzip file to text. Stops at `bytesMax` to guard against decompression bombs. Rejects with the signal's
  * reason if it aborts.
  */
-export async function unpacked(file: Blob, bytesMax: number, signal?: AbortSignal): Promise<Unpacked> {
+export async function gunzip(file: Blob, bytesMax: number, signal?: AbortSignal): Promise<GunzipResult> {
   const reader = file.stream().pipeThrough(new DecompressionStream('gzip')).getReader()
   const decoder = new TextDecoder()
   let text = ''
   let bytes = 0
   for (;;) {
-    const part = await reader.read().catch(() => null)
+    const chunk = await reader.read().catch(() => null)
     signal?.throwIfAborted()
-    if (part === null) return { ok: false, why: 'damaged' }
-    if (part.done) return { ok: true, text: text + decoder.decode() }
-    bytes += part.value.byteLength
+    if (chunk === null) return { ok: false, reason: 'damaged' }
+    if (chunk.done) return { ok: true, text: text + decoder.decode() }
+    bytes += chunk.value.byteLength
     if (bytes > bytesMax) {
       void reader.cancel().catch(() => undefined)
-      return { ok: false, why: 'tooLarge' }
+      return { ok: false, reason: 'tooLarge' }
     }
-    text += decoder.decode(part.value, { stream: true })
+    text += decoder.decode(chunk.value, { stream: true })
   }
 }

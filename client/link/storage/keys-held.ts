@@ -1,5 +1,5 @@
 import { KEYS_PER_REQUEST_MAX } from '#shared/wire/share.ts'
-import { heldClasses } from './held-classes.ts'
+import { loadSavedClasses } from './held-classes.ts'
 import { listSavedSeatCodes, loadSeat } from './seats.ts'
 import { KEYS_HEADER } from '#shared/wire/headers.ts'
 
@@ -8,12 +8,12 @@ import { KEYS_HEADER } from '#shared/wire/headers.ts'
  * not identify its class, so all keys are sent, each with its class code, and the server does not count another class's
  * key as a wrong guess. The server checks a limited number per request: `batch` selects the next group.
  */
-export function keysHeld(batch = 0): { [KEYS_HEADER]?: string } {
+export function getKeyHeaders(batch = 0): { [KEYS_HEADER]?: string } {
   const seats = listSavedSeatCodes().flatMap(code => {
     const token = loadSeat(code)?.token ?? null
     return token === null ? [] : [`${code}.${token}`]
   })
-  const keys = [...heldClasses().map(({ code, secret }) => `${code}.${secret}`), ...seats].slice(
+  const keys = [...loadSavedClasses().map(({ code, secret }) => `${code}.${secret}`), ...seats].slice(
     batch * KEYS_PER_REQUEST_MAX,
     (batch + 1) * KEYS_PER_REQUEST_MAX,
   )

@@ -1,8 +1,8 @@
-import { attempt } from './attempt.ts'
+import { tryOr } from './attempt.ts'
 
 /** The keys in session storage, which survives a reload but not the closing of the tab. */
 
-type Name =
+type TabStorageKey =
   | 'recording'
   | 'practice'
   | 'guess'
@@ -15,8 +15,8 @@ type Name =
   | 'typing-row'
 
 /** Stores a string, or removes it if null. Returns false if storage is blocked or full. */
-export function setTabItem(name: Name, text: string | null): boolean {
-  return attempt(() => {
+export function setTabItem(name: TabStorageKey, text: string | null): boolean {
+  return tryOr(() => {
     if (text === null) sessionStorage.removeItem(`netsplit-${name}`)
     else sessionStorage.setItem(`netsplit-${name}`, text)
     return true
@@ -24,6 +24,6 @@ export function setTabItem(name: Name, text: string | null): boolean {
 }
 
 /** Returns null if the item is missing or storage is blocked. */
-export function getTabItem(name: Name): string | null {
-  return attempt(() => sessionStorage.getItem(`netsplit-${name}`), null)
+export function getTabItem(name: TabStorageKey): string | null {
+  return tryOr(() => sessionStorage.getItem(`netsplit-${name}`), null)
 }

@@ -2,18 +2,18 @@ import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { StartPosition } from '#shared/sim/model/shown/position.ts'
 import type { Level, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import type { IdleSeat } from '#shared/wire/messages.ts'
-import type { ClusterSeen } from './cockpit.ts'
+import type { ObservedCluster } from './cockpit.ts'
 import type { ObservedViolation } from './observer.ts'
 
 /** How long a condition must last before it is reported, in simulated ms. */
-const LASTS_MS = 10_000
+const SUSTAINED_MS = 10_000
 /** Wall-clock time after which a single idle student is reported. Two or more are reported at once. */
-const ALONE_IDLE_MS = 30_000
+const SINGLE_IDLE_MS = 30_000
 /** How long a violation is reported, in simulated ms. Older ones are left for the debrief. */
-const NEWS_MS = 30_000
+const RECENT_VIOLATION_MS = 30_000
 
 /** A reason why a cluster needs the instructor's attention. */
-export type Need = {
+export type AttentionItem = {
   cluster: number
   name: string
   /** The cluster's idle students. */
@@ -28,53 +28,73 @@ export type Need = {
   | { kind: 'breach'; violation: ObservedViolation }
 )
 
-const ORDER: readonly Need['kind'][] = ['held-up', 'stuck', 'idle', 'leaders', 'breach', 'awaits', 'away', 'stood-in']
-const longest = (seats: readonly IdleSeat[]): number => Math.max(0, ...seats.map(({ idleMs: forMs }) => forMs))
-const weightOf = (need: Need): number => (need.kind === 'stuck' ? need.forMs : longest(need.idle) + need.idle.length)
+const PRIORITY_ORDER: readonly AttentionItem['kind'][] = [
+  'held-up',
+  'stuck',
+  'idle',
+  'leaders',
+  'breach',
+  'awaits',
+  'away',
+  'stood-in',
+]
+const longestIdleMs = (seats: readonly IdleSeat[]): number => Math.max(0, ...seats.map(({ idleMs }) => idleMs))
+const weightOf = (item: AttentionItem): number =>
+  item.kind === 'stuck' ? item.forMs : longestIdleMs(item.idle) + item.idle.length
 
 /**
  * Returns at most one item for each cluster that needs attention. Stalled clusters (no leader, idle students) come
  * before violations, which can wait for the debrief. `nowMs` returns a cluster's simulated time, `awayCounts` has the
  * number of absent students per cluster, and `position` is the round's start position.
  */
-export function needsOf(
+export function findAttentionItems(
   mission: Mission,
   level: Level,
-  clusters: readonly ClusterSeen[],
+  clusters: readonly ObservedCluster[],
   idle: readonly IdleSeat[],
-  nowMs: (cluster: ClusterSeen) => SimMs,
-  away: readonly number[] = [],
+  nowMs: (cluster: ObservedCluster) => SimMs,
+  awayCounts: readonly number[] = [],
   position?: StartPosition,
-): Need[] {
-  const soonMs = mission.leading?.expectedRecoveryMs(mission.timings(level)) ?? Infinity
+): AttentionItem[] {
+  const electionDeadlineMs = mission.leading?.expectedRecoveryMs(mission.timings(level)) ?? Infinity
   return clusters
-    .flatMap((cluster): Need[] => {
+    .flatMap((cluster): AttentionItem[] => {
       const atMs = nowMs(cluster)
       const leaders = cluster.leaders()
       const forMs = atMs - cluster.leadersSinceMs
-      const here = idle.filter(one => one.cluster === cluster.cluster)
-      const stoodIn = here.filter(one => one.hasStandIn)
-      const own = {
+      const idleSeats = idle.filter(item => item.cluster === cluster.cluster)
+      const botCoveredSeats = idleSeats.filter(item => item.hasStandIn)
+      const base = {
         cluster: cluster.cluster,
         name: cluster.name,
-        idle: here.filter(one => !one.hasStandIn),
+        idle: idleSeats.filter(item => !item.hasStandIn),
       }
       if (cluster.ended) return []
-      const milestone = position === undefined ? null : cluster.awaited(position, atMs)
-      const violation = cluster.above.violations.findLast(one => one.severity === 'severe' && one.atMs > atMs - NEWS_MS)
-      if (milestone !== null && own.idle.length > 0) return [{ ...own, kind: 'held-up', milestone }]
-      if (milestone !== null && violation === undefined) return [{ ...own, kind: 'awaits', milestone }]
-      if (cluster.led && leaders.length === 0 && forMs >= (own.idle.length > 0 ? LASTS_MS : soonMs))
-        return [{ ...own, kind: 'stuck', forMs }]
-      if (own.idle.length > 1 || longest(own.idle) >= ALONE_IDLE_MS) return [{ ...own, idle: here, kind: 'idle' }]
-      if (leaders.length > 1 && forMs >= LASTS_MS) return [{ ...own, kind: 'leaders', leaders }]
-      if (violation !== undefined) return [{ ...own, kind: 'breach', violation }]
+      const milestone = position === undefined ? null : cluster.awaitedMilestone(position, atMs)
+      const violation = cluster.observer.violations.findLast(
+        item => item.severity === 'severe' && item.atMs > atMs - RECENT_VIOLATION_MS,
+      )
+      if (milestone !== null && base.idle.length > 0) return [{ ...base, kind: 'held-up', milestone }]
+      if (milestone !== null && violation === undefined) return [{ ...base, kind: 'awaits', milestone }]
+      if (
+        cluster.hasLeaderRole &&
+        leaders.length === 0 &&
+        forMs >= (base.idle.length > 0 ? SUSTAINED_MS : electionDeadlineMs)
+      )
+        return [{ ...base, kind: 'stuck', forMs }]
+      if (base.idle.length > 1 || longestIdleMs(base.idle) >= SINGLE_IDLE_MS)
+        return [{ ...base, idle: idleSeats, kind: 'idle' }]
+      if (leaders.length > 1 && forMs >= SUSTAINED_MS) return [{ ...base, kind: 'leaders', leaders }]
+      if (violation !== undefined) return [{ ...base, kind: 'breach', violation }]
       // Bots keep this cluster going, but its students learn nothing.
-      const count = away[cluster.cluster] ?? 0
-      if (count > 1) return [{ ...own, kind: 'away', count }]
-      return stoodIn.length > 1 ? [{ ...own, idle: stoodIn, kind: 'stood-in' }] : []
+      const count = awayCounts[cluster.cluster] ?? 0
+      if (count > 1) return [{ ...base, kind: 'away', count }]
+      return botCoveredSeats.length > 1 ? [{ ...base, idle: botCoveredSeats, kind: 'stood-in' }] : []
     })
     .toSorted(
-      (a, b) => ORDER.indexOf(a.kind) - ORDER.indexOf(b.kind) || weightOf(b) - weightOf(a) || a.cluster - b.cluster,
+      (a, b) =>
+        PRIORITY_ORDER.indexOf(a.kind) - PRIORITY_ORDER.indexOf(b.kind) ||
+        weightOf(b) - weightOf(a) ||
+        a.cluster - b.cluster,
     )
 }

@@ -11,31 +11,32 @@ const JITTER_MS_MAX = 1_000
  */
 export interface ClusterClock {
   /** Records the simulated time that the server reported. */
-  heard(simMs: SimMs, wallMs: number): void
+  sync(simMs: SimMs, wallMs: number): void
   /** Sets the simulated ms per wall-clock ms; 0 while paused. */
-  runs(speed: number, wallMs: number): void
+  setSpeed(speed: number, wallMs: number): void
   at(wallMs: number): SimMs
 }
 
 export function createClusterClock(simMs: SimMs, wallMs: number): ClusterClock {
   let base = { simMs, wallMs }
   let speed = 0
-  let shown = simMs
-  const guess = (now: number): SimMs => base.simMs + Math.min(Math.max(0, now - base.wallMs), AHEAD_MS_MAX) * speed
+  let displayedMs = simMs
+  const extrapolate = (now: number): SimMs =>
+    base.simMs + Math.min(Math.max(0, now - base.wallMs), AHEAD_MS_MAX) * speed
   return {
-    heard(heardMs, now) {
-      base = { simMs: heardMs, wallMs: now }
+    sync(serverMs, now) {
+      base = { simMs: serverMs, wallMs: now }
     },
-    runs(next, now) {
+    setSpeed(next, now) {
       if (next === speed) return
-      if (speed !== 0) base = { simMs: guess(now), wallMs: now }
+      if (speed !== 0) base = { simMs: extrapolate(now), wallMs: now }
       else base.wallMs = now
       speed = next
     },
     at(now) {
-      const value = guess(now)
-      if (speed === 0 || value > shown || value < shown - JITTER_MS_MAX) shown = value
-      return shown
+      const value = extrapolate(now)
+      if (speed === 0 || value > displayedMs || value < displayedMs - JITTER_MS_MAX) displayedMs = value
+      return displayedMs
     },
   }
 }

@@ -22,8 +22,8 @@ import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Metric } from '#shared/sim/model/figure.ts'
 import type { Level, NodeId, MissionTypes, SimMs } from '#shared/sim/model/types.ts'
 import type { InstructorCluster, ActivePlan, ToClient } from '#shared/wire/messages.ts'
-import { above } from './observer.ts'
-import type { Above, ObservedViolation } from './observer.ts'
+import { createClusterObserver } from './observer.ts'
+import type { ClusterObserver, ObservedViolation } from './observer.ts'
 import { createClusterClock } from './cockpit-clock.ts'
 import type { ClusterClock } from './cockpit-clock.ts'
 import { missionHasClients } from './has-clients.ts'
@@ -34,12 +34,12 @@ const PACKET_RETENTION_MS = 60_000
 /** Facts retained per cluster for stepping through witnesses: about 15 minutes of a busy cluster. */
 const RECENT_FACTS_MAX = 4_096
 /** Minimum interval between panel updates while facts stream in. A violation must appear within a second. */
-export const PANELS_EVERY_MS = 100
+export const PANEL_REFRESH_MS = 100
 
-export interface Lamp {
+export interface InvariantStatusView {
   invariant: string
   description: string
-  standing: InvariantOutcome
+  status: InvariantOutcome
 }
 export interface MetricReading {
   id: string
@@ -49,7 +49,7 @@ export interface MetricReading {
   objective: Metric['objective']
 }
 /** A violation and its cluster, for the class-wide feed. */
-export interface FeedItem extends ObservedViolation {
+export interface ViolationFeedItem extends ObservedViolation {
   cluster: number
   clusterName: string
   sentence: string
@@ -57,19 +57,19 @@ export interface FeedItem extends ObservedViolation {
 }
 
 /** The instructor's view of one cluster, computed incrementally from its facts. */
-export interface ClusterSeen {
+export interface ObservedCluster {
   readonly cluster: number
   readonly name: string
   readonly nodes: readonly NodeId[]
   readonly clockOffsetsMs: readonly number[]
-  readonly above: Above
+  readonly observer: ClusterObserver
   /** Indexed by seat. The array is replaced whenever a badge changes. */
   readonly badges: readonly Badge[]
   readonly clock: ClusterClock
   readonly ended: boolean
   /** Whether the mission has clients. */
   readonly hasClients: boolean
-  readonly led: boolean
+  readonly hasLeaderRole: boolean
   /** Returns the current leaders. The fault target `leader` resolves to the first. */
   leaders(): readonly NodeId[]
   /** Returns the longest period without a leader up to `nowMs`, or null if there was none. */
@@ -77,16 +77,16 @@ export interface ClusterSeen {
   /** When the number of leaders last changed between none, one and several. */
   readonly leadersSinceMs: SimMs
   /** Returns when a student last acted at the node, or null if never. */
-  actedMs(node: NodeId): SimMs | null
+  lastActionMs(node: NodeId): SimMs | null
   /** The fault plans that were started and not cancelled. */
   readonly plans: readonly ActivePlan[]
   /** Returns the start position's milestone that the plans are waiting for, or null. */
-  awaited(position: StartPosition, nowMs: SimMs): string | null
+  awaitedMilestone(position: StartPosition, nowMs: SimMs): string | null
   /** Times that instructors bookmarked. */
-  readonly marks: readonly SimMs[]
+  readonly bookmarks: readonly SimMs[]
   score(): Score
   earned(nowMs: SimMs): Earned
-  lamps(nowMs: SimMs): Lamp[]
+  invariantStatuses(nowMs: SimMs): InvariantStatusView[]
   missionMetrics(nowMs: SimMs): MetricReading[]
   /** Returns latency, errors, queue lengths and similar over the last few minutes. */
   metrics(): Metrics
@@ -101,41 +101,41 @@ export interface ClusterSeen {
 export interface InstructorModel {
   readonly version: ReadonlySignal<number>
   readonly round: number
-  readonly clusters: readonly ClusterSeen[]
+  readonly clusters: readonly ObservedCluster[]
   /** Replaces all state. */
-  snapshot(message: Pick<ToClient['cockpit'], 'round' | 'clusters'>, wallMs: number): void
+  applySnapshot(message: Pick<ToClient['cockpit'], 'round' | 'clusters'>, wallMs: number): void
   /** Returns `gap` if facts are missing, in which case the page must request a new snapshot. */
-  facts(message: ToClient['facts'], wallMs: number): 'taken' | 'gap'
+  applyFacts(message: ToClient['facts'], wallMs: number): 'taken' | 'gap'
   plans(message: ToClient['plans']): void
-  marks(message: ToClient['marks']): void
-  times(message: ToClient['times'], wallMs: number): void
-  runs(speed: number, wallMs: number): void
+  bookmarks(message: ToClient['marks']): void
+  applyTimes(message: ToClient['times'], wallMs: number): void
+  setSpeed(speed: number, wallMs: number): void
   /** Returns up to `limit` violations from all clusters, most severe first. */
-  feed(limit: number): FeedItem[]
+  feed(limit: number): ViolationFeedItem[]
   /** Cancels the pending refresh. */
   close(): void
 }
 
-interface Folded extends ClusterSeen {
+interface MutableCluster extends ObservedCluster {
   leadersSinceMs: SimMs
   badges: readonly Badge[]
   ended: boolean
   plans: readonly ActivePlan[]
-  marks: readonly SimMs[]
-  take(facts: readonly PackedFact[]): boolean
+  bookmarks: readonly SimMs[]
+  applyFacts(facts: readonly PackedFact[]): boolean
 }
 
 export function createInstructorModel(mission: Mission, level: Level): InstructorModel {
   const version = signal(0)
   let round = 0
   let speed = 0
-  let clusters: Folded[] = []
+  let clusters: MutableCluster[] = []
   let timer: ReturnType<typeof setTimeout> | null = null
-  const changed = (): void => {
+  const scheduleRefresh = (): void => {
     timer ??= setTimeout(() => {
       timer = null
       version.value++
-    }, PANELS_EVERY_MS)
+    }, PANEL_REFRESH_MS)
   }
   return {
     version,
@@ -145,49 +145,49 @@ export function createInstructorModel(mission: Mission, level: Level): Instructo
     get clusters() {
       return clusters
     },
-    snapshot(message, wallMs) {
+    applySnapshot(message, wallMs) {
       round = message.round
-      clusters = message.clusters.map(one => {
-        const folded = foldCluster(one, mission, level, wallMs)
-        folded.clock.runs(speed, wallMs)
-        return folded
+      clusters = message.clusters.map(item => {
+        const cluster = observeCluster(item, mission, level, wallMs)
+        cluster.clock.setSpeed(speed, wallMs)
+        return cluster
       })
-      changed()
+      scheduleRefresh()
     },
-    facts(message, wallMs) {
-      const seen = clusters.find(one => one.cluster === message.cluster)
-      if (seen === undefined || !seen.take(message.facts)) return 'gap'
+    applyFacts(message, wallMs) {
+      const cluster = clusters.find(item => item.cluster === message.cluster)
+      if (cluster === undefined || !cluster.applyFacts(message.facts)) return 'gap'
       if (Object.keys(message.badges).length > 0)
-        seen.badges = seen.badges.map((badge, seat) => message.badges[seen.nodes[seat] ?? ''] ?? badge)
-      seen.clock.heard(message.nowMs, wallMs)
-      changed()
+        cluster.badges = cluster.badges.map((badge, seat) => message.badges[cluster.nodes[seat] ?? ''] ?? badge)
+      cluster.clock.sync(message.nowMs, wallMs)
+      scheduleRefresh()
       return 'taken'
     },
     plans(message) {
-      const seen = clusters.find(one => one.cluster === message.cluster)
-      if (seen !== undefined) seen.plans = message.plans
-      changed()
+      const cluster = clusters.find(item => item.cluster === message.cluster)
+      if (cluster !== undefined) cluster.plans = message.plans
+      scheduleRefresh()
     },
-    marks(message) {
-      const seen = clusters.find(one => one.cluster === message.cluster)
-      if (seen !== undefined) seen.marks = message.marks
-      changed()
+    bookmarks(message) {
+      const cluster = clusters.find(item => item.cluster === message.cluster)
+      if (cluster !== undefined) cluster.bookmarks = message.marks
+      scheduleRefresh()
     },
-    times(message, wallMs) {
-      message.nowMs.forEach((nowMs, index) => clusters[index]?.clock.heard(nowMs, wallMs))
+    applyTimes(message, wallMs) {
+      message.nowMs.forEach((nowMs, index) => clusters[index]?.clock.sync(nowMs, wallMs))
     },
-    runs(next, wallMs) {
+    setSpeed(next, wallMs) {
       speed = next
-      for (const one of clusters) one.clock.runs(next, wallMs)
-      changed()
+      for (const item of clusters) item.clock.setSpeed(next, wallMs)
+      scheduleRefresh()
     },
     feed(limit) {
-      const all = clusters.flatMap(({ cluster, name, above: { violations } }) =>
+      const all = clusters.flatMap(({ cluster, name, observer: { violations } }) =>
         violations.map(violation => ({ ...violation, cluster, clusterName: name })),
       )
       return sortWorstFirst(all)
         .slice(0, limit)
-        .map((violation): FeedItem => {
+        .map((violation): ViolationFeedItem => {
           const invariant = mission.invariants[violation.invariant]
           return {
             ...violation,
@@ -202,82 +202,82 @@ export function createInstructorModel(mission: Mission, level: Level): Instructo
   }
 }
 
-function foldCluster(start: InstructorCluster, mission: Mission, level: Level, wallMs: number): Folded {
-  const { nodes, seed, clusterParams: chosen } = start
-  const round = { seed, settings: { nodes: nodes.length, level, chosen } }
+function observeCluster(start: InstructorCluster, mission: Mission, level: Level, wallMs: number): MutableCluster {
+  const { nodes, seed, clusterParams } = start
+  const round = { seed, settings: { nodes: nodes.length, level, chosen: clusterParams } }
   const score: ScoreState = newScore(nodes)
   const earned = watchEarned(mission, round)
-  const trials = watchCoverage(mission, round)
+  const coverage = watchCoverage(mission, round)
   const missionMetrics = createMetricFolds(mission, round)
   const metrics = newMetrics(nodes)
   const leaders = watchLeaders(mission)
   const leaderless = watchLeaderless(mission)
-  const acted = new Map<NodeId, SimMs>()
+  const lastActionByNode = new Map<NodeId, SimMs>()
   /** Indexed by seat. In a round with a start position, each disk is reported at time 0. */
   const disks: MissionTypes['disk'][] = []
-  let leading = 0
+  let previousLeaderCount = 0
   /** Ring buffer, indexed by fact number. */
-  const recent: Fact[] = []
+  const recentFacts: Fact[] = []
   const packer = new FactPacker()
-  let next = start.facts[0]?.n ?? 0
-  const folded: Folded = {
+  let nextFactNo = start.facts[0]?.n ?? 0
+  const observed: MutableCluster = {
     cluster: start.cluster,
     name: start.name,
     nodes,
     clockOffsetsMs: start.clockOffsetsMs,
     badges: start.badges,
     plans: start.plans,
-    awaited: ({ milestones }, nowMs) =>
-      awaitedMilestone(folded.plans, nowMs, name => milestones?.[name]?.isReached(disks) ?? true),
-    marks: start.bookmarks,
+    awaitedMilestone: ({ milestones }, nowMs) =>
+      awaitedMilestone(observed.plans, nowMs, name => milestones?.[name]?.isReached(disks) ?? true),
+    bookmarks: start.bookmarks,
     ended: false,
     hasClients: missionHasClients(mission, nodes.length),
-    led: mission.leading !== undefined,
+    hasLeaderRole: mission.leading !== undefined,
     leaders: () => leaders.current(),
     leaderless: nowMs => leaderless.longest(nowMs),
     leadersSinceMs: 0,
-    actedMs: node => acted.get(node) ?? null,
-    above: above(nodes, mission, PACKET_RETENTION_MS, start.clockOffsetsMs),
+    lastActionMs: node => lastActionByNode.get(node) ?? null,
+    observer: createClusterObserver(nodes, mission, PACKET_RETENTION_MS, start.clockOffsetsMs),
     clock: createClusterClock(start.nowMs, wallMs),
-    take(facts) {
+    applyFacts(facts) {
       // After a gap the server resends everything, so facts may arrive twice.
-      const packed = facts.filter(fact => fact.n >= next)
+      const packed = facts.filter(fact => fact.n >= nextFactNo)
       const first = packed[0]
       if (first === undefined) return true
-      if (first.n !== next || packed.some((fact, index) => fact.n !== first.n + index)) return false
-      const fresh = packed.map(fact => packer.unpack(fact))
-      next += fresh.length
-      folded.above.add(fresh)
-      for (const fact of fresh) {
+      if (first.n !== nextFactNo || packed.some((fact, index) => fact.n !== first.n + index)) return false
+      const unpacked = packed.map(fact => packer.unpack(fact))
+      nextFactNo += unpacked.length
+      observed.observer.add(unpacked)
+      for (const fact of unpacked) {
         leaders.onFact(fact)
         leaderless.observe(fact)
-        const leadNow = Math.min(2, leaders.current().length)
-        if (leadNow !== leading) folded.leadersSinceMs = fact.atMs
-        leading = leadNow
-        if (fact.kind === 'acted' && fact.rule === null) acted.set(fact.node, fact.atMs)
+        const leaderCount = Math.min(2, leaders.current().length)
+        if (leaderCount !== previousLeaderCount) observed.leadersSinceMs = fact.atMs
+        previousLeaderCount = leaderCount
+        if (fact.kind === 'acted' && fact.rule === null) lastActionByNode.set(fact.node, fact.atMs)
         if (fact.kind === 'stored') disks[nodes.indexOf(fact.node)] = fact.disk
         foldScore(score, fact, mission)
         earned.onFact(fact)
-        trials.onFact(fact)
+        coverage.onFact(fact)
         foldMetrics(metrics, fact, mission)
-        recent[fact.n % RECENT_FACTS_MAX] = fact
+        recentFacts[fact.n % RECENT_FACTS_MAX] = fact
         foldMissionMetrics(missionMetrics, fact)
-        if (fact.kind === 'ended') folded.ended = true
+        if (fact.kind === 'ended') observed.ended = true
       }
       return true
     },
-    score: () => scoreOf(score, trials.isSafetyExercised()),
+    score: () => scoreOf(score, coverage.isSafetyExercised()),
     earned: nowMs => earned.result(nowMs),
     metrics: () => metricsOf(metrics, mission),
     fact: n => {
-      const found = recent[n % RECENT_FACTS_MAX]
-      return found?.n === n ? found : null
+      const fact = recentFacts[n % RECENT_FACTS_MAX]
+      return fact?.n === n ? fact : null
     },
-    lamps: nowMs =>
+    invariantStatuses: nowMs =>
       Object.entries(mission.invariants).map(([invariant, { statement }]) => ({
         invariant,
         description: statement,
-        standing: trials.outcomeOf(invariant, nowMs),
+        status: coverage.outcomeOf(invariant, nowMs),
       })),
     missionMetrics: nowMs =>
       missionMetrics.map(({ id, metric, state }) => ({
@@ -288,6 +288,6 @@ function foldCluster(start: InstructorCluster, mission: Mission, level: Level, w
         objective: metric.objective,
       })),
   }
-  folded.take(start.facts)
-  return folded
+  observed.applyFacts(start.facts)
+  return observed
 }

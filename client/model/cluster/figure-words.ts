@@ -4,8 +4,11 @@ import { formatSecondsWithUnit } from '#shared/i18n/format.ts'
 import type { EarnedSum } from '#shared/analysis/public-figures.ts'
 
 /** Formats a metric, e.g. `12 s`, `3` or `40%`. Returns `fallback` if it has no value. */
-export function formatMetric({ unit, value }: { unit: Metric['unit']; value: number | null }, none: string): string {
-  if (value === null) return none
+export function formatMetric(
+  { unit, value }: { unit: Metric['unit']; value: number | null },
+  fallback: string,
+): string {
+  if (value === null) return fallback
   return unit === 'ms'
     ? formatSecondsWithUnit(value, 'running')
     : unit === 'percent'
@@ -14,13 +17,13 @@ export function formatMetric({ unit, value }: { unit: Metric['unit']; value: num
 }
 
 /** Formats a metric's objective, e.g. `at most 24 s`. Returns null if it has none. */
-export function objectiveText({ unit, objective }: Pick<Metric, 'unit' | 'objective'>): string | null {
+export function formatObjective({ unit, objective }: Pick<Metric, 'unit' | 'objective'>): string | null {
   if (objective?.atMost !== undefined) return texts.atMost(formatMetric({ unit, value: objective.atMost }, ''))
   return objective?.atLeast !== undefined ? texts.atLeast(formatMetric({ unit, value: objective.atLeast }, '')) : null
 }
 
 /** Formats an offset with its sign, e.g. `+1.0 s`. A value that rounds to zero gets a plus. */
-export function offsetText(ms: number): string {
+export function formatOffset(ms: number): string {
   const tenthsMs = Math.round(ms / 100) * 100
   return `${tenthsMs < 0 ? '−' : '+'}${formatSecondsWithUnit(Math.abs(tenthsMs), 'tenths')}`
 }

@@ -3,13 +3,13 @@ import { LEVELS } from '#shared/sim/model/types.ts'
 import type { NodeId, Roles } from '#shared/sim/model/types.ts'
 
 /** Returns whether a cluster of this size has clients at any help level. If not, pages omit all mention of them. */
-export const missionHasClients = (mission: Pick<Mission, 'workload'>, nodes: number): boolean =>
-  LEVELS.some(level => mission.workload.clientCount(nodes, level) > 0)
+export const missionHasClients = (mission: Pick<Mission, 'workload'>, nodeCount: number): boolean =>
+  LEVELS.some(level => mission.workload.clientCount(nodeCount, level) > 0)
 
 /** Returns whether clients send requests to this node. Some roles never receive any. */
 export const nodeHasClients = (
   mission: Pick<Mission, 'workload'>,
-  nodes: number,
+  nodeCount: number,
   id: NodeId,
   roles: Roles = {},
-): boolean => missionHasClients(mission, nodes) && (mission.workload.contactNodes?.(roles).includes(id) ?? true)
+): boolean => missionHasClients(mission, nodeCount) && (mission.workload.contactNodes?.(roles).includes(id) ?? true)

@@ -5,17 +5,17 @@ import type { FactNo, LatencyDistribution, SimMs } from '#shared/sim/model/types
 import type { StagePacket } from '../../stage/scene.ts'
 
 /** Packets are indexed in buckets of this length, so that a lookup by time need not scan them all. */
-const bucketMs = 1_000
+const BUCKET_MS = 1_000
 /** How long a packet is shown when it is dropped while waiting or on departure. */
-const dropMs = 900
+const DROP_ANIMATION_MS = 900
 /** Share of the link that a corrupted packet travels. Corruption is detected at the receiver. */
-const damagedShare = 0.97
+const CORRUPTED_END_SHARE = 0.97
 
 /**
  * Tracks a cluster's messages in flight, for any point in time. A copy that is held back has several legs, each a
  * separate packet.
  */
-export interface Flights {
+export interface PacketTracker {
   sent(fact: FactOf<'sent'>): void
   /** The copy waits: at the receiver for a hold or reordering, at the sender for a rate limit. */
   held(fact: FactOf<'held'>): void
@@ -32,11 +32,11 @@ export interface Flights {
   /** Counts the arrivals at `node` in (`sinceMs`, `nowMs`], which is the backlog of a paused node. */
   countArrived(node: string, sinceMs: SimMs, nowMs: SimMs): number
   /** Discards packets that arrived before this time. */
-  forget(beforeMs: SimMs): void
+  prune(beforeMs: SimMs): void
 }
 
-const none: StagePacket[] = []
-const WHOLE = [0, 1] as const
+const NO_PACKETS: StagePacket[] = []
+const WHOLE_LINK = [0, 1] as const
 
 /** Returns a typical latency, used to animate packets that were dropped on sending. */
 function typicalLatencyMs(latency: LatencyDistribution): number {
@@ -51,60 +51,60 @@ function typicalLatencyMs(latency: LatencyDistribution): number {
   }
 }
 
-const bucketOf = (ms: SimMs): number => Math.floor(ms / bucketMs)
+const bucketOf = (ms: SimMs): number => Math.floor(ms / BUCKET_MS)
 
-export function flights(mission: Mission): Flights {
+export function createPacketTracker(mission: Mission): PacketTracker {
   const buckets = new Map<number, StagePacket[]>()
   /** Buckets that were returned to a caller and must no longer be mutated. */
-  const given = new WeakSet<StagePacket[]>()
+  const sharedBuckets = new WeakSet<StagePacket[]>()
   /** The last leg of each copy in flight, keyed by its `sent` fact. */
-  const bySent = new Map<FactNo, StagePacket[]>()
+  const lastLegsBySend = new Map<FactNo, StagePacket[]>()
   /** Legs whose end time is unknown. They are added to the buckets once it is known. */
   const waiting = new Set<StagePacket>()
   /** The stationary leg of an intercepted copy, keyed by the leg that follows it. */
-  const standing = new WeakMap<StagePacket, StagePacket>()
-  let joined: { bucket: StagePacket[]; waiting: number; packets: StagePacket[] } | null = null
+  const holdLegs = new WeakMap<StagePacket, StagePacket>()
+  let cachedResult: { bucket: StagePacket[]; waiting: number; packets: StagePacket[] } | null = null
   let waitingVersion = 0
   const lostMs = typicalLatencyMs(mission.latency)
-  let forgottenMs = 0
+  let prunedMs = 0
 
-  const file = (packet: StagePacket): void => {
+  const addToBuckets = (packet: StagePacket): void => {
     for (let at = bucketOf(packet.departMs); at <= bucketOf(packet.arriveMs); at++) {
       const bucket = buckets.get(at)
       // Copy on write, because callers compare arrays by identity. Copying for every packet would be quadratic.
-      if (bucket === undefined || given.has(bucket)) buckets.set(at, [...(bucket ?? none), packet])
+      if (bucket === undefined || sharedBuckets.has(bucket)) buckets.set(at, [...(bucket ?? NO_PACKETS), packet])
       else bucket.push(packet)
     }
   }
-  const unfile = (packet: StagePacket): void => {
+  const removeFromBuckets = (packet: StagePacket): void => {
     for (let at = bucketOf(packet.departMs); at <= bucketOf(packet.arriveMs); at++)
       buckets.set(
         at,
-        (buckets.get(at) ?? none).filter(one => one !== packet),
+        (buckets.get(at) ?? NO_PACKETS).filter(item => item !== packet),
       )
   }
-  const wait = (packet: StagePacket, on: boolean): void => {
-    if (on) waiting.add(packet)
+  const setWaiting = (packet: StagePacket, isWaiting: boolean): void => {
+    if (isWaiting) waiting.add(packet)
     else waiting.delete(packet)
     waitingVersion++
   }
   /** Finds the last leg of the fact's copy, and returns it with a function that replaces it. */
-  const lastOf = (
+  const findLastLeg = (
     fact: FactOf<'held' | 'released' | 'caught' | 'lost'>,
-  ): { leg: StagePacket; next(leg: StagePacket): void } | null => {
-    const copies = bySent.get(fact.before[0] ?? -1)
+  ): { leg: StagePacket; setNext(leg: StagePacket): void } | null => {
+    const copies = lastLegsBySend.get(fact.before[0] ?? -1)
     const leg = copies?.[fact.copy]
     return copies === undefined || leg === undefined
       ? null
       : {
           leg,
-          next: one => {
-            copies[fact.copy] = one
+          setNext: item => {
+            copies[fact.copy] = item
           },
         }
   }
   /** Creates the next leg of the same copy, without the previous leg's state. */
-  const follow = (
+  const nextLeg = (
     { from, to, family, letter: glyph, hollow, key }: StagePacket,
     departMs: SimMs,
     arriveMs: SimMs,
@@ -118,7 +118,7 @@ export function flights(mission: Mission): Flights {
     sent(fact) {
       const spec = mission.messages[fact.body.kind as keyof typeof mission.messages]
       if (spec === undefined) return
-      const look = {
+      const appearance = {
         from: fact.node,
         to: fact.to,
         family: spec.family,
@@ -128,124 +128,130 @@ export function flights(mission: Mission): Flights {
       }
       const copies: StagePacket[] =
         fact.arrivals.length === 0
-          ? [{ ...look, key: `${fact.n}`, arriveMs: fact.atMs + lostMs, fate: 'lost' }]
+          ? [{ ...appearance, key: `${fact.n}`, arriveMs: fact.atMs + lostMs, fate: 'lost' }]
           : fact.arrivals.map((ms, copy) => ({
-              ...look,
+              ...appearance,
               key: `${fact.n}.${copy}`,
               arriveMs: fact.atMs + ms,
               fate: 'delivered',
             }))
-      for (const copy of copies) file(copy)
-      bySent.set(fact.n, copies)
+      for (const copy of copies) addToBuckets(copy)
+      lastLegsBySend.set(fact.n, copies)
     },
     held(fact) {
-      const last = lastOf(fact)
+      const last = findLastLeg(fact)
       if (last === null) return
       // A rate limit stops the copy from leaving. Other faults hold it when it would arrive.
-      if (fact.why === 'rate') unfile(last.leg)
+      if (fact.why === 'rate') removeFromBuckets(last.leg)
       else last.leg.fate = 'kept'
       const leg: StagePacket = {
-        ...follow(last.leg, fact.atMs, Infinity, 'kept'),
-        waits: fact.why === 'rate' ? 'near' : 'far',
+        ...nextLeg(last.leg, fact.atMs, Infinity, 'kept'),
+        heldAt: fact.why === 'rate' ? 'near' : 'far',
       }
-      last.next(leg)
-      wait(leg, true)
+      last.setNext(leg)
+      setWaiting(leg, true)
     },
     released(fact) {
-      const last = lastOf(fact)
+      const last = findLastLeg(fact)
       if (last === null || !waiting.has(last.leg)) return
       const { leg } = last
-      wait(leg, false)
+      setWaiting(leg, false)
       leg.arriveMs = fact.atMs
-      if (leg.waits === 'far') leg.fate = 'delivered'
-      file(leg)
-      if (leg.waits !== 'near') return
-      const onward = follow(leg, fact.atMs, fact.atMs + fact.inMs, 'delivered')
-      last.next(onward)
-      file(onward)
+      if (leg.heldAt === 'far') leg.fate = 'delivered'
+      addToBuckets(leg)
+      if (leg.heldAt !== 'near') return
+      const onward = nextLeg(leg, fact.atMs, fact.atMs + fact.inMs, 'delivered')
+      last.setNext(onward)
+      addToBuckets(onward)
     },
     caught(fact) {
-      const last = lastOf(fact)
-      const copies = bySent.get(fact.before[0] ?? -1)
+      const last = findLastLeg(fact)
+      const copies = lastLegsBySend.get(fact.before[0] ?? -1)
       if (last === null || copies === undefined) return
       const { leg } = last
-      const inHand = standing.get(leg)
-      if (inHand !== undefined && fact.atMs < leg.departMs) {
-        inHand.arriveMs = fact.atMs
-        unfile(leg)
+      const previousHold = holdLegs.get(leg)
+      if (previousHold !== undefined && fact.atMs < leg.departMs) {
+        previousHold.arriveMs = fact.atMs
+        removeFromBuckets(leg)
         leg.departMs = fact.atMs
-        if (fact.how === 'lose') leg.arriveMs = fact.atMs + dropMs
-        file(leg)
+        if (fact.how === 'lose') leg.arriveMs = fact.atMs + DROP_ANIMATION_MS
+        addToBuckets(leg)
       }
-      const [from, to] = leg.part ?? WHOLE
+      const [from, to] = leg.pathRange ?? WHOLE_LINK
       const share = (fact.atMs - leg.departMs) / Math.max(1, leg.arriveMs - leg.departMs)
-      const here = from + (to - from) * Math.min(1, share)
+      const position = from + (to - from) * Math.min(1, share)
       const endMs = fact.atMs + fact.inMs
       if (fact.how === 'double') {
-        const second = follow(leg, fact.atMs, endMs, 'delivered')
-        copies[fact.copy + COPIES_MAX] = { ...second, key: `${second.key}/second`, part: [here, 1] }
-        return file(copies[fact.copy + COPIES_MAX] as StagePacket)
+        const duplicate = nextLeg(leg, fact.atMs, endMs, 'delivered')
+        copies[fact.copy + COPIES_MAX] = { ...duplicate, key: `${duplicate.key}/second`, pathRange: [position, 1] }
+        return addToBuckets(copies[fact.copy + COPIES_MAX] as StagePacket)
       }
       if (fact.how === 'lose') {
-        leg.endShare = here
+        leg.endFraction = position
         return
       }
       // The copy stays in place for a while and then travels the rest of the link.
       const restMs = fact.how === 'hold' ? Math.min(fact.inMs, leg.arriveMs - fact.atMs) : fact.inMs
-      Object.assign(leg, { arriveMs: fact.atMs, part: [from, here], fate: 'kept' })
-      const stands: StagePacket = { ...follow(leg, fact.atMs, endMs - restMs, 'kept'), part: [here, here] }
-      const flies: StagePacket = { ...follow(stands, endMs - restMs, endMs, 'delivered'), part: [here, 1] }
-      if (stands.arriveMs > stands.departMs) {
-        file(stands)
-        standing.set(flies, stands)
+      Object.assign(leg, { arriveMs: fact.atMs, pathRange: [from, position], fate: 'kept' })
+      const holdLeg: StagePacket = {
+        ...nextLeg(leg, fact.atMs, endMs - restMs, 'kept'),
+        pathRange: [position, position],
       }
-      file(flies)
-      last.next(flies)
+      const onwardLeg: StagePacket = {
+        ...nextLeg(holdLeg, endMs - restMs, endMs, 'delivered'),
+        pathRange: [position, 1],
+      }
+      if (holdLeg.arriveMs > holdLeg.departMs) {
+        addToBuckets(holdLeg)
+        holdLegs.set(onwardLeg, holdLeg)
+      }
+      addToBuckets(onwardLeg)
+      last.setNext(onwardLeg)
     },
     lost(fact) {
-      const last = lastOf(fact)
+      const last = findLastLeg(fact)
       // A crashing node drops messages that have already arrived. Those packets count as delivered.
       if (last === null || fact.reason === 'overflow' || fact.atMs > last.leg.arriveMs) return
       const { leg } = last
-      const dropped = (end: 'near' | 'far'): void => {
-        const one: StagePacket = { ...follow(leg, fact.atMs, fact.atMs + dropMs, 'lost'), waits: end }
-        last.next(one)
-        file(one)
+      const dropAt = (end: 'near' | 'far'): void => {
+        const item: StagePacket = { ...nextLeg(leg, fact.atMs, fact.atMs + DROP_ANIMATION_MS, 'lost'), heldAt: end }
+        last.setNext(item)
+        addToBuckets(item)
       }
-      if (leg.waits !== undefined) {
+      if (leg.heldAt !== undefined) {
         if (waiting.has(leg)) {
-          wait(leg, false)
+          setWaiting(leg, false)
           leg.arriveMs = fact.atMs
-          file(leg)
+          addToBuckets(leg)
         }
         leg.fate = 'kept'
-        dropped(leg.waits)
+        dropAt(leg.heldAt)
       } else if (fact.reason === 'rate') {
-        unfile(leg)
-        dropped('near')
+        removeFromBuckets(leg)
+        dropAt('near')
       } else {
         leg.fate = 'lost'
-        if (fact.reason === 'corrupted') leg.endShare = damagedShare
+        if (fact.reason === 'corrupted') leg.endFraction = CORRUPTED_END_SHARE
       }
     },
     at(nowMs) {
-      const bucket = buckets.get(bucketOf(nowMs)) ?? none
-      given.add(bucket)
+      const bucket = buckets.get(bucketOf(nowMs)) ?? NO_PACKETS
+      sharedBuckets.add(bucket)
       if (waiting.size === 0) return bucket
-      if (joined?.bucket !== bucket || joined.waiting !== waitingVersion)
-        joined = { bucket, waiting: waitingVersion, packets: [...waiting, ...bucket] }
-      return joined.packets
+      if (cachedResult?.bucket !== bucket || cachedResult.waiting !== waitingVersion)
+        cachedResult = { bucket, waiting: waitingVersion, packets: [...waiting, ...bucket] }
+      return cachedResult.packets
     },
     between(fromMs, toMs) {
-      const found = new Set(waiting)
+      const packets = new Set(waiting)
       for (let at = bucketOf(fromMs); at <= bucketOf(toMs); at++)
-        for (const packet of buckets.get(at) ?? none) found.add(packet)
-      return [...found].filter(packet => packet.departMs <= toMs && packet.arriveMs >= fromMs)
+        for (const packet of buckets.get(at) ?? NO_PACKETS) packets.add(packet)
+      return [...packets].filter(packet => packet.departMs <= toMs && packet.arriveMs >= fromMs)
     },
     countArrived(node, sinceMs, nowMs) {
       let count = 0
       for (let at = bucketOf(sinceMs); at <= bucketOf(nowMs); at++) {
-        for (const packet of buckets.get(at) ?? none) {
+        for (const packet of buckets.get(at) ?? NO_PACKETS) {
           if (
             packet.to === node &&
             packet.fate === 'delivered' &&
@@ -258,12 +264,12 @@ export function flights(mission: Mission): Flights {
       }
       return count
     },
-    forget(beforeMs) {
+    prune(beforeMs) {
       const until = bucketOf(beforeMs)
-      for (let at = bucketOf(forgottenMs); at < until; at++) buckets.delete(at)
-      if (beforeMs > forgottenMs) forgottenMs = beforeMs
-      for (const [sent, copies] of bySent) {
-        if (copies.every(copy => copy.arriveMs < beforeMs)) bySent.delete(sent)
+      for (let at = bucketOf(prunedMs); at < until; at++) buckets.delete(at)
+      if (beforeMs > prunedMs) prunedMs = beforeMs
+      for (const [sent, copies] of lastLegsBySend) {
+        if (copies.every(copy => copy.arriveMs < beforeMs)) lastLegsBySend.delete(sent)
         else if (copies.every(copy => copy.departMs >= beforeMs)) break
       }
     },

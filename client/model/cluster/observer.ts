@@ -5,10 +5,10 @@ import type { FactNo, Json, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import type { StageNode, StagePacket, StageScene } from '../../stage/scene.ts'
 import { texts } from '../../texts/cockpit.ts'
 import { trackClocks } from '#shared/analysis/clock-skew.ts'
-import { faultsSeen } from './observed-faults.ts'
-import type { CutSpan } from './observed-faults.ts'
-import type { FaultSeen, Measured } from './fault-effects.ts'
-import { flights } from './messages-in-flight.ts'
+import { createFaultTracker } from './observed-faults.ts'
+import type { PartitionSpan } from './observed-faults.ts'
+import type { ObservedFault, FaultStats } from './fault-effects.ts'
+import { createPacketTracker } from './messages-in-flight.ts'
 
 /** A violation as the checker reported it. The invariant builds its description from `values`. */
 export interface ObservedViolation {
@@ -23,48 +23,48 @@ export interface ObservedViolation {
 }
 
 /** Display options for a scene: what the page knows beyond the facts. */
-export interface Look {
+export interface SceneOptions {
   /** Returns the name to show at a seat, or null for a bot. */
-  names?: (seat: number) => string | null
+  nameOf?: (seat: number) => string | null
   students?: (seat: number) => boolean
   selected?: NodeId | null
   /** Time is stopped, so partitions are drawn without animation. */
-  still?: boolean
+  isPaused?: boolean
   /** Returns text to append to a node's badge text, or null. */
   note?: (seat: number, nowMs: SimMs) => string | null
   /** Returns the label for an idle student, or null for any other seat. */
-  idle?: (seat: number) => string | null
+  idleText?: (seat: number) => string | null
   /** Returns when the seat's student last acted, in simulated ms, or null for a bot. */
-  acted?: (seat: number) => SimMs | null
+  lastActionMs?: (seat: number) => SimMs | null
   /** Limits labels to one line, for a low stage: the node's problem if it has one, otherwise its name. */
-  short?: boolean
+  isCompact?: boolean
 }
 
 /**
  * The true state of a cluster, built from its facts and queryable at any time that they cover. Produces stage scenes of
  * nodes, packets and partitions. Badges cannot be derived from facts, so the caller passes them in.
  */
-export interface Above {
+export interface ClusterObserver {
   readonly violations: readonly ObservedViolation[]
   /** All faults so far, in start order. */
-  readonly faults: readonly FaultSeen[]
+  readonly faults: readonly ObservedFault[]
   /** The periods in which links were partitioned. */
-  readonly cutSpans: readonly CutSpan[]
+  readonly partitionSpans: readonly PartitionSpan[]
   /** Processes facts, which must be in order. */
   add(facts: readonly Fact[]): void
   /** Returns the scene, given each seat's badge at `nowMs`. Cheap enough to call on every frame. */
-  sceneAt(nowMs: SimMs, badges: readonly Badge[], look: Look): StageScene
+  sceneAt(nowMs: SimMs, badges: readonly Badge[], options: SceneOptions): StageScene
   /** Returns only the nodes, for a cluster tile. */
-  nodesAt(nowMs: SimMs, badges: readonly Badge[], look: Look): StageNode[]
-  faultsAt(nowMs: SimMs): FaultSeen[]
+  nodesAt(nowMs: SimMs, badges: readonly Badge[], options: SceneOptions): StageNode[]
+  faultsAt(nowMs: SimMs): ObservedFault[]
   /** Returns every packet or leg that was in flight or held back during the interval. */
   packetsBetween(fromMs: SimMs, toMs: SimMs): StagePacket[]
   /** Returns how far a node's clock is ahead of true time. */
   offsetMs(node: NodeId, nowMs: SimMs): number
   /** Returns the part of that offset that faults caused. */
-  bentMs(node: NodeId, nowMs: SimMs): number
+  skewMs(node: NodeId, nowMs: SimMs): number
   /** Returns a fault's effects as of the latest fact (not the replay cursor), or null for an unknown fault. */
-  measured(fault: FaultSeen): Measured | null
+  statsOf(fault: ObservedFault): FaultStats | null
 }
 
 type Power = Extract<StageNode['state'], 'ok' | 'crashed' | 'paused'>
@@ -78,38 +78,44 @@ interface PowerChange {
 /** Most violations stored per round. */
 const VIOLATIONS_MAX = 500
 /** The ring around a node is full when its student acts and empties over this time. */
-const ACTED_MS = 60_000
+const ACTIVITY_RING_MS = 60_000
 /** Minimum interval between updates of a scene's labels. */
 const LABEL_REFRESH_MS = 250
-const powers: { readonly [kind: string]: Power } = {
+const POWER_BY_FACT_KIND: { readonly [kind: string]: Power } = {
   crashed: 'crashed',
   restarted: 'ok',
   paused: 'paused',
   resumed: 'ok',
 }
-const unknownBadge: Badge = { fill: 'empty', isLeader: false, tab: '', summary: '' }
+const EMPTY_BADGE: Badge = { fill: 'empty', isLeader: false, tab: '', summary: '' }
 
 /**
  * Creates an observer. Packets older than `retentionMs` are discarded; replays retain all of them. `clockOffsetsMs` has
  * each seat's initial clock offset.
  */
-export function above(
+export function createClusterObserver(
   nodes: readonly NodeId[],
   mission: Mission,
   retentionMs: number = Infinity,
   clockOffsetsMs: readonly number[] = [],
-): Above {
-  const inFlight = flights(mission)
-  const broken = faultsSeen(nodes)
+): ClusterObserver {
+  const inFlight = createPacketTracker(mission)
+  const faultTracker = createFaultTracker(nodes)
   const clocks = trackClocks(nodes, clockOffsetsMs)
   const power = new Map<NodeId, PowerChange[]>(nodes.map(id => [id, [{ atMs: 0, power: 'ok', lostWrite: false }]]))
   const violations: ObservedViolation[] = []
   let version = 0
-  let forgottenMs = 0
-  let last: { slot: number; version: number; badges: readonly Badge[]; look: Look; nodes: StageNode[] } | null = null
+  let prunedMs = 0
+  let cached: {
+    slot: number
+    version: number
+    badges: readonly Badge[]
+    options: SceneOptions
+    nodes: StageNode[]
+  } | null = null
 
-  const take = (fact: Fact): void => {
-    if (broken.add(fact)) return
+  const applyFact = (fact: Fact): void => {
+    if (faultTracker.add(fact)) return
     switch (fact.kind) {
       case 'sent':
         inFlight.sent(fact)
@@ -135,12 +141,12 @@ export function above(
       case 'resumed':
         power.get(fact.node)?.push({
           atMs: fact.atMs,
-          power: powers[fact.kind] ?? 'ok',
+          power: POWER_BY_FACT_KIND[fact.kind] ?? 'ok',
           lostWrite: fact.kind === 'crashed' && fact.lostWrite,
         })
         return
       case 'breached':
-        if (violations.length < VIOLATIONS_MAX) violations.push(seenOf(fact))
+        if (violations.length < VIOLATIONS_MAX) violations.push(toObservedViolation(fact))
         return
       default:
     }
@@ -148,44 +154,44 @@ export function above(
 
   const describeNode = (id: NodeId, change: PowerChange, badge: Badge, nowMs: SimMs): string => {
     if (change.power === 'crashed') {
-      const end = broken.endOf(id, 'crash', nowMs)
-      const what = change.lostWrite ? texts.stage.lostPower : texts.stage.crashed
-      return end === null ? what : texts.stage.backIn(what, Math.max(0, Math.ceil((end - nowMs) / 1_000)))
+      const end = faultTracker.endOf(id, 'crash', nowMs)
+      const crashText = change.lostWrite ? texts.stage.lostPower : texts.stage.crashed
+      return end === null ? crashText : texts.stage.backIn(crashText, Math.max(0, Math.ceil((end - nowMs) / 1_000)))
     }
     if (change.power === 'paused') {
       const waiting = inFlight.countArrived(id, change.atMs, nowMs)
       return waiting === 0 ? texts.stage.pausedNode : texts.stage.pausedWaiting(waiting)
     }
-    const workMs = broken.workMs(id, nowMs)
+    const workMs = faultTracker.workMs(id, nowMs)
     return workMs === 0
       ? badge.summary
       : [badge.summary, texts.stage.slow(workMs / 1_000)].filter(part => part !== '').join(', ')
   }
 
-  const nodesAt = (nowMs: SimMs, badges: readonly Badge[], look: Look): StageNode[] =>
+  const nodesAt = (nowMs: SimMs, badges: readonly Badge[], options: SceneOptions): StageNode[] =>
     nodes.map((id, seat): StageNode => {
-      const change = latest(power.get(id) ?? [], nowMs)
-      const badge = badges[seat] ?? unknownBadge
-      const idle = change.power === 'ok' ? (look.idle?.(seat) ?? null) : null
+      const change = powerAt(power.get(id) ?? [], nowMs)
+      const badge = badges[seat] ?? EMPTY_BADGE
+      const idle = change.power === 'ok' ? (options.idleText?.(seat) ?? null) : null
       const statusText = idle ?? describeNode(id, change, badge, nowMs)
-      const actedMs = look.acted?.(seat) ?? null
+      const actedMs = options.lastActionMs?.(seat) ?? null
       return {
         id,
-        shape: (look.students?.(seat) ?? true) ? 'circle' : 'square',
+        shape: (options.students?.(seat) ?? true) ? 'circle' : 'square',
         own: false,
-        selected: look.selected === id,
+        selected: options.selected === id,
         fill: badge.fill,
-        pennant: badge.isLeader,
-        tab: badge.tab === '' ? null : badge.tab,
+        isLeader: badge.isLeader,
+        badge: badge.tab === '' ? null : badge.tab,
         state: idle === null ? change.power : 'idle',
-        ring: actedMs === null ? null : { fraction: Math.max(0, 1 - (nowMs - actedMs) / ACTED_MS) },
+        ring: actedMs === null ? null : { fraction: Math.max(0, 1 - (nowMs - actedMs) / ACTIVITY_RING_MS) },
         freshness: 1,
-        slow: broken.workMs(id, nowMs) > 0,
-        lines: linesOf(
-          look.names === undefined ? null : (look.names(seat) ?? texts.stage.bot),
+        slow: faultTracker.workMs(id, nowMs) > 0,
+        labelLines: nodeLabelLines(
+          options.nameOf === undefined ? null : (options.nameOf(seat) ?? texts.stage.bot),
           statusText,
-          look.note?.(seat, nowMs) ?? null,
-          look.short === true,
+          options.note?.(seat, nowMs) ?? null,
+          options.isCompact === true,
           change.power,
           idle !== null,
         ),
@@ -194,63 +200,63 @@ export function above(
 
   return {
     violations,
-    faults: broken.all,
-    cutSpans: broken.cutSpans,
+    faults: faultTracker.all,
+    partitionSpans: faultTracker.partitionSpans,
     offsetMs: (node, nowMs) => clocks.offsetMs(node, nowMs),
-    bentMs: (node, nowMs) => clocks.faultOffsetMs(node, nowMs),
+    skewMs: (node, nowMs) => clocks.faultOffsetMs(node, nowMs),
     add(facts) {
-      for (const fact of facts) take(fact)
+      for (const fact of facts) applyFact(fact)
       const endMs = facts[facts.length - 1]?.atMs
       if (endMs === undefined) return
       version++
       // Prune rarely, so that the cost is amortised.
-      if (endMs - retentionMs > forgottenMs + retentionMs) {
-        forgottenMs = endMs - retentionMs
-        inFlight.forget(forgottenMs)
+      if (endMs - retentionMs > prunedMs + retentionMs) {
+        prunedMs = endMs - retentionMs
+        inFlight.prune(prunedMs)
       }
     },
-    sceneAt(nowMs, badges, look) {
+    sceneAt(nowMs, badges, options) {
       const slot = Math.floor(nowMs / LABEL_REFRESH_MS)
       if (
-        last === null ||
-        last.slot !== slot ||
-        last.version !== version ||
-        last.badges !== badges ||
-        last.look !== look
+        cached === null ||
+        cached.slot !== slot ||
+        cached.version !== version ||
+        cached.badges !== badges ||
+        cached.options !== options
       ) {
-        last = { slot, version, badges, look, nodes: nodesAt(nowMs, badges, look) }
+        cached = { slot, version, badges, options, nodes: nodesAt(nowMs, badges, options) }
       }
       return {
         viewport: 'above',
         nowMs,
-        nodes: last.nodes,
+        nodes: cached.nodes,
         packets: inFlight.at(nowMs),
-        cuts: broken.cutsAt(nowMs, look.still === true),
+        partitions: faultTracker.partitionsAt(nowMs, options.isPaused === true),
       }
     },
     nodesAt,
     packetsBetween: (fromMs, toMs) => inFlight.between(fromMs, toMs),
-    faultsAt: nowMs => broken.at(nowMs),
-    measured: fault => broken.measured(fault),
+    faultsAt: nowMs => faultTracker.at(nowMs),
+    statsOf: fault => faultTracker.statsOf(fault),
   }
 }
 
-function linesOf(
+function nodeLabelLines(
   name: string | null,
   statusText: string,
   note: string | null,
-  short: boolean,
+  isCompact: boolean,
   power: Power,
   isIdle: boolean,
 ): string[] {
-  const all = short
+  const all = isCompact
     ? [name === null || power !== 'ok' ? statusText : isIdle ? texts.stage.idle(name) : name]
     : [name, note === null ? statusText : statusText === '' ? note : `${statusText}, ${note}`]
   return all.filter((line): line is string => line !== null && line !== '')
 }
 
 /** Returns the last change at or before `nowMs`, by binary search. */
-function latest(changes: readonly PowerChange[], nowMs: SimMs): PowerChange {
+function powerAt(changes: readonly PowerChange[], nowMs: SimMs): PowerChange {
   let low = 0
   let high = changes.length
   while (low < high) {
@@ -261,7 +267,7 @@ function latest(changes: readonly PowerChange[], nowMs: SimMs): PowerChange {
   return changes[low - 1] ?? { atMs: 0, power: 'ok', lostWrite: false }
 }
 
-function seenOf(fact: FactOf<'breached'>): ObservedViolation {
+function toObservedViolation(fact: FactOf<'breached'>): ObservedViolation {
   return {
     n: fact.n,
     atMs: fact.atMs,

@@ -5,5 +5,5 @@ import type { ClusterParameter, Mission } from '#shared/sim/model/scenario.ts'
  * Returns the numeric settings that are specific to this mission. The cost of a wrong answer is excluded: it applies to
  * every mission, even if one lists it among its choices.
  */
-export const ownChoices = ({ choices = {} }: Pick<Mission, 'choices'>): [name: string, ClusterParameter][] =>
+export const missionChoices = ({ choices = {} }: Pick<Mission, 'choices'>): [name: string, ClusterParameter][] =>
   Object.entries(choices).filter(([name]) => name !== WRONG_COSTS)

@@ -3,22 +3,25 @@ import { formatDuration } from '#shared/i18n/format.ts'
 import { texts } from '../../texts/common.ts'
 
 /** Formats a safety score out of 100. Null means that safety was not exercised. */
-export const safetyText = (safety: number | null): string => (safety === null ? texts.lamp.untried : String(safety))
+export const formatSafety = (safety: number | null): string =>
+  safety === null ? texts.invariantStatus.untried : String(safety)
 
 /** Returns whether safety was exercised in any cluster. If not, the absence of violations proves nothing. */
-export const isTried = (clusters: readonly { score(): { safety: number | null } }[]): boolean =>
-  clusters.some(one => one.score().safety !== null)
+export const isAnyExercised = (clusters: readonly { score(): { safety: number | null } }[]): boolean =>
+  clusters.some(cluster => cluster.score().safety !== null)
 
 /** Formats an invariant's status. A deadline is shown relative to `nowMs`. */
-export function standingText(standing: InvariantOutcome, nowMs: number): string {
-  switch (standing.state) {
+export function formatInvariantStatus(status: InvariantOutcome, nowMs: number): string {
+  switch (status.state) {
     case 'kept':
-      return texts.lamp.kept(standing.times)
+      return texts.invariantStatus.kept(status.times)
     case 'broken':
-      return texts.lamp.broken(standing.times)
+      return texts.invariantStatus.broken(status.times)
     case 'due':
-      return standing.atMs === null ? texts.lamp.due : texts.lamp.dueIn(formatDuration(standing.atMs - nowMs))
+      return status.atMs === null
+        ? texts.invariantStatus.due
+        : texts.invariantStatus.dueIn(formatDuration(status.atMs - nowMs))
     case 'untried':
-      return texts.lamp.untried
+      return texts.invariantStatus.untried
   }
 }

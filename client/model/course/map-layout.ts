@@ -18,7 +18,7 @@ interface Band {
 }
 
 /** An edge from a prerequisite to the stop that depends on it, by id. */
-export interface Way {
+export interface MapEdge {
   from: string
   to: string
   points: readonly Point[]
@@ -30,14 +30,14 @@ export interface MapLayout {
   bands: readonly Band[]
   /** In course order. */
   cells: readonly Cell[]
-  ways: readonly Way[]
+  edges: readonly MapEdge[]
 }
 
 /** The share of a cell's width that its stop occupies. The rest is a gutter for the vertical segments of edges. */
 export const STOP_WIDTH = 0.86
 
 /** Lays out `stops`, which must be in course order. A part without stops gets no band. */
-export function layOut(stops: readonly Stop[]): MapLayout {
+export function layOutCourseMap(stops: readonly Stop[]): MapLayout {
   const columnOf = new Map<string, number>()
   for (const { id, needs } of stops) columnOf.set(id, Math.max(-1, ...needs.map(need => columnOf.get(need) ?? -1)) + 1)
   const bands: Band[] = []
@@ -45,7 +45,7 @@ export function layOut(stops: readonly Stop[]): MapLayout {
   let rows = 0
   for (const part of PARTS) {
     const top = rows
-    for (const stop of stops.filter(one => one.part === part)) {
+    for (const stop of stops.filter(item => item.part === part)) {
       const column = columnOf.get(stop.id) ?? 0
       const row = top + cells.filter(cell => cell.row >= top && cell.column === column).length
       cells.push({ stop, column, row })
@@ -53,17 +53,17 @@ export function layOut(stops: readonly Stop[]): MapLayout {
     }
     if (rows > top) bands.push({ part, row: top, rows: rows - top })
   }
-  const ways = cells.flatMap(to =>
+  const edges = cells.flatMap(to =>
     cells
       .filter(from => to.stop.needs.includes(from.stop.id))
-      .map(from => ({ from: from.stop.id, to: to.stop.id, points: route(from, to, cells) })),
+      .map(from => ({ from: from.stop.id, to: to.stop.id, points: routeEdge(from, to, cells) })),
   )
   return {
     columns: Math.max(0, ...cells.map(cell => cell.column + 1)),
     rows,
     bands,
-    cells: cells.toSorted((one, other) => one.stop.classNumber - other.stop.classNumber),
-    ways,
+    cells: cells.toSorted((item, other) => item.stop.classNumber - other.stop.classNumber),
+    edges,
   }
 }
 
@@ -72,15 +72,16 @@ export function layOut(stops: readonly Stop[]): MapLayout {
  * gutter, the lowest stop leftmost, so that an edge from above joins a row only after that row's own edge has left it.
  */
 function trackOf(from: Cell, cells: readonly Cell[]): number {
-  const turning = cells.filter(
-    one => one.column === from.column && cells.some(to => to.row !== one.row && to.stop.needs.includes(one.stop.id)),
+  const turningCells = cells.filter(
+    item =>
+      item.column === from.column && cells.some(to => to.row !== item.row && to.stop.needs.includes(item.stop.id)),
   )
-  const below = turning.filter(one => one.row > from.row).length
-  return from.column + STOP_WIDTH + ((1 - STOP_WIDTH) * (below + 1)) / (turning.length + 2)
+  const below = turningCells.filter(item => item.row > from.row).length
+  return from.column + STOP_WIDTH + ((1 - STOP_WIDTH) * (below + 1)) / (turningCells.length + 2)
 }
 
 /** Routes an edge along the row of `to` if that is free, and otherwise between two rows. */
-function route(from: Cell, to: Cell, cells: readonly Cell[]): Point[] {
+function routeEdge(from: Cell, to: Cell, cells: readonly Cell[]): Point[] {
   const track = trackOf(from, cells)
   const [fromY, toY] = [from.row + 0.5, to.row + 0.5]
   const isFree = !cells.some(({ row, column }) => row === to.row && column > from.column && column < to.column)

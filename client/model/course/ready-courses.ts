@@ -6,20 +6,20 @@ export const COURSES = ['hour', 'weeks', 'term'] as const
 export type Course = (typeof COURSES)[number]
 
 /** Each course is a prefix of the next. `weeks` is three weeks of three classes. */
-const classesMax: Record<Course, number> = { hour: 1, weeks: 9, term: Infinity }
+const CLASSES_MAX: Record<Course, number> = { hour: 1, weeks: 9, term: Infinity }
 
 /** The chosen course and the ids of the missions played so far. */
-export interface Progress {
+export interface CourseProgress {
   course: Course
   played: ReadonlySet<string>
 }
 
-export const stopsIn = (stops: readonly Stop[], course: Course): Stop[] =>
-  stops.filter(stop => stop.classNumber <= classesMax[course])
+export const stopsInCourse = (stops: readonly Stop[], course: Course): Stop[] =>
+  stops.filter(stop => stop.classNumber <= CLASSES_MAX[course])
 
 /** Returns the course's first unplayed stop, or null if all were played. */
-export const nextStop = (stops: readonly Stop[], { course, played }: Progress): Stop | null =>
-  stopsIn(stops, course).find(stop => !played.has(stop.id)) ?? null
+export const nextStop = (stops: readonly Stop[], { course, played }: CourseProgress): Stop | null =>
+  stopsInCourse(stops, course).find(stop => !played.has(stop.id)) ?? null
 
 /** Returns the duration of a stop's session plan. */
 export const classMinutes = (stop: Stop): number => plannedMinutes(presetPlans[stop.plan])

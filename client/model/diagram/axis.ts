@@ -8,7 +8,7 @@ export interface Axis {
   kind: AxisKind
   /** The position of the end of the round. */
   end: number
-  of(fact: FactNo): number
+  positionOf(fact: FactNo): number
 }
 
 /**
@@ -26,8 +26,8 @@ export function lamportClocks(facts: readonly Fact[]): Int32Array {
 }
 
 /** Creates an axis for `facts`. An unknown fact is placed at 0. */
-export function axisOf(kind: AxisKind, facts: readonly Fact[], endMs: SimMs): Axis {
-  if (kind === 'true') return { kind, end: endMs, of: fact => facts[fact]?.atMs ?? 0 }
+export function createAxis(kind: AxisKind, facts: readonly Fact[], endMs: SimMs): Axis {
+  if (kind === 'true') return { kind, end: endMs, positionOf: fact => facts[fact]?.atMs ?? 0 }
   const clocks = lamportClocks(facts)
-  return { kind, end: clocks.reduce((max, clock) => Math.max(max, clock), 1), of: fact => clocks[fact] ?? 0 }
+  return { kind, end: clocks.reduce((max, clock) => Math.max(max, clock), 1), positionOf: fact => clocks[fact] ?? 0 }
 }

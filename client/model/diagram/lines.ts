@@ -1,16 +1,16 @@
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { FactNo, LatencyDistribution, MessageId, SimMs } from '#shared/sim/model/types.ts'
 import type { StagePacket } from '../../stage/scene.ts'
-import type { Round } from '../replay/replay.ts'
+import type { ReplayRound } from '../replay/replay.ts'
 
 /**
- * The outcome of a message copy. `late`: it arrived, but was overtaken on its link, held back, or slower than a healthy
+ * The outcome of a message copy. `isLate`: it arrived, but was overtaken on its link, held back, or slower than a healthy
  * network allows. `open`: the round ended first, or it continues as another leg.
  */
 type Fate = 'delivered' | 'late' | 'lost' | 'open'
 
 /** One copy of a message in the diagram, or one leg of a copy that was held back. */
-export interface Line {
+export interface MessageLine {
   packet: StagePacket
   message: MessageId
   /** The mission's message type. */
@@ -22,7 +22,7 @@ export interface Line {
   /** Any copy after the first. */
   again: boolean
   /** On the logical axis, the first leg represents the whole transmission. */
-  first: boolean
+  isFirstLeg: boolean
 }
 
 /** Returns the highest latency of a healthy network. For the unbounded `tail` shape, returns a high percentile. */
@@ -38,7 +38,7 @@ export function healthyLatencyMsMax(latency: LatencyDistribution): SimMs {
   }
 }
 
-interface Way {
+interface MessageTrace {
   sent: FactNo
   kind: string
   ends: Map<number, Fact>
@@ -47,37 +47,38 @@ interface Way {
 }
 
 /** Returns a line for each copy and leg of every message in a round, by departure time. */
-export function linesOf(round: Pick<Round, 'replayed' | 'above' | 'endMs'>): Line[] {
+export function buildMessageLines(round: Pick<ReplayRound, 'replayed' | 'observer' | 'endMs'>): MessageLine[] {
   const { facts, recording } = round.replayed
   const boundMs = healthyLatencyMsMax(recording.header.settings.latency)
-  const ways = waysOf(facts)
-  const byFact = new Map([...ways].map(([message, way]) => [way.sent, { message, way }]))
-  return round.above
+  const traces = traceMessages(facts)
+  const byFact = new Map([...traces].map(([message, trace]) => [trace.sent, { message, trace }]))
+  return round.observer
     .packetsBetween(0, round.endMs)
-    .flatMap((packet): Line[] => {
+    .flatMap((packet): MessageLine[] => {
       const [name = '', leg = '0'] = packet.key.split('/')
-      const [sent = '', copyText = '0'] = name.split('.')
-      const found = byFact.get(Number(sent))
-      const copy = Number(copyText)
-      if (found === undefined) return []
-      const { message, way } = found
-      const end = way.ends.get(copy)
+      const [sent = '', copyIndexText = '0'] = name.split('.')
+      const entry = byFact.get(Number(sent))
+      const copyIndex = Number(copyIndexText)
+      if (entry === undefined) return []
+      const { message, trace } = entry
+      const end = trace.ends.get(copyIndex)
       // A message that arrived and was then lost in a crash counts as delivered.
-      const landed = packet.fate !== 'lost' && packet.arriveMs <= round.endMs
-      const late =
-        copy === 0 && (way.overtaken.has(copy) || way.held.has(copy) || packet.arriveMs - packet.departMs > boundMs)
+      const hasArrived = packet.fate !== 'lost' && packet.arriveMs <= round.endMs
+      const isLate =
+        copyIndex === 0 &&
+        (trace.overtaken.has(copyIndex) || trace.held.has(copyIndex) || packet.arriveMs - packet.departMs > boundMs)
       const fate: Fate =
-        packet.fate === 'lost' ? 'lost' : packet.fate === 'kept' || !landed ? 'open' : late ? 'late' : 'delivered'
+        packet.fate === 'lost' ? 'lost' : packet.fate === 'kept' || !hasArrived ? 'open' : isLate ? 'late' : 'delivered'
       return [
         {
           packet,
           message,
-          kind: way.kind,
-          sent: way.sent,
+          kind: trace.kind,
+          sent: trace.sent,
           ended: end?.n ?? null,
           fate,
-          again: copy > 0,
-          first: leg === '0',
+          again: copyIndex > 0,
+          isFirstLeg: leg === '0',
         },
       ]
     })
@@ -85,13 +86,13 @@ export function linesOf(round: Pick<Round, 'replayed' | 'above' | 'endMs'>): Lin
 }
 
 /** Collects the outcome of every message, by message id. */
-function waysOf(facts: readonly Fact[]): Map<MessageId, Way> {
-  const ways = new Map<MessageId, Way>()
+function traceMessages(facts: readonly Fact[]): Map<MessageId, MessageTrace> {
+  const traces = new Map<MessageId, MessageTrace>()
   /** For each link, the latest `sent` fact whose message has been delivered. */
-  const reached = new Map<string, FactNo>()
+  const latestDeliveredByLink = new Map<string, FactNo>()
   for (const fact of facts) {
     if (fact.kind === 'sent') {
-      ways.set(fact.message, {
+      traces.set(fact.message, {
         sent: fact.n,
         kind: fact.body.kind,
         ends: new Map(),
@@ -99,15 +100,15 @@ function waysOf(facts: readonly Fact[]): Map<MessageId, Way> {
         overtaken: new Set(),
       })
     } else if (fact.kind === 'delivered' || fact.kind === 'lost') {
-      const way = ways.get(fact.message)
-      if (way === undefined) continue
-      way.ends.set(fact.copy, fact)
+      const trace = traces.get(fact.message)
+      if (trace === undefined) continue
+      trace.ends.set(fact.copy, fact)
       if (fact.kind === 'lost') continue
       const link = `${fact.from} ${fact.node}`
-      const latest = reached.get(link) ?? -1
-      if (latest > way.sent) way.overtaken.add(fact.copy)
-      else reached.set(link, way.sent)
-    } else if (fact.kind === 'held') ways.get(fact.message)?.held.add(fact.copy)
+      const latest = latestDeliveredByLink.get(link) ?? -1
+      if (latest > trace.sent) trace.overtaken.add(fact.copy)
+      else latestDeliveredByLink.set(link, trace.sent)
+    } else if (fact.kind === 'held') traces.get(fact.message)?.held.add(fact.copy)
   }
-  return ways
+  return traces
 }

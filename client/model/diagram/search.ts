@@ -6,22 +6,22 @@ import type { FactNo } from '#shared/sim/model/types.ts'
 /** Facts indexed between two yields. */
 const FACTS_PER_STEP = 500
 /** Separates a fact's terms. It cannot occur in a query term. */
-const gap = '\n'
+const SEPARATOR = '\n'
 
 /**
  * Builds one lower-case search text per fact, from its description, its kind, and the id, kind and command of its
  * subject. Yields periodically, because a long round takes a while.
  */
-export function* searchTexts(facts: readonly Fact[], mission: Mission): Generator<void, readonly string[], void> {
+export function* buildSearchIndex(facts: readonly Fact[], mission: Mission): Generator<void, readonly string[], void> {
   const texts: string[] = []
   for (const fact of facts) {
-    texts.push([describeFact(fact, mission), fact.kind, ...partsOf(fact, mission)].join(gap).toLowerCase())
+    texts.push([describeFact(fact, mission), fact.kind, ...searchTermsOf(fact, mission)].join(SEPARATOR).toLowerCase())
     if (texts.length % FACTS_PER_STEP === 0) yield
   }
   return texts
 }
 
-function partsOf(fact: Fact, mission: Mission): string[] {
+function searchTermsOf(fact: Fact, mission: Mission): string[] {
   switch (fact.kind) {
     case 'sent':
     case 'delivered':
@@ -50,19 +50,19 @@ function partsOf(fact: Fact, mission: Mission): string[] {
 }
 
 /** Returns the facts that contain every term of the query, ignoring case. An empty query matches nothing. */
-export function matching(texts: readonly string[], query: string): FactNo[] {
+export function searchFacts(texts: readonly string[], query: string): FactNo[] {
   const terms = query
     .toLowerCase()
     .split(/\s+/)
-    .filter(word => word !== '')
+    .filter(term => term !== '')
   if (terms.length === 0) return []
-  const found: FactNo[] = []
-  for (const [n, text] of texts.entries()) if (terms.every(word => text.includes(word))) found.push(n)
-  return found
+  const matches: FactNo[] = []
+  for (const [n, text] of texts.entries()) if (terms.every(term => text.includes(term))) matches.push(n)
+  return matches
 }
 
 /** Returns the next or previous match, wrapping around, or null if there are none. */
-export function matchBeside(matches: readonly FactNo[], from: FactNo, by: 1 | -1): FactNo | null {
-  const next = by === 1 ? matches.find(n => n > from) : matches.findLast(n => n < from)
-  return next ?? (by === 1 ? matches[0] : matches.at(-1)) ?? null
+export function adjacentMatch(matches: readonly FactNo[], from: FactNo, direction: 1 | -1): FactNo | null {
+  const next = direction === 1 ? matches.find(n => n > from) : matches.findLast(n => n < from)
+  return next ?? (direction === 1 ? matches[0] : matches.at(-1)) ?? null
 }

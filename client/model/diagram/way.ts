@@ -1,22 +1,22 @@
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { FactNo } from '#shared/sim/model/types.ts'
-import type { Chart, Placed } from './chart.ts'
+import type { Chart, PlacedEvent } from './chart.ts'
 
 /** One segment of a causal path: along a node's lane, or from one node to another. */
 export interface Hop {
-  from: Placed
-  to: Placed
+  from: PlacedEvent
+  to: PlacedEvent
 }
 
 /** Places a causal path on a chart. Information carried by a client is drawn directly from one node to the next. */
-export function hopsOf(
+export function pathToHops(
   { axis, nodes }: Pick<Chart, 'axis' | 'nodes'>,
   facts: readonly Fact[],
-  way: readonly FactNo[],
+  path: readonly FactNo[],
 ): Hop[] {
-  const places = way.flatMap((fact): Placed[] => {
+  const events = path.flatMap((fact): PlacedEvent[] => {
     const node = facts[fact]?.node ?? null
-    return node === null ? [] : [{ fact, at: axis.of(fact), seat: nodes.indexOf(node) }]
+    return node === null ? [] : [{ fact, at: axis.positionOf(fact), seat: nodes.indexOf(node) }]
   })
-  return places.slice(1).map((to, at) => ({ from: places[at] as Placed, to }))
+  return events.slice(1).map((to, index) => ({ from: events[index] as PlacedEvent, to }))
 }

@@ -12,24 +12,24 @@ export type FormValue = number | string | readonly string[]
 export type FormValues = { readonly [name: string]: FormValue }
 
 /** Durations that the form offers, where the fault allows them. */
-const durationsMs: readonly number[] = [
+const DURATIONS_MS: readonly number[] = [
   500, 1_000, 2_000, 5_000, 10_000, 15_000, 20_000, 30_000, 45_000, 60_000, 120_000, 300_000,
 ]
 /** Shortest duration offered for a fault that can last longer than this. */
 const LONG_FAULT_MS_MIN = 5_000
 
-const isNodes = (field: FaultField): field is Extract<FaultField, { type: 'nodes' | 'node' }> =>
+const isNodeField = (field: FaultField): field is Extract<FaultField, { type: 'nodes' | 'node' }> =>
   field.type === 'nodes' || field.type === 'node'
 
 /** Returns the durations to offer for a fault, in ms. Null means until healed. */
-export function durationsOf(fault: Fault): (number | null)[] {
+export function allowedDurations(fault: Fault): (number | null)[] {
   const minMs = fault.durationMsMax > LONG_FAULT_MS_MIN ? LONG_FAULT_MS_MIN : 0
-  const allowed: (number | null)[] = durationsMs.filter(ms => ms >= minMs && ms <= fault.durationMsMax)
+  const allowed: (number | null)[] = DURATIONS_MS.filter(ms => ms >= minMs && ms <= fault.durationMsMax)
   return fault.canLastUntilHealed ? [...allowed, null] : allowed
 }
 
 /** Returns the allowed duration nearest to `wantedMs`. */
-export function durationFor(fault: Fault, wantedMs: number | null): number | null {
+export function clampDuration(fault: Fault, wantedMs: number | null): number | null {
   if (wantedMs === null) return fault.canLastUntilHealed ? null : fault.durationMsMax
   return Math.min(wantedMs, fault.durationMsMax)
 }
@@ -42,7 +42,7 @@ export function defaultFormValues(fault: Fault): FormValues {
       switch (field.type) {
         case 'nodes': {
           const nodes = preset[name]
-          return [name, Array.isArray(nodes) ? nodes.filter(one => typeof one === 'string') : ['leader']]
+          return [name, Array.isArray(nodes) ? nodes.filter(item => typeof item === 'string') : ['leader']]
         }
         case 'node':
           return [name, String(preset[name] ?? 'leader')]
@@ -57,91 +57,101 @@ export function defaultFormValues(fault: Fault): FormValues {
 
 /** Excludes role selectors: the instructor picks a role's node directly on the stage. */
 const allTargetSelectors = selectorsForRoles([])
-const whereSomebodyLeads: readonly NodeSelector[] = ['any', 'leaders-minority', 'leaders-majority']
+const LEADER_ONLY_SELECTORS: readonly NodeSelector[] = ['any', 'leaders-minority', 'leaders-majority']
 /**
  * Returns the node selectors that the form offers, in display order. In a leaderless mission, `leader` means any node.
  */
-export const targetSelectorsFor = (unled: boolean): readonly NodeSelector[] =>
-  unled ? allTargetSelectors.filter(word => !whereSomebodyLeads.includes(word)) : allTargetSelectors
+export const targetSelectorsFor = (isLeaderless: boolean): readonly NodeSelector[] =>
+  isLeaderless ? allTargetSelectors.filter(item => !LEADER_ONLY_SELECTORS.includes(item)) : allTargetSelectors
 
 /** Creates the context for resolving selectors in a cluster. The same seed picks the same nodes. */
-export const castOf = (ids: readonly NodeId[], leader: NodeId, drawn: Seed, cluster = 0): SelectorContext => ({
+export const createTargetContext = (
+  ids: readonly NodeId[],
+  leader: NodeId,
+  seed: Seed,
+  cluster = 0,
+): SelectorContext => ({
   ids,
   leader,
-  pick: (what, min, max) => drawBetween(drawn, `target ${what}`, cluster, 0, min, max),
+  pick: (purpose, min, max) => drawBetween(seed, `target ${purpose}`, cluster, 0, min, max),
 })
 
 /** Resolves form values to fault parameters for one cluster, dropping nodes that it does not have. */
-export function paramsFor(
+export function resolveFormValues(
   fault: Fault,
   values: { readonly [name: string]: Json | FormValue },
-  cast: SelectorContext,
+  context: SelectorContext,
 ): FaultParams {
-  const known = (one: Json): boolean => isNodeSelector(one) || cast.ids.some(id => id === one)
-  const given = Object.entries(fault.fields).map(([name, field]): [string, Json] => {
+  const isValidTarget = (item: Json): boolean => isNodeSelector(item) || context.ids.some(id => id === item)
+  const entries = Object.entries(fault.fields).map(([name, field]): [string, Json] => {
     const value = values[name]
-    if (field.type === 'nodes') return [name, Array.isArray(value) ? value.filter(known) : []]
-    if (field.type === 'node') return [name, typeof value === 'string' && known(value) ? value : '']
+    if (field.type === 'nodes') return [name, Array.isArray(value) ? value.filter(isValidTarget) : []]
+    if (field.type === 'node') return [name, typeof value === 'string' && isValidTarget(value) ? value : '']
     return [name, typeof value === 'number' || typeof value === 'string' ? value : null]
   })
-  return resolveSelectors(fault, Object.fromEntries(given), cast)
+  return resolveSelectors(fault, Object.fromEntries(entries), context)
 }
 
 /** Returns whether the values resolve to different nodes depending on which node is the leader. */
-export function asksWhoLeads(
+export function dependsOnLeader(
   fault: Fault,
   values: { readonly [name: string]: Json | FormValue },
   ids: readonly NodeId[],
 ): boolean {
-  return new Set(ids.map(leader => JSON.stringify(paramsFor(fault, values, castOf(ids, leader, 0))))).size > 1
+  return (
+    new Set(ids.map(leader => JSON.stringify(resolveFormValues(fault, values, createTargetContext(ids, leader, 0)))))
+      .size > 1
+  )
 }
 
 /** Returns the fault's presets. In a leaderless mission, those that mention the leader are retitled or omitted. */
-export const presetsFor = ({ presets }: Fault, unled: boolean): FaultPreset[] =>
+export const presetsFor = ({ presets }: Fault, isLeaderless: boolean): FaultPreset[] =>
   presets.flatMap(preset =>
-    !unled || preset.leaderlessTitle === undefined
+    !isLeaderless || preset.leaderlessTitle === undefined
       ? [preset]
       : preset.leaderlessTitle === null
         ? []
         : [{ ...preset, title: preset.leaderlessTitle }],
   )
 
-export interface NodeChoice {
+export interface NodeFaultOption {
   key: string
   title: string
   params: { [name: string]: Json }
 }
 
 /** Returns the menu entries for one node: one per fault that targets nodes, or two if the direction matters. */
-export function choicesFor(
+export function nodeFaultOptions(
   registry: { readonly [type: string]: Fault },
   node: NodeId,
   nodes: readonly NodeId[],
-): (NodeChoice & { type: string; field: string })[] {
+): (NodeFaultOption & { type: string; field: string })[] {
   const others = nodes.filter(id => id !== node)
   return Object.entries(registry).flatMap(([type, fault]) => {
-    const places = Object.entries(fault.fields).filter(([, field]) => isNodes(field))
-    const defaultParams = paramsFor(fault, defaultFormValues(fault), castOf(nodes, node, 0))
-    const fill = (at: number): { [name: string]: Json } => ({
+    const nodeFields = Object.entries(fault.fields).filter(([, field]) => isNodeField(field))
+    const defaultParams = resolveFormValues(fault, defaultFormValues(fault), createTargetContext(nodes, node, 0))
+    const paramsTargeting = (fieldIndex: number): { [name: string]: Json } => ({
       ...defaultParams,
       ...Object.fromEntries(
-        places.map(([name, field], index): [string, Json] =>
-          index === at
+        nodeFields.map(([name, field], index): [string, Json] =>
+          index === fieldIndex
             ? [name, field.type === 'node' ? node : [node]]
             : field.type === 'node'
               ? [name, others[0] ?? node]
-              : [name, places[at]?.[1].type === 'node' ? (defaultParams[name] ?? []) : others],
+              : [name, nodeFields[fieldIndex]?.[1].type === 'node' ? (defaultParams[name] ?? []) : others],
         ),
       ),
     })
     // The menu targets the node's outgoing messages. Only a one-way partition also has an entry for incoming ones.
-    const offeredFields = places.filter(([, field], at) => at === 0 || (type === 'one-way' && field.type === 'nodes'))
+    const offeredFields = nodeFields.filter(
+      ([, field], fieldIndex) => fieldIndex === 0 || (type === 'one-way' && field.type === 'nodes'),
+    )
     return offeredFields.map(([name, field]) => ({
       type,
       field: name,
       key: `${type} ${name}`,
-      title: places.length < 2 ? fault.title : `${fault.title}, ${field.label.toLowerCase()} ${node}`,
-      params: fill(places.findIndex(([one]) => one === name)),
+      title: nodeFields.length < 2 ? fault.title : `${fault.title}, ${field.label.toLowerCase()} ${node}`,
+      params: paramsTargeting(nodeFields.findIndex(([item]) => item === name)),
     }))
   })
 }
@@ -152,38 +162,38 @@ export function choicesFor(
  */
 export function summarizeParams(fault: Fault, params: FaultParams, nodes: readonly NodeId[] = []): string {
   const fields = Object.entries(fault.fields)
-  const named = (value: readonly Json[]): string =>
+  const formatNodes = (value: readonly Json[]): string =>
     nodes.length > 0 && value.length === nodes.length ? texts.faults.whole : value.join(' ')
-  const [from, to] = [params['from'], params['to']].map(value => named([value ?? ''].flat()))
-  const whom =
+  const [from, to] = [params['from'], params['to']].map(value => formatNodes([value ?? ''].flat()))
+  const targetText =
     from === to && from?.includes(' ') === true
       ? `${from}, ${texts.faults.eachToEach}`
       : fields
-          .filter(([, field]) => isNodes(field))
+          .filter(([, field]) => isNodeField(field))
           .map(
-            ([name, { label }], place) =>
-              (place === 0 ? '' : name === 'to' ? ` ${texts.faults.to} ` : `, ${label.toLowerCase()} `) +
-              named([params[name] ?? ''].flat()),
+            ([name, { label }], index) =>
+              (index === 0 ? '' : name === 'to' ? ` ${texts.faults.to} ` : `, ${label.toLowerCase()} `) +
+              formatNodes([params[name] ?? ''].flat()),
           )
           .join('')
-  const dial = fields
-    .map(([name, field]) => (field.type === 'integer' ? numberText(field, Number(params[name])) : ''))
-    .find(word => word !== '')
-  return [whom, dial ?? ''].filter(word => word !== '').join(', ')
+  const numberLabel = fields
+    .map(([name, field]) => (field.type === 'integer' ? formatFieldValue(field, Number(params[name])) : ''))
+    .find(item => item !== '')
+  return [targetText, numberLabel ?? ''].filter(item => item !== '').join(', ')
 }
 
 /** Formats a number for the page's locale, with a typographic minus, e.g. `2,500`. */
 export const formatNumber = (value: number): string => value.toLocaleString(language).replace('-', '−')
 
 /** Formats a field's value with its unit, e.g. `20%` or `2,500 ms`. Uses the field's label if it has no unit. */
-export function numberText(field: Extract<FaultField, { type: 'integer' }>, value: number): string {
+export function formatFieldValue(field: Extract<FaultField, { type: 'integer' }>, value: number): string {
   const number = formatNumber(value)
-  const what = field.unit === '' ? field.label.toLowerCase() : field.unit
-  return what === '%' ? `${number}%` : `${number} ${value === 1 ? what.replace(/^(\p{L}{3,})s\b/u, '$1') : what}`
+  const unit = field.unit === '' ? field.label.toLowerCase() : field.unit
+  return unit === '%' ? `${number}%` : `${number} ${value === 1 ? unit.replace(/^(\p{L}{3,})s\b/u, '$1') : unit}`
 }
 
 /** Formats a fault's duration, e.g. `0.5 s`, `1:30` or `until healed`. */
-export function lastsText(ms: number | null): string {
+export function formatFaultDuration(ms: number | null): string {
   if (ms === null) return texts.faults.untilHealed
   return ms < 1_000 ? formatSecondsWithUnit(ms, 'exact') : formatDuration(ms)
 }

@@ -1,50 +1,50 @@
 import { isNodeSelector } from '#shared/chaos/targets.ts'
 import type { Fault } from '#shared/sim/model/fault.ts'
 import { texts } from '../../texts/cockpit.ts'
-import { castOf, paramsFor, defaultFormValues } from './form.ts'
+import { createTargetContext, resolveFormValues, defaultFormValues } from './form.ts'
 
 /** A category of faults in the palette. */
 export type FaultGroup = keyof typeof texts.groups
 
 /** Returns a fault's short name, or null if it has only its title. */
-export function faultName(type: string): string | null {
+export function shortFaultName(type: string): string | null {
   const names: { readonly [type: string]: string } = texts.faultNames
   return names[type] ?? null
 }
 
 /** Returns the form's label for a node selector. A node id is returned unchanged. */
-export const targetName = (word: string, unled = false): string =>
-  isNodeSelector(word) ? texts.targets[unled && word === 'leader' ? 'any' : word] : word
+export const targetName = (target: string, isLeaderless = false): string =>
+  isNodeSelector(target) ? texts.targets[isLeaderless && target === 'leader' ? 'any' : target] : target
 
 /** A sample cluster to which a fault is applied in order to classify it. */
-const trialNodes = ['A', 'B', 'C', 'D', 'E']
+const SAMPLE_NODES = ['A', 'B', 'C', 'D', 'E']
 
 /** Classifies a fault by its effects, so that new faults need not declare a group. */
-export function groupOf(fault: Fault): FaultGroup {
+export function faultGroupOf(fault: Fault): FaultGroup {
   if (fault.clock !== undefined) return 'clocks'
   if (fault.node !== undefined) return 'nodes'
-  const params = paramsFor(fault, defaultFormValues(fault), castOf(trialNodes, 'A', 0))
-  const cuts = trialNodes.some(from =>
-    trialNodes.some(
-      to => to !== from && fault.link?.(params, from, to, { ids: trialNodes, phase: 0 })?.partitioned === true,
+  const params = resolveFormValues(fault, defaultFormValues(fault), createTargetContext(SAMPLE_NODES, 'A', 0))
+  const isPartition = SAMPLE_NODES.some(from =>
+    SAMPLE_NODES.some(
+      to => to !== from && fault.link?.(params, from, to, { ids: SAMPLE_NODES, phase: 0 })?.partitioned === true,
     ),
   )
-  return cuts ? 'network' : 'messages'
+  return isPartition ? 'network' : 'messages'
 }
 
 /** Groups entries in palette order, preserving their order within each group. Omits empty groups. */
-export function grouped<T>(
+export function groupByFaultGroup<T>(
   entries: readonly T[],
   faultOf: (entry: T) => Fault | undefined,
 ): { group: FaultGroup; title: string; entries: T[] }[] {
-  const by = new Map<FaultGroup, T[]>()
+  const entriesByGroup = new Map<FaultGroup, T[]>()
   for (const entry of entries) {
     const fault = faultOf(entry)
     if (fault === undefined) continue
-    const group = groupOf(fault)
-    by.set(group, [...(by.get(group) ?? []), entry])
+    const group = faultGroupOf(fault)
+    entriesByGroup.set(group, [...(entriesByGroup.get(group) ?? []), entry])
   }
   return (Object.keys(texts.groups) as FaultGroup[]).flatMap(group =>
-    by.has(group) ? [{ group, title: texts.groups[group], entries: by.get(group) ?? [] }] : [],
+    entriesByGroup.has(group) ? [{ group, title: texts.groups[group], entries: entriesByGroup.get(group) ?? [] }] : [],
   )
 }

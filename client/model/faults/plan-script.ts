@@ -6,10 +6,10 @@ import type { FaultPlan } from '#shared/chaos/plan.ts'
 import type { PlannedFault, PlanStep } from '#shared/sim/model/plan.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import type { ActivePlan } from '#shared/wire/messages.ts'
-import type { FaultSeen } from '../cluster/fault-effects.ts'
+import type { ObservedFault } from '../cluster/fault-effects.ts'
 
 /** A step that has not run yet, with its id within its plan. `atMs` is relative to the start of the round. */
-export interface StepToCome {
+export interface UpcomingStep {
   step: PlanStep
   id: string
   atMs: SimMs
@@ -21,31 +21,31 @@ export interface StepToCome {
  * mission's plan repeats, so there can be many more.
  */
 const UPCOMING_STEPS_MAX = 24
-const titleLengthMax = 80
+const TITLE_LENGTH_MAX = 80
 
 /** Returns whether the fault was started by step `id` of the plan. */
-const isStep = (fault: FaultSeen, id: string, { name, fromMs }: ActivePlan): boolean =>
+const startedByStep = (fault: ObservedFault, id: string, { name, fromMs }: ActivePlan): boolean =>
   fault.startedMs >= fromMs && fault.id === (name === '' ? id : `${name}.${id}`)
 
 /** Returns the next steps that have not started, in time order. A step with a condition remains until it starts. */
-export function toCome(
-  begun: readonly ActivePlan[],
-  faults: readonly FaultSeen[],
+export function upcomingSteps(
+  startedPlans: readonly ActivePlan[],
+  faults: readonly ObservedFault[],
   nowMs: SimMs,
   endMs: SimMs,
-): StepToCome[] {
-  return begun
+): UpcomingStep[] {
+  return startedPlans
     .flatMap(plan =>
-      plan.steps.flatMap((step, place): StepToCome[] => {
-        const id = stepId(step, place)
+      plan.steps.flatMap((step, index): UpcomingStep[] => {
+        const id = stepId(step, index)
         const atMs = plan.fromMs + step.atMs
-        const waits = step.when !== undefined
+        const hasCondition = step.when !== undefined
         // A halt creates no fault. It has run once no fault that started before it is still active.
-        const done =
+        const hasRun =
           step.do === 'fault'
-            ? faults.some(fault => isStep(fault, id, plan))
+            ? faults.some(fault => startedByStep(fault, id, plan))
             : atMs <= nowMs && faults.every(fault => fault.endedMs !== null || fault.startedMs > atMs)
-        return done || atMs >= endMs || (atMs <= nowMs && !waits) ? [] : [{ step, id, atMs, plan }]
+        return hasRun || atMs >= endMs || (atMs <= nowMs && !hasCondition) ? [] : [{ step, id, atMs, plan }]
       }),
     )
     .toSorted((a, b) => a.atMs - b.atMs)
@@ -53,7 +53,7 @@ export function toCome(
 }
 
 /** Returns a fault's actual duration if it has ended, otherwise its planned one (null for until healed). */
-function lastedMs({ startedMs, endedMs, endsAtMs }: FaultSeen): number | null {
+function faultDurationMs({ startedMs, endedMs, endsAtMs }: ObservedFault): number | null {
   if (endedMs !== null) return Math.max(1, endedMs - startedMs)
   return endsAtMs === null ? null : endsAtMs - startedMs
 }
@@ -62,54 +62,55 @@ function lastedMs({ startedMs, endedMs, endsAtMs }: FaultSeen): number | null {
  * Builds a plan that reproduces a cluster's faults: the past ones with their resolved nodes, then the upcoming steps as
  * written. Steps get new ids, and conditions are updated to match.
  */
-export function scriptOf(
+export function exportPlan(
   title: string,
   mission: string,
-  faults: readonly FaultSeen[],
-  begun: readonly ActivePlan[],
+  faults: readonly ObservedFault[],
+  startedPlans: readonly ActivePlan[],
   nowMs: SimMs,
   endMs: SimMs,
 ): FaultPlan {
-  const ran = faults.filter(fault => fault.startedMs <= nowMs)
-  const coming = toCome(begun, ran, nowMs, endMs)
-  const done = ran.map((fault, at): PlannedFault => ({
+  const startedFaults = faults.filter(fault => fault.startedMs <= nowMs)
+  const upcoming = upcomingSteps(startedPlans, startedFaults, nowMs, endMs)
+  const pastSteps = startedFaults.map((fault, index): PlannedFault => ({
     do: 'fault',
-    id: `s${at + 1}`,
+    id: `s${index + 1}`,
     atMs: fault.startedMs,
     type: fault.type,
     params: fault.params,
-    durationMs: lastedMs(fault),
+    durationMs: faultDurationMs(fault),
   }))
-  const nameOf = (id: string, plan: ActivePlan): string | null => {
-    const before = ran.findIndex(fault => isStep(fault, id, plan))
-    if (before >= 0) return done[before]?.id ?? null
-    const at = coming.findIndex(one => one.id === id && one.plan === plan)
-    return at < 0 ? null : `s${ran.length + at + 1}`
+  const newIdOf = (id: string, plan: ActivePlan): string | null => {
+    const pastIndex = startedFaults.findIndex(fault => startedByStep(fault, id, plan))
+    if (pastIndex >= 0) return pastSteps[pastIndex]?.id ?? null
+    const index = upcoming.findIndex(item => item.id === id && item.plan === plan)
+    return index < 0 ? null : `s${startedFaults.length + index + 1}`
   }
-  const planned = coming.flatMap(({ step, atMs, plan }, at): PlanStep[] => {
-    const named = step.do === 'halt' ? { ...step, atMs } : { ...step, id: `s${ran.length + at + 1}`, atMs }
-    if (step.when?.kind !== 'after') return [named]
-    const fault = nameOf(step.when.fault, plan)
+  const planned = upcoming.flatMap(({ step, atMs, plan }, index): PlanStep[] => {
+    const renamed =
+      step.do === 'halt' ? { ...step, atMs } : { ...step, id: `s${startedFaults.length + index + 1}`, atMs }
+    if (step.when?.kind !== 'after') return [renamed]
+    const fault = newIdOf(step.when.fault, plan)
     // Omit a step that waits for one that will never run.
-    return fault === null ? [] : [{ ...named, when: { ...step.when, fault } }]
+    return fault === null ? [] : [{ ...renamed, when: { ...step.when, fault } }]
   })
-  const seed = begun.find(plan => plan.seed !== null)?.seed ?? null
+  const seed = startedPlans.find(plan => plan.seed !== null)?.seed ?? null
   return {
     format: PLAN_FORMAT,
-    title: title.slice(0, titleLengthMax),
+    title: title.slice(0, TITLE_LENGTH_MAX),
     scenario: mission,
     seed,
-    steps: [...done, ...planned],
+    steps: [...pastSteps, ...planned],
   }
 }
 
 /** Returns the time until the last known end of a plan's faults. */
-export function lengthMs(plan: Pick<FaultPlan, 'steps'>): number {
+export function planDurationMs(plan: Pick<FaultPlan, 'steps'>): number {
   return Math.max(0, ...plan.steps.map(step => step.atMs + (step.do === 'fault' ? (step.durationMs ?? 0) : 0)))
 }
 
 /** Returns a download name, e.g. `thursday-group-round-1.plan.json`. */
-export function fileName(title: string, kind: 'plan' | 'session' = 'plan'): string {
+export function planFileName(title: string, kind: 'plan' | 'session' = 'plan'): string {
   const slug = title
     .toLowerCase()
     .replaceAll(/[^\p{L}\p{N}]+/gu, '-')

@@ -5,22 +5,22 @@ import type { Fault, FaultParams } from '#shared/sim/model/fault.ts'
 import { checkFaultAllowed, computeFaultScope, validateFaultParams } from '#shared/sim/fault-check.ts'
 import type { FaultPermissions } from '#shared/sim/fault-check.ts'
 import type { Json, NodeId } from '#shared/sim/model/types.ts'
-import type { StageAim } from '../../stage/scene.ts'
+import type { FaultPreview } from '../../stage/scene.ts'
 import { texts } from '../../texts/cockpit.ts'
 
 /** What a fault would do if started, or why it cannot be started. */
-export type Preview =
+export type FaultEffectPreview =
   | { refusal: string }
-  | { refusal: null; aim: StageAim; touches: string; sentence: string; composes: string }
+  | { refusal: null; aim: FaultPreview; touches: string; sentence: string; composes: string }
 
 /** Previews a fault with resolved parameters on a cluster, subject to what the mission allows. */
-export function previewOf(
+export function previewFault(
   fault: Fault,
   params: FaultParams,
   nodes: readonly NodeId[],
   mission: FaultPermissions,
-): Preview {
-  const refusal = refusalOf(fault, params, nodes, mission)
+): FaultEffectPreview {
+  const refusal = faultRefusalText(fault, params, nodes, mission)
   if (refusal !== null) return { refusal }
   const aim = computeFaultScope(fault, params, nodes)
   if (aim.nodes.length + aim.links.length === 0) return { refusal: texts.faults.nobody }
@@ -37,7 +37,7 @@ export function previewOf(
  * Returns why the fault cannot be started with these parameters, or null if it can. The mission's restrictions are
  * reported first, because editing the form would not help.
  */
-export function refusalOf(
+export function faultRefusalText(
   fault: Fault,
   params: FaultParams,
   nodes: readonly NodeId[],
@@ -45,40 +45,42 @@ export function refusalOf(
 ): string | null {
   const forbidden = checkFaultAllowed(fault, params, mission)
   if (forbidden !== null) return describeFaultRefusal(forbidden, faults)
-  const empty = Object.entries(fault.fields).find(([name, field]) => field.type === 'nodes' && isEmpty(params[name]))
-  if (empty !== undefined && 'label' in empty[1]) return texts.faults.chooseOne(empty[1].label)
-  const wrong = validateFaultParams(fault, params, nodes)
-  return wrong === null ? null : describeFaultRefusal(wrong, faults)
+  const emptyField = Object.entries(fault.fields).find(
+    ([name, field]) => field.type === 'nodes' && isEmpty(params[name]),
+  )
+  if (emptyField !== undefined && 'label' in emptyField[1]) return texts.faults.chooseOne(emptyField[1].label)
+  const paramsError = validateFaultParams(fault, params, nodes)
+  return paramsError === null ? null : describeFaultRefusal(paramsError, faults)
 }
 
 const isEmpty = (value: Json | undefined): boolean => Array.isArray(value) && value.length === 0
 
 /** Returns the two sides of a partition and all links between them. */
-export const aimOfCut = (side: readonly NodeId[], nodes: readonly NodeId[]): StageAim => ({
+export const partitionTarget = (side: readonly NodeId[], nodes: readonly NodeId[]): FaultPreview => ({
   ...computeFaultScope(partition, { side: [...side] }, nodes),
   sides: [side, nodes.filter(node => !side.includes(node))],
 })
 
-const nodesOf = ({ nodes, links }: StageAim): Set<NodeId> => new Set([...nodes, ...links.flat()])
+const nodesOf = ({ nodes, links }: FaultPreview): Set<NodeId> => new Set([...nodes, ...links.flat()])
 
 /** Returns the nodes that a fault affects, directly or at either end of a link. */
-export const touchedBy = (fault: Fault, params: FaultParams, nodes: readonly NodeId[]): ReadonlySet<NodeId> =>
+export const affectedNodes = (fault: Fault, params: FaultParams, nodes: readonly NodeId[]): ReadonlySet<NodeId> =>
   nodesOf(computeFaultScope(fault, params, nodes))
 
 /** Returns e.g. `Touches 4 of 20 directions, 5 of 5 nodes.` Both ends of an affected link count. */
-function describeReach(aim: StageAim, count: number): string {
-  const touched = nodesOf(aim)
-  const { links } = aim
+function describeReach(target: FaultPreview, nodeCount: number): string {
+  const touched = nodesOf(target)
+  const { links } = target
   return texts.faults.affects(
     [
-      ...(links.length === 0 ? [] : [texts.faults.directions(links.length, count * (count - 1))]),
-      texts.faults.touches(touched.size, count),
+      ...(links.length === 0 ? [] : [texts.faults.directions(links.length, nodeCount * (nodeCount - 1))]),
+      texts.faults.touches(touched.size, nodeCount),
     ].join(', '),
   )
 }
 
 /** Returns why the mission allows none of the fault's presets, or null if it allows one. */
-export function neverAllowed(fault: Fault, mission: FaultPermissions): string | null {
+export function disallowedReason(fault: Fault, mission: FaultPermissions): string | null {
   const reasons = fault.presets.map(preset => checkFaultAllowed(fault, preset.params, mission))
   const first = reasons[0] ?? null
   return first === null || reasons.includes(null) ? null : describeFaultRefusal(first, faults)

@@ -4,30 +4,38 @@ import { itemKey, gradingStatusOf } from '#shared/wire/work.ts'
 import type { SubmittedPiece, WorkItem } from '#shared/wire/work.ts'
 
 /** All submissions for one assigned worksheet, ordered by first submission, so that new ones are always appended. */
-export interface Pile {
+export interface GradingQueue {
   key: string
   item: WorkItem
   sheet: SheetId
-  pieces: readonly SubmittedPiece[]
+  submissions: readonly SubmittedPiece[]
 }
 
 /** Returns whether the submission is ungraded or was resubmitted. */
-export const waits = (piece: SubmittedPiece): boolean => gradingStatusOf(piece) !== 'marked'
+export const needsGrading = (submission: SubmittedPiece): boolean => gradingStatusOf(submission) !== 'marked'
 
 /** Groups worksheet submissions into queues, oldest first. */
-export function pilesOf(all: readonly SubmittedPiece[]): Pile[] {
-  const piles = new Map<string, Pile>()
-  for (const piece of all.toSorted((a, b) => a.submission.firstAtMs - b.submission.firstAtMs)) {
-    const { item } = piece
+export function buildGradingQueues(all: readonly SubmittedPiece[]): GradingQueue[] {
+  const queues = new Map<string, GradingQueue>()
+  for (const submission of all.toSorted((a, b) => a.submission.firstAtMs - b.submission.firstAtMs)) {
+    const { item } = submission
     const key = itemKey(item)
     if (item.kind === 'sheet' && isSheetId(item.name))
-      piles.set(key, { key, item, sheet: item.name, pieces: [...(piles.get(key)?.pieces ?? []), piece] })
+      queues.set(key, {
+        key,
+        item,
+        sheet: item.name,
+        submissions: [...(queues.get(key)?.submissions ?? []), submission],
+      })
   }
-  return [...piles.values()]
+  return [...queues.values()]
 }
 
 /** Returns the next submission that needs grading after this student's, wrapping around. Null starts from the first. */
-export function nextWaiting(pieces: readonly SubmittedPiece[], after: string | null): SubmittedPiece | null {
-  const at = pieces.findIndex(({ student }) => student === after)
-  return [...pieces.slice(at + 1), ...pieces.slice(0, Math.max(0, at))].find(waits) ?? null
+export function nextUngraded(
+  submissions: readonly SubmittedPiece[],
+  afterStudent: string | null,
+): SubmittedPiece | null {
+  const index = submissions.findIndex(({ student }) => student === afterStudent)
+  return [...submissions.slice(index + 1), ...submissions.slice(0, Math.max(0, index))].find(needsGrading) ?? null
 }

@@ -2,7 +2,7 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 
 /** Counts the facts in each of `columns` equal parts of a time range. */
-export function activityOf(
+export function activityHistogram(
   facts: readonly Pick<Fact, 'atMs'>[],
   fromMs: SimMs,
   toMs: SimMs,
@@ -11,14 +11,14 @@ export function activityOf(
   const bars = Array.from({ length: columns }, () => 0)
   for (const { atMs } of facts) {
     if (atMs < fromMs || atMs > toMs) continue
-    const at = Math.min(columns - 1, Math.floor(((atMs - fromMs) / Math.max(1, toMs - fromMs)) * columns))
-    bars[at] = (bars[at] ?? 0) + 1
+    const column = Math.min(columns - 1, Math.floor(((atMs - fromMs) / Math.max(1, toMs - fromMs)) * columns))
+    bars[column] = (bars[column] ?? 0) + 1
   }
   return bars
 }
 
 /** A longer round is shown one part at a time, with an overview below. */
-export const LONG_MS = 600_000
+export const LONG_ROUND_MS = 600_000
 export const PART_MS = 300_000
 
 /** Returns the part of a long round that contains `nowMs`. Parts are fixed, so the timeline does not scroll. */

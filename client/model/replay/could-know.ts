@@ -8,34 +8,34 @@ import type { FactNo, NodeId } from '#shared/sim/model/types.ts'
  * node. `nobody`: it reached no node. `all`, `part`: for a violation, the whole witness or only `known` of its facts
  * reached the node.
  */
-export type News = { way: readonly FactNo[] } & (
+export type Awareness = { path: readonly FactNo[] } & (
   | { kind: 'own' | 'came' | 'never' | 'nobody' | 'all' }
   | { kind: 'part'; known: number; of: number }
 )
 
 /** Determines whether and how `node` could have learned of a fact. Returns null if the fact does not exist. */
-export function newsOf(
+export function traceAwareness(
   knowledge: CausalHistory,
   facts: readonly Fact[],
   nodes: readonly NodeId[],
   node: NodeId,
   about: FactNo,
-): News | null {
+): Awareness | null {
   const fact = facts[about]
   if (fact === undefined) return null
   // A violation happens at no node. A node could know of it once it knows of the whole witness.
   if (fact.kind === 'breached' && fact.because.length > 0) {
     const all = knowledge.firstAwareOfAll(node, fact.because)
-    if (all !== null) return { kind: 'all', way: knowledge.causalPathTo(node, all.lastLearned) ?? [] }
+    if (all !== null) return { kind: 'all', path: knowledge.causalPathTo(node, all.lastLearned) ?? [] }
     return {
       kind: 'part',
-      way: [],
-      known: fact.because.filter(one => knowledge.firstAwareAt(node, one) !== null).length,
+      path: [],
+      known: fact.because.filter(item => knowledge.firstAwareAt(node, item) !== null).length,
       of: fact.because.length,
     }
   }
-  if (fact.node === node) return { kind: 'own', way: [] }
-  const way = knowledge.causalPathTo(node, about)
-  if (way !== null) return { kind: 'came', way }
-  return { kind: nodes.every(one => knowledge.firstAwareAt(one, about) === null) ? 'nobody' : 'never', way: [] }
+  if (fact.node === node) return { kind: 'own', path: [] }
+  const path = knowledge.causalPathTo(node, about)
+  if (path !== null) return { kind: 'came', path }
+  return { kind: nodes.every(item => knowledge.firstAwareAt(item, about) === null) ? 'nobody' : 'never', path: [] }
 }

@@ -1,5 +1,5 @@
 import { texts } from '../../texts/cockpit.ts'
-import type { ClusterSeen, MetricReading } from '../cluster/cockpit.ts'
+import type { ObservedCluster, MetricReading } from '../cluster/cockpit.ts'
 
 /** Most clusters listed under one question, highest values first. */
 export const LISTED_CLUSTERS_MAX = 3
@@ -10,43 +10,46 @@ type MetricFormatter = (metric: MetricReading) => string
  * Summarises the round's evidence for a debrief question. `subjectId` is a metric, whose value in each cluster is
  * listed, or an invariant, whose violations are listed. Returns null if there is no evidence.
  */
-export function evidence(
-  facts: string,
-  clusters: readonly ClusterSeen[],
-  nowMs: (cluster: ClusterSeen) => number,
+export function describeEvidence(
+  subjectId: string,
+  clusters: readonly ObservedCluster[],
+  nowMs: (cluster: ObservedCluster) => number,
   format: MetricFormatter,
 ): string | null {
-  const metrics = clusters.flatMap(one =>
-    one
-      .missionMetrics(nowMs(one))
-      .filter(({ id, value }) => id === facts && value !== null)
-      .map(metric => ({ name: one.name, metric })),
+  const metrics = clusters.flatMap(cluster =>
+    cluster
+      .missionMetrics(nowMs(cluster))
+      .filter(({ id, value }) => id === subjectId && value !== null)
+      .map(metric => ({ name: cluster.name, metric })),
   )
   const first = metrics[0]
   if (first !== undefined) {
     const ranked = metrics.toSorted((a, b) => (b.metric.value ?? 0) - (a.metric.value ?? 0))
-    return `${first.metric.title}: ${listed(ranked.map(({ name, metric }) => texts.evidence.value(format(metric), name)))}.`
+    return `${first.metric.title}: ${formatList(ranked.map(({ name, metric }) => texts.evidence.value(format(metric), name)))}.`
   }
-  const lamps = clusters.flatMap(one =>
-    one
-      .lamps(nowMs(one))
-      .filter(({ invariant }) => invariant === facts)
-      .map(({ standing }) => ({ name: one.name, standing })),
+  const statuses = clusters.flatMap(cluster =>
+    cluster
+      .invariantStatuses(nowMs(cluster))
+      .filter(({ invariant }) => invariant === subjectId)
+      .map(({ status }) => ({ name: cluster.name, status })),
   )
-  if (lamps.length === 0) return null
-  const broken = lamps
-    .flatMap(({ name, standing }) => (standing.state === 'broken' ? [{ name, count: standing.times }] : []))
+  if (statuses.length === 0) return null
+  const violated = statuses
+    .flatMap(({ name, status }) => (status.state === 'broken' ? [{ name, count: status.times }] : []))
     .toSorted((a, b) => b.count - a.count)
-  const held = lamps.filter(({ standing }) => standing.state === 'kept').length
-  if (broken.length === 0 && held === 0) return texts.evidence.untried(facts)
-  return broken.length === 0
-    ? held === lamps.length
-      ? texts.evidence.held(facts)
-      : texts.evidence.heldIn(facts, held, lamps.length)
-    : texts.evidence.broke(facts, listed(broken.map(({ name, count }) => texts.evidence.brokeIn(count, name))))
+  const heldCount = statuses.filter(({ status }) => status.state === 'kept').length
+  if (violated.length === 0 && heldCount === 0) return texts.evidence.notExercised(subjectId)
+  return violated.length === 0
+    ? heldCount === statuses.length
+      ? texts.evidence.held(subjectId)
+      : texts.evidence.heldIn(subjectId, heldCount, statuses.length)
+    : texts.evidence.broke(
+        subjectId,
+        formatList(violated.map(({ name, count }) => texts.evidence.brokeIn(count, name))),
+      )
 }
 
-function listed(parts: readonly string[]): string {
+function formatList(parts: readonly string[]): string {
   const more = parts.length - LISTED_CLUSTERS_MAX
   return [...parts.slice(0, LISTED_CLUSTERS_MAX), ...(more > 0 ? [texts.evidence.more(more)] : [])].join(', ')
 }

@@ -1,8 +1,8 @@
 import type { Fact } from '#shared/sim/model/facts.ts'
-import type { StageAim } from '../../stage/scene.ts'
+import type { FaultPreview } from '../../stage/scene.ts'
 
 /** Returns the nodes and links to highlight for a fact. */
-export function placeOf(fact: Fact): StageAim {
+export function locateFact(fact: Fact): FaultPreview {
   switch (fact.kind) {
     case 'sent':
       return { nodes: [fact.node], links: [[fact.node, fact.to]] }

@@ -3,13 +3,13 @@ import { createCursor } from '#shared/recording/cursor.ts'
 import type { ReplayCursor } from '#shared/recording/cursor.ts'
 import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import type { StageNode, StageScene } from '../../stage/scene.ts'
-import type { Round } from './replay.ts'
+import type { ReplayRound } from './replay.ts'
 
 /** Returns a comparable key for how the stage draws a node, ignoring its labels. */
-const lookOf = ({ fill, pennant, tab, state }: StageNode): string => [fill, pennant, tab, state].join()
+const appearanceOf = ({ fill, isLeader, badge, state }: StageNode): string => [fill, isLeader, badge, state].join()
 
 /** Most cached node appearances. The horizon moves with every delivered message. */
-const REMEMBERED_MAX = 500
+const CACHE_SIZE_MAX = 500
 
 /**
  * Greys out the parts of a scene that a node could not know. A peer is grey if it looks different from its last state
@@ -17,13 +17,13 @@ const REMEMBERED_MAX = 500
  * no node observes them.
  */
 export class KnownScene {
-  readonly #round: Round
+  readonly #round: ReplayRound
   readonly #knowledge: CausalHistory
   readonly #cursor: ReplayCursor
   /** Keyed by node and its last known fact. */
-  readonly #looked = new Map<string, string>()
+  readonly #appearanceCache = new Map<string, string>()
 
-  constructor(round: Round, knowledge: CausalHistory) {
+  constructor(round: ReplayRound, knowledge: CausalHistory) {
     this.#round = round
     this.#knowledge = knowledge
     this.#cursor = createCursor(round.replayed, round.mission)
@@ -33,34 +33,35 @@ export class KnownScene {
   at(scene: StageScene, node: NodeId, until: FactNo): StageScene {
     const last = this.#knowledge.lastFactOf(node, until)
     const horizon = this.#knowledge.horizon(node, until)
-    const isKnown = (one: StageNode): boolean => {
-      const its = horizon.find(known => known.node === one.id)
+    const isKnown = (stageNode: StageNode): boolean => {
+      const entry = horizon.find(candidate => candidate.node === stageNode.id)
       return (
-        one.id === node ||
-        (its !== undefined &&
-          its.fact !== null &&
-          its.atMs !== null &&
-          this.#lookThen(one.id, its.fact, its.atMs) === lookOf(one))
+        stageNode.id === node ||
+        (entry !== undefined &&
+          entry.fact !== null &&
+          entry.atMs !== null &&
+          this.#appearanceAt(stageNode.id, entry.fact, entry.atMs) === appearanceOf(stageNode))
       )
     }
     // A packet's key starts with the number of its `sent` fact.
-    const isSeen = (key: string): boolean => last !== null && this.#knowledge.isInPast(Number.parseInt(key, 10), last)
+    const isPacketKnown = (key: string): boolean =>
+      last !== null && this.#knowledge.isInPast(Number.parseInt(key, 10), last)
     return {
       ...scene,
-      nodes: scene.nodes.map(one => ({ ...one, unknown: !isKnown(one) })),
-      packets: scene.packets.map(packet => (isSeen(packet.key) ? packet : { ...packet, unknown: true })),
-      cuts: scene.cuts.map(cut => ({ ...cut, unknown: true })),
+      nodes: scene.nodes.map(stageNode => ({ ...stageNode, unknown: !isKnown(stageNode) })),
+      packets: scene.packets.map(packet => (isPacketKnown(packet.key) ? packet : { ...packet, unknown: true })),
+      partitions: scene.partitions.map(partition => ({ ...partition, unknown: true })),
     }
   }
 
-  #lookThen(node: NodeId, fact: FactNo, atMs: SimMs): string {
+  #appearanceAt(node: NodeId, fact: FactNo, atMs: SimMs): string {
     const key = `${node} ${fact}`
-    const known = this.#looked.get(key)
-    if (known !== undefined) return known
-    const then = this.#round.above.nodesAt(atMs, this.#cursor.at(atMs).badges, {}).find(({ id }) => id === node)
-    const look = then === undefined ? '' : lookOf(then)
-    if (this.#looked.size >= REMEMBERED_MAX) this.#looked.clear()
-    this.#looked.set(key, look)
-    return look
+    const candidate = this.#appearanceCache.get(key)
+    if (candidate !== undefined) return candidate
+    const pastNode = this.#round.observer.nodesAt(atMs, this.#cursor.at(atMs).badges, {}).find(({ id }) => id === node)
+    const appearance = pastNode === undefined ? '' : appearanceOf(pastNode)
+    if (this.#appearanceCache.size >= CACHE_SIZE_MAX) this.#appearanceCache.clear()
+    this.#appearanceCache.set(key, appearance)
+    return appearance
   }
 }

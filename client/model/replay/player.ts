@@ -5,7 +5,7 @@ import type { SimMs } from '#shared/sim/model/types.ts'
 export const PLAYER_SPEEDS: readonly number[] = [0.25, 0.5, 1, 2, 4, 8, 16]
 
 /** A clock that can play, pause and seek. The caller passes in the wall-clock time. */
-export interface Player {
+export interface PlaybackClock {
   readonly playing: ReadonlySignal<boolean>
   readonly speed: ReadonlySignal<number>
   /** Increments on every seek or state change. While paused, `at` changes only when this does. */
@@ -18,7 +18,7 @@ export interface Player {
 }
 
 /** Creates a clock that runs from 0 and stops at `endMs`. Playing from the end restarts it. */
-export function player(endMs: SimMs): Player {
+export function createPlaybackClock(endMs: SimMs): PlaybackClock {
   const playing = signal(false)
   const speed = signal(1)
   const version = signal(0)

@@ -4,48 +4,52 @@ import { inputsOf } from '#shared/recording/format.ts'
 import { missionOf } from '#shared/recording/replay.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
-import type { Round } from './replay.ts'
+import type { ReplayRound } from './replay.ts'
 
 /**
  * A student's prediction, made while their node was down, that `answer` would be lost in the crash or survive it. The
  * question type and `isCorrect` are null if the question cannot be reconstructed.
  */
-export interface Foreseen {
+export interface CrashPrediction {
   atMs: SimMs
   node: NodeId
   asks: CrashQuestion['target'] | null
   answer: string
-  right: boolean | null
-  surePercent: number
+  isCorrect: boolean | null
+  confidencePercent: number
 }
 
 /**
  * Returns the last prediction for each crash, in time order. Recordings store answers in English, so each question is
  * rebuilt from the node's state in order to translate its answer.
  */
-export function foreseenIn({ replayed, mission, cursor }: Pick<Round, 'replayed' | 'mission' | 'cursor'>): Foreseen[] {
+export function crashPredictions({
+  replayed,
+  mission,
+  cursor,
+}: Pick<ReplayRound, 'replayed' | 'mission' | 'cursor'>): CrashPrediction[] {
   const { header } = replayed.recording
-  const last = new Map<number, Extract<Input, { kind: 'prediction' }>>()
+  const lastAnswers = new Map<number, Extract<Input, { kind: 'prediction' }>>()
   for (const input of inputsOf(replayed.recording))
-    if (input.kind === 'prediction' && input.n >= CRASH_QUESTIONS_FROM) last.set(input.n, input)
-  return [...last.values()]
+    if (input.kind === 'prediction' && input.n >= CRASH_QUESTIONS_FROM) lastAnswers.set(input.n, input)
+  return [...lastAnswers.values()]
     .toSorted((a, b) => a.atMs - b.atMs)
     .map(({ atMs, seat, answer, confidence }) => {
       const node = header.nodes[seat] ?? ''
       const crash = replayed.facts.findLast(fact => fact.kind === 'crashed' && fact.node === node && fact.atMs <= atMs)
       const self = crash === undefined ? undefined : cursor.at(crash.atMs - 1).selves[seat]
-      const [recordedQuestion, own] =
+      const [recordedQuestion, localizedQuestion] =
         self === undefined
           ? []
           : [missionOf(header), mission].map(mission => crashQuestionOf(mission.view(self).statePanel))
-      const at = recordedQuestion?.options.indexOf(answer) ?? -1
+      const optionIndex = recordedQuestion?.options.indexOf(answer) ?? -1
       return {
         atMs,
         node,
         asks: recordedQuestion?.target ?? null,
-        answer: own?.options[at] ?? answer,
-        right: at < 0 ? null : answer === recordedQuestion?.answer,
-        surePercent: confidence,
+        answer: localizedQuestion?.options[optionIndex] ?? answer,
+        isCorrect: optionIndex < 0 ? null : answer === recordedQuestion?.answer,
+        confidencePercent: confidence,
       }
     })
 }

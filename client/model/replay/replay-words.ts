@@ -4,7 +4,7 @@ import type { ReplayResult, Versions } from '#shared/recording/replay.ts'
 import { texts } from '../../texts/replay.ts'
 
 /** Returns the label for a fault's band on the scrubber. */
-export function bandWord(type: string): string {
+export function faultBandLabel(type: string): string {
   const labels: { readonly [type: string]: string } = texts.bands
   return labels[type] ?? faultTitle(type).toLowerCase()
 }
@@ -13,19 +13,19 @@ export function bandWord(type: string): string {
 export function describeDigest(
   replayed: Pick<ReplayResult, 'digest' | 'digestOk' | 'digestsCompared' | 'facts' | 'fromCache'>,
 ): string {
-  const facts = replayed.facts.length
+  const factCount = replayed.facts.length
   if (!replayed.digestOk) return texts.notRecorded(replayed.digest)
-  if (replayed.digestsCompared === 0) return texts.unchecked(replayed.digest, facts)
-  return replayed.fromCache ? texts.kept(replayed.digest, facts) : texts.same(replayed.digest, facts)
+  if (replayed.digestsCompared === 0) return texts.unchecked(replayed.digest, factCount)
+  return replayed.fromCache ? texts.kept(replayed.digest, factCount) : texts.same(replayed.digest, factCount)
 }
 
 /** Describes the versions that made a recording, and those of this page. */
-export function describeVersions({ recorded, current: here }: Versions): [made: string, here: string] {
-  return [texts.madeWith(recorded.simulation, recorded.mission), texts.madeWith(here.simulation, here.mission)]
+export function describeVersions({ recorded, current }: Versions): [recorded: string, here: string] {
+  return [texts.versions(recorded.simulation, recorded.mission), texts.versions(current.simulation, current.mission)]
 }
 
 /** Returns the reasons not to trust a replay; empty for an intact recording. */
-export function warnings(
+export function replayWarnings(
   replayed: Pick<
     ReplayResult,
     | 'divergedAtFact'

@@ -9,11 +9,11 @@ import type { ReplayResult } from '#shared/recording/replay.ts'
 import type { Fact, FactOf, Severity } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
-import { bandRows } from '../timeline.ts'
+import { assignBandRows } from '../timeline.ts'
 import type { TimeBand } from '../timeline.ts'
-import { bandWord } from './replay-words.ts'
-import { above } from '../cluster/observer.ts'
-import type { Above } from '../cluster/observer.ts'
+import { faultBandLabel } from './replay-words.ts'
+import { createClusterObserver } from '../cluster/observer.ts'
+import type { ClusterObserver } from '../cluster/observer.ts'
 import { allMissions as missions } from '../../localized/all-missions.ts'
 import { texts as instructorViewTexts } from '../../texts/cockpit.ts'
 
@@ -30,14 +30,14 @@ export interface ViolationWalkthrough {
 }
 
 /** A replayed round that can be inspected at any time. */
-export interface Round {
+export interface ReplayRound {
   replayed: ReplayResult
   mission: Mission
-  above: Above
+  observer: ClusterObserver
   cursor: ReplayCursor
   violations: readonly ViolationWalkthrough[]
   /** Whether any safety invariant was exercised. If not, the absence of violations proves nothing. */
-  isTried: boolean
+  isExercised: boolean
   bands: readonly TimeBand[]
   ticks: readonly { atMs: SimMs; label: string }[]
   endMs: SimMs
@@ -49,32 +49,32 @@ export const BAND_ROWS_MAX = 3
 const FACTS_PER_SLICE = 2_000
 
 /** Builds a round from a replayed recording, yielding after every slice of facts. */
-export function* roundSteps(replayed: ReplayResult): Generator<void, Round, void> {
+export function* buildReplayRound(replayed: ReplayResult): Generator<void, ReplayRound, void> {
   const { header } = replayed.recording
   const mission = missions[header.scenario] ?? missionOf(header)
-  const trials = watchCoverage(mission, header)
-  const seen = above(header.nodes, mission, Infinity, header.settings.clockOffsetsMs)
-  for (let at = 0; at < replayed.facts.length; at += FACTS_PER_SLICE) {
-    const slice = replayed.facts.slice(at, at + FACTS_PER_SLICE)
-    seen.add(slice)
-    for (const fact of slice) trials.onFact(fact)
+  const coverage = watchCoverage(mission, header)
+  const observer = createClusterObserver(header.nodes, mission, Infinity, header.settings.clockOffsetsMs)
+  for (let offset = 0; offset < replayed.facts.length; offset += FACTS_PER_SLICE) {
+    const slice = replayed.facts.slice(offset, offset + FACTS_PER_SLICE)
+    observer.add(slice)
+    for (const fact of slice) coverage.onFact(fact)
     yield
   }
   return {
     replayed,
     mission,
-    above: seen,
-    isTried: trials.isSafetyExercised(),
+    observer: observer,
+    isExercised: coverage.isSafetyExercised(),
     cursor: createCursor(replayed, mission),
     endMs: replayed.endMs,
-    violations: replayed.violations.map(violation => walkOf(violation, replayed.facts, mission)),
-    bands: bandsOf(seen, replayed.endMs),
-    ticks: ticksOf(replayed.endMs),
+    violations: replayed.violations.map(violation => buildWalkthrough(violation, replayed.facts, mission)),
+    bands: buildFaultBands(observer, replayed.endMs),
+    ticks: timelineTicks(replayed.endMs),
   }
 }
 
 /** Returns the leader at a time, for resolving the `leader` selector, or the first node if there was none. */
-export function leaderAt({ replayed, mission }: Round, atMs: SimMs): NodeId {
+export function leaderAt({ replayed, mission }: ReplayRound, atMs: SimMs): NodeId {
   const leaders = watchLeaders(mission)
   for (const fact of replayed.facts) {
     if (fact.atMs > atMs) break
@@ -83,7 +83,11 @@ export function leaderAt({ replayed, mission }: Round, atMs: SimMs): NodeId {
   return leaders.current()[0] ?? replayed.recording.header.nodes[0] ?? ''
 }
 
-function walkOf(violation: FactOf<'breached'>, facts: readonly Fact[], mission: Mission): ViolationWalkthrough {
+function buildWalkthrough(
+  violation: FactOf<'breached'>,
+  facts: readonly Fact[],
+  mission: Mission,
+): ViolationWalkthrough {
   return {
     n: violation.n,
     atMs: violation.atMs,
@@ -99,21 +103,21 @@ function walkOf(violation: FactOf<'breached'>, facts: readonly Fact[], mission: 
 }
 
 /** Returns a labelled band for each fault. Bands that do not fit are merged into the last row. */
-function bandsOf(seen: Above, endMs: SimMs): TimeBand[] {
-  const all = seen.faults.map((fault): TimeBand => ({
+function buildFaultBands(observer: ClusterObserver, endMs: SimMs): TimeBand[] {
+  const all = observer.faults.map((fault): TimeBand => ({
     key: `${fault.id}.${fault.fact}`,
-    label: `${bandWord(fault.type)} ${targetOf(fault)}`.trim(),
+    label: `${faultBandLabel(fault.type)} ${describeFaultTarget(fault)}`.trim(),
     fromMs: fault.startedMs,
     toMs: fault.endedMs ?? endMs,
     kind: 'ran',
   }))
-  const rows = bandRows(all)
-  const fits = (at: number): boolean => (rows[at] ?? 0) < BAND_ROWS_MAX - 1
-  if (all.every((_, at) => (rows[at] ?? 0) < BAND_ROWS_MAX)) return all
-  const separate = all.filter((_, at) => fits(at))
-  const rest = all.filter((_, at) => !fits(at))
+  const rows = assignBandRows(all)
+  const fits = (index: number): boolean => (rows[index] ?? 0) < BAND_ROWS_MAX - 1
+  if (all.every((_, index) => (rows[index] ?? 0) < BAND_ROWS_MAX)) return all
+  const separate = all.filter((_, index) => fits(index))
+  const overflow = all.filter((_, index) => !fits(index))
   const merged: TimeBand[] = []
-  for (const band of rest) {
+  for (const band of overflow) {
     const last = merged[merged.length - 1]
     if (last === undefined || last.toMs < band.fromMs) merged.push({ ...band })
     else {
@@ -125,21 +129,21 @@ function bandsOf(seen: Above, endMs: SimMs): TimeBand[] {
 }
 
 /** Describes the nodes in a fault's parameters, e.g. `A B`. */
-export function targetOf(fault: { params: { readonly [name: string]: unknown } }): string {
+export function describeFaultTarget(fault: { params: { readonly [name: string]: unknown } }): string {
   const lists = Object.values(fault.params).filter((value): value is string[] => Array.isArray(value))
-  const named = lists.map(list => list.join(' '))
+  const labels = lists.map(list => list.join(' '))
   const { to, eachToEach } = instructorViewTexts.faults
-  return named[0] === named[1] && named[0]?.includes(' ') === true
-    ? `${named[0]}, ${eachToEach}`
-    : named.join(` ${to} `)
+  return labels[0] === labels[1] && labels[0]?.includes(' ') === true
+    ? `${labels[0]}, ${eachToEach}`
+    : labels.join(` ${to} `)
 }
 
 /** Returns a tick for every minute, or for every ten minutes in a long round. */
-function ticksOf(endMs: SimMs): { atMs: SimMs; label: string }[] {
-  const everyMs = endMs > 1_200_000 ? 600_000 : 60_000
-  return Array.from({ length: Math.floor(endMs / everyMs) + 1 }, (_, n) => ({
-    atMs: n * everyMs,
-    label: `${(n * everyMs) / 60_000}:00`,
+function timelineTicks(endMs: SimMs): { atMs: SimMs; label: string }[] {
+  const intervalMs = endMs > 1_200_000 ? 600_000 : 60_000
+  return Array.from({ length: Math.floor(endMs / intervalMs) + 1 }, (_, n) => ({
+    atMs: n * intervalMs,
+    label: `${(n * intervalMs) / 60_000}:00`,
   }))
 }
 
@@ -156,9 +160,9 @@ export function factIndexAt(facts: readonly Fact[], ms: SimMs): number {
 }
 
 /** Returns the index of the next or previous fact at `node` (anywhere if null), or null if there is none. */
-export function factBeside(facts: readonly Fact[], from: number, step: 1 | -1, node: NodeId | null): number | null {
-  for (let at = from + step; at >= 0 && at < facts.length; at += step)
-    if (node === null || facts[at]?.node === node) return at
+export function adjacentFact(facts: readonly Fact[], from: number, step: 1 | -1, node: NodeId | null): number | null {
+  for (let position = from + step; position >= 0 && position < facts.length; position += step)
+    if (node === null || facts[position]?.node === node) return position
   return null
 }
 
@@ -172,28 +176,28 @@ export function factsAround(
 ): number[] {
   const list: number[] = []
   const current = index >= 0 && (node === null || facts[index]?.node === node) ? index : null
-  for (let at = index, n = 0; n < before; n++) {
-    const found = factBeside(facts, at, -1, node)
-    if (found === null) break
-    list.unshift(found)
-    at = found
+  for (let position = index, n = 0; n < before; n++) {
+    const adjacent = adjacentFact(facts, position, -1, node)
+    if (adjacent === null) break
+    list.unshift(adjacent)
+    position = adjacent
   }
   if (current !== null) list.push(current)
-  for (let at = index, n = 0; n < after; n++) {
-    const found = factBeside(facts, at, 1, node)
-    if (found === null) break
-    list.push(found)
-    at = found
+  for (let position = index, n = 0; n < after; n++) {
+    const adjacent = adjacentFact(facts, position, 1, node)
+    if (adjacent === null) break
+    list.push(adjacent)
+    position = adjacent
   }
   return list
 }
 
 /** Returns indices into `violations`, most severe first. The list itself is in time order. */
-export const byWorst = ({ violations }: Pick<Round, 'violations'>): number[] =>
-  sortWorstFirst(violations.map(({ severity, atMs }, at) => ({ severity, atMs, at }))).map(({ at }) => at)
+export const violationIndicesBySeverity = ({ violations }: Pick<ReplayRound, 'violations'>): number[] =>
+  sortWorstFirst(violations.map(({ severity, atMs }, index) => ({ severity, atMs, index }))).map(({ index }) => index)
 
 /** Returns the index of the next violation after a fact, wrapping around, or null if there are none. */
-export function nextViolation(round: Pick<Round, 'violations'>, afterFact: FactNo): number | null {
+export function nextViolation(round: Pick<ReplayRound, 'violations'>, afterFact: FactNo): number | null {
   if (round.violations.length === 0) return null
   const next = round.violations.findIndex(violation => violation.n > afterFact)
   return next === -1 ? 0 : next
@@ -203,19 +207,19 @@ export function nextViolation(round: Pick<Round, 'violations'>, afterFact: FactN
  * Returns the next or previous step of a walkthrough, which runs through the witness to the violation. Stepping forward
  * wraps around; stepping back from the first step returns null.
  */
-export function witnessBeside(
+export function adjacentWitnessStep(
   { n, steps }: Pick<ViolationWalkthrough, 'n' | 'steps'>,
   from: FactNo,
-  by: 1 | -1,
+  direction: 1 | -1,
 ): FactNo | null {
   const stops = [...steps.map(({ fact }) => fact.n), n]
-  return by === 1
+  return direction === 1
     ? (stops.find(stop => stop > from) ?? stops[0] ?? null)
     : (stops.findLast(stop => stop < from) ?? null)
 }
 
 /** Returns the node where a fact happened and, for a message, its sender and receiver. */
-export function nodesOf(fact: Fact): { at: NodeId | null; from: NodeId | null; to: NodeId | null } {
+export function factEndpoints(fact: Fact): { at: NodeId | null; from: NodeId | null; to: NodeId | null } {
   switch (fact.kind) {
     case 'sent':
     case 'redirected':

@@ -6,20 +6,22 @@ import { P99_SAMPLES_MIN, toOnTimePercent } from '#shared/analysis/score.ts'
 import { describeViolation } from '../../localized/fact-words.ts'
 import { texts as all } from '../../texts/replay.ts'
 import { formatMetric } from '../cluster/figure-words.ts'
-import type { ViolationWalkthrough, Round } from './replay.ts'
+import type { ViolationWalkthrough, ReplayRound } from './replay.ts'
 
 const texts = all.compare
 
 /** Returns the names of two rounds' clusters, qualified if they are the same. */
-export function namesOf(round: Round, other: Round): readonly [string, string] {
-  const own = round.replayed.recording.header.cluster
-  const its = other.replayed.recording.header.cluster
-  return own === its ? [texts.here(own), texts.there(its)] : [own, its]
+export function distinctClusterNames(round: ReplayRound, other: ReplayRound): readonly [string, string] {
+  const name = round.replayed.recording.header.cluster
+  const otherName = other.replayed.recording.header.cluster
+  return name === otherName ? [texts.here(name), texts.there(otherName)] : [name, otherName]
 }
 
 /** Returns the first violation of each invariant, in time order. */
-export function firstViolations({ violations }: Pick<Round, 'violations'>): ViolationWalkthrough[] {
-  return violations.filter(({ invariant }, at) => violations.findIndex(one => one.invariant === invariant) === at)
+export function firstViolations({ violations }: Pick<ReplayRound, 'violations'>): ViolationWalkthrough[] {
+  return violations.filter(
+    ({ invariant }, index) => violations.findIndex(item => item.invariant === invariant) === index,
+  )
 }
 
 /** One metric's formatted values in two rounds; null where a round has none. */
@@ -33,7 +35,7 @@ export interface MetricComparison {
  * Compares two rounds of one mission by violations, client latency, mission metrics and decision quality. Yields
  * periodically.
  */
-export function* compareMetrics(round: Round, other: Round): Generator<void, MetricComparison[], void> {
+export function* compareMetrics(round: ReplayRound, other: ReplayRound): Generator<void, MetricComparison[], void> {
   const reports = [
     yield* reportSteps(round.replayed, round.mission, { describeViolation }),
     yield* reportSteps(other.replayed, round.mission, { describeViolation }),
@@ -43,28 +45,28 @@ export function* compareMetrics(round: Round, other: Round): Generator<void, Met
     label,
     values: [valueOf(reports[0]), valueOf(reports[1])],
   })
-  const line = (
+  const numericRow = (
     key: keyof typeof texts.metrics,
     unit: MetricRow['unit'],
     valueOf: (report: Report) => number | null | undefined,
   ): MetricComparison =>
     row(key, texts.metrics[key], report => formatMetricValue({ value: valueOf(report) ?? null, unit }))
-  const few = reports.some(({ metrics }) => (metrics.clients?.answered ?? 0) < P99_SAMPLES_MIN)
+  const hasFewSamples = reports.some(({ metrics }) => (metrics.clients?.answered ?? 0) < P99_SAMPLES_MIN)
   return [
-    line('broke', 'count', ({ violations }) => violations.length),
-    line('inTime', 'percent', ({ metrics }) => toOnTimePercent(metrics.clients?.onTimeShare ?? null)),
-    few
-      ? line('slowest', 'ms', ({ metrics }) => metrics.clients?.sortedLatenciesMs.at(-1))
-      : line('p99', 'ms', ({ metrics }) => metrics.clients?.latencyMs['99']),
+    numericRow('broke', 'count', ({ violations }) => violations.length),
+    numericRow('inTime', 'percent', ({ metrics }) => toOnTimePercent(metrics.clients?.onTimeShare ?? null)),
+    hasFewSamples
+      ? numericRow('slowest', 'ms', ({ metrics }) => metrics.clients?.sortedLatenciesMs.at(-1))
+      : numericRow('p99', 'ms', ({ metrics }) => metrics.clients?.latencyMs['99']),
     ...reports[0].missionMetrics.map(({ id, title }) =>
       row(id, title, ({ missionMetrics }) => {
-        const metric = missionMetrics.find(one => one.id === id)
+        const metric = missionMetrics.find(item => item.id === id)
         return metric === undefined || metric.value === null ? null : formatMetric(metric, '')
       }),
     ),
-    line('quality', 'percent', report => {
-      const judged = totalQuality([report])
-      return judged === null || judged.decisionCount === 0 ? null : (100 * judged.soundCount) / judged.decisionCount
+    numericRow('quality', 'percent', report => {
+      const quality = totalQuality([report])
+      return quality === null || quality.decisionCount === 0 ? null : (100 * quality.soundCount) / quality.decisionCount
     }),
   ].filter(({ values }) => values.some(value => value !== null))
 }

@@ -7,23 +7,23 @@ import type { TimedPage } from '#shared/recording/seat-replay.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import type { MetricsUpdate, ToClient } from '#shared/wire/messages.ts'
-import type { Link, LobbyView } from '../../link/room/connection.ts'
-import { makeGame } from '../student/game.ts'
-import type { Game } from '../student/game.ts'
-import type { Round } from './replay.ts'
+import type { RoomConnection, LobbyView } from '../../link/room/connection.ts'
+import { createStudentSession } from '../student/game.ts'
+import type { StudentSession } from '../student/game.ts'
+import type { ReplayRound } from './replay.ts'
 
 /** A student's page as it looked during a round. Its page time is the round's simulated time. */
-export interface Eyes {
-  game: Game
+export interface StudentScreenReplay {
+  game: StudentSession
   lobby(): LobbyView
-  to(ms: SimMs): void
+  seek(ms: SimMs): void
 }
 
 /** The student id of the replayed seat in the synthetic lobby. */
-const OWN = 'own'
+const OWN_STUDENT_ID = 'own'
 
 /** Creates the page of a node's student, positioned at the start of a replayed round. It shows no names. */
-export function eyesOf(round: Round, node: NodeId): Eyes {
+export function replayStudentScreen(round: ReplayRound, node: NodeId): StudentScreenReplay {
   const { header } = round.replayed.recording
   const { nodes, settings } = header
   const durationMs = plannedDurationMs(round.replayed.recording)
@@ -39,10 +39,10 @@ export function eyesOf(round: Round, node: NodeId): Eyes {
     level: settings.level,
     clusterSize: nodes.length,
     minutes: durationMs / 60_000,
-    sameLuck: false,
+    sameSeed: false,
     chosen: {},
     paused: false,
-    whyPaused: '',
+    pauseReason: '',
     readback: '',
     speed: 1,
     elapsedMs: 0,
@@ -57,7 +57,7 @@ export function eyesOf(round: Round, node: NodeId): Eyes {
         name: header.cluster,
         seats: nodes.map((id, seat) => ({
           node: id,
-          student: id === node ? OWN : '',
+          student: id === node ? OWN_STUDENT_ID : '',
           name: '',
           here: true,
           playedBy: settings.playedBy[seat] ?? 'bot',
@@ -65,61 +65,66 @@ export function eyesOf(round: Round, node: NodeId): Eyes {
       },
     ],
   })
-  const hear: { [K in keyof ToClient]?: (message: ToClient[K]) => void } = {}
-  const game = makeGame({
+  const handlers: { [K in keyof ToClient]?: (message: ToClient[K]) => void } = {}
+  const game = createStudentSession({
     code: '',
     ownName: () => '',
     onWelcome: () => undefined,
     missionOf: () => round.mission,
     now: () => nowMs,
-    link: heard => {
-      Object.assign(hear, heard)
-      return deafLink(lobby)
+    link: gameHandlers => {
+      Object.assign(handlers, gameHandlers)
+      return createNullLink(lobby)
     },
   })
   game.theme.value = 'dark'
-  hear.welcome?.({ student: OWN, token: '', nextSeq: 1 })
+  handlers.welcome?.({ student: OWN_STUDENT_ID, token: '', nextSeq: 1 })
   const page: TimedPage = {
     setTime: ms => {
       nowMs = ms
     },
-    reset: moment => game.student.replayed(moment),
+    reset: moment => game.student.showMoment(moment),
     send: <K extends keyof ToClient>(type: K, message: ToClient[K]): void => {
-      hear[type]?.(message)
+      handlers[type]?.(message)
     },
   }
   return {
     game,
     lobby: () => lobby.value,
-    to(ms) {
+    seek(ms) {
       const playedBy = replay.seek(ms, page)
       const {
-        clusters: [own],
+        clusters: [cluster],
       } = lobby.value
-      if (own !== undefined && own.seats.some((seat, at) => seat.playedBy !== playedBy[at]))
+      if (cluster !== undefined && cluster.seats.some((seat, index) => seat.playedBy !== playedBy[index]))
         lobby.value = {
           ...lobby.value,
-          clusters: [{ ...own, seats: own.seats.map((seat, at) => ({ ...seat, playedBy: playedBy[at] ?? 'bot' })) }],
+          clusters: [
+            {
+              ...cluster,
+              seats: cluster.seats.map((seat, index) => ({ ...seat, playedBy: playedBy[index] ?? 'bot' })),
+            },
+          ],
         }
-      if (metrics !== null) hear.figures?.(metrics.at(ms))
+      if (metrics !== null) handlers.figures?.(metrics.at(ms))
     },
   }
 }
 
 /** Returns a link that sends nothing and refuses every request. */
-function deafLink(lobby: Link['lobby']): Link {
+function createNullLink(lobby: RoomConnection['lobby']): RoomConnection {
   return {
     state: signal('live' as const),
     refusal: signal(null),
     refusedBy: signal(null),
     blocked: signal(false),
     busy: signal(false),
-    proxyFault: signal(null),
+    proxyError: signal(null),
     rttMs: signal(null),
     lobby,
     request: async () => ({ ok: false, reason: '' }),
     resync: () => undefined,
-    look: () => undefined,
+    inspectNode: () => undefined,
     requestSimilarNames: () => undefined,
     close: () => undefined,
   }
@@ -139,7 +144,7 @@ class MetricsReplay {
       recording: { header },
     },
     mission,
-  }: Round) {
+  }: ReplayRound) {
     this.#facts = facts
     this.#make = () => watchMetrics(mission, header)
     this.#watch = this.#make()

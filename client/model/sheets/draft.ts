@@ -5,33 +5,37 @@ import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import { checksumHex } from '#shared/sim/engine/hash.ts'
 
 /** Most unacknowledged writes that a draft tracks. */
-export const UNANSWERED_MAX = 32
+export const UNACKNOWLEDGED_MAX = 32
 
 /** Unsaved changes to a worksheet, as stored in the browser. */
 export interface Draft {
   work: SheetWork
   /** The server revision that the draft is based on. */
-  base: number
+  baseRevision: number
   /**
    * Fingerprints of writes that were sent since and may have arrived. Server content that matches one is not a
    * conflict.
    */
-  unanswered: string[]
+  unacknowledged: string[]
 }
 
 /** Parses an untrusted value as work on this sheet. Returns null if it is anything else. */
 export function workIn(value: unknown, sheet: SheetId): SheetWork | null {
-  const read = parseSheetWork(value)
-  return read.ok && read.work.sheet === sheet ? read.work : null
+  const parsed = parseSheetWork(value)
+  return parsed.ok && parsed.work.sheet === sheet ? parsed.work : null
 }
 
 /** Returns a hash of the work that does not depend on field order. */
 export const fingerprint = (work: SheetWork): string => checksumHex(JSON.stringify(workIn(work, work.sheet) ?? work))
 
 /** Parses a value from browser storage as a draft of this sheet. Returns null if it is anything else. */
-export function draftIn(value: unknown, sheet: SheetId): Draft | null {
+export function parseDraft(value: unknown, sheet: SheetId): Draft | null {
   const { data } = z
-    .object({ work: z.unknown(), base: z.number().int().min(0), unanswered: z.array(z.string()).max(UNANSWERED_MAX) })
+    .object({
+      work: z.unknown(),
+      baseRevision: z.number().int().min(0),
+      unacknowledged: z.array(z.string()).max(UNACKNOWLEDGED_MAX),
+    })
     .safeParse(value)
   const work = workIn(data?.work, sheet)
   return data === undefined || work === null ? null : { ...data, work }

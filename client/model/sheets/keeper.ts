@@ -5,15 +5,15 @@ import type { OwnPieceSummary, OwnPiece, PieceWriteResult } from '#shared/wire/w
 import type { ApiResult } from '../../link/api/http.ts'
 import type { PieceWriter } from '../../link/api/work.ts'
 import type { DraftSlot } from '../../link/storage/drafts.ts'
-import { draftIn, fingerprint, UNANSWERED_MAX, workIn } from './draft.ts'
+import { parseDraft, fingerprint, UNACKNOWLEDGED_MAX, workIn } from './draft.ts'
 import type { Draft } from './draft.ts'
 
 /** Delay between an edit and saving it to the server. */
-export const SAVE_EVERY_MS = 2_000
-export const RETRY_EVERY_MS = 5_000
+export const SAVE_INTERVAL_MS = 2_000
+export const RETRY_INTERVAL_MS = 5_000
 
 /** A worksheet on the class's server. */
-export interface Remote {
+export interface RemoteSheet {
   fetch(): Promise<ApiResult<OwnPiece>>
   writerFrom(revision: number): PieceWriter
 }
@@ -25,53 +25,53 @@ export type SaveState = 'untouched' | 'saving' | 'server' | 'browser' | 'nowhere
  * Saves a worksheet as it is edited: to browser storage at once, and to the server shortly after, at which point the
  * draft is deleted. On a conflict, nothing is overwritten until the student has chosen a version.
  */
-export class SheetKeeper {
+export class SheetSync {
   readonly work
   /** The server's metadata for the worksheet; null outside a class. */
-  readonly head = signal<OwnPieceSummary | null>(null)
+  readonly summary = signal<OwnPieceSummary | null>(null)
   /** A conflicting version from elsewhere. Nothing is sent until `resolveConflict` is called. */
-  readonly rival = signal<SheetWork | null>(null)
+  readonly conflict = signal<SheetWork | null>(null)
   /** Why the last write failed; null if it succeeded. */
-  readonly trouble = signal<string | null>(null)
-  readonly handIn = signal<'idle' | 'on-its-way' | 'failed'>('idle')
+  readonly errorText = signal<string | null>(null)
+  readonly submitState = signal<'idle' | 'on-its-way' | 'failed'>('idle')
   /** Whether there are edits that the server lacks. */
-  readonly isAhead = signal(false)
+  readonly isDirty = signal(false)
   /** Whether those edits are in browser storage. */
   readonly isInBrowser = signal(false)
   readonly saveState = computed((): SaveState => {
-    if (!this.isAhead.value) return (this.head.value?.revision ?? 0) > 0 ? 'server' : 'untouched'
-    if (this.remote !== null && this.trouble.value === null && this.rival.value === null) return 'saving'
+    if (!this.isDirty.value) return (this.summary.value?.revision ?? 0) > 0 ? 'server' : 'untouched'
+    if (this.remote !== null && this.errorText.value === null && this.conflict.value === null) return 'saving'
     return this.isInBrowser.value ? 'browser' : 'nowhere'
   })
 
   private readonly slot: DraftSlot
-  private readonly remote: Remote | null
-  private base = 0
-  private unanswered: string[] = []
+  private readonly remote: RemoteSheet | null
+  private baseRevision = 0
+  private unacknowledged: string[] = []
   private writer: PieceWriter | null = null
   private timer: ReturnType<typeof setTimeout> | undefined
   /** Serialises requests to the server. */
-  private turn: Promise<unknown> = Promise.resolve()
+  private queue: Promise<unknown> = Promise.resolve()
 
   /**
    * `initialWork` is used if nothing was saved. `server` has the freshly fetched worksheet, and is null outside a
    * class.
    */
-  constructor(fresh: SheetWork, slot: DraftSlot, server: { remote: Remote; piece: OwnPiece } | null) {
-    this.work = signal(fresh)
+  constructor(initialWork: SheetWork, slot: DraftSlot, server: { remote: RemoteSheet; piece: OwnPiece } | null) {
+    this.work = signal(initialWork)
     this.slot = slot
     this.remote = server?.remote ?? null
-    const draft = draftIn(slot.read(), fresh.sheet)
-    if (draft !== null) this.takeDraft(draft)
-    if (server !== null) this.meet(server.piece)
+    const draft = parseDraft(slot.read(), initialWork.sheet)
+    if (draft !== null) this.applyDraft(draft)
+    if (server !== null) this.reconcile(server.piece)
   }
 
   /** Follows edits made in other tabs. Returns a function that unsubscribes. */
   watchTabs(): () => void {
     return this.slot.watch(() => {
-      const draft = draftIn(this.slot.read(), this.work.value.sheet)
+      const draft = parseDraft(this.slot.read(), this.work.value.sheet)
       if (draft === null) void this.refresh()
-      else this.takeDraft(draft)
+      else this.applyDraft(draft)
     })
   }
 
@@ -79,107 +79,112 @@ export class SheetKeeper {
   change(work: SheetWork): void {
     batch(() => {
       this.work.value = work
-      this.isAhead.value = true
+      this.isDirty.value = true
       this.store()
     })
-    this.saveIn(SAVE_EVERY_MS)
+    this.scheduleSave(SAVE_INTERVAL_MS)
   }
 
   /** Saves pending edits immediately. Never rejects. */
   save(): Promise<void> {
     clearTimeout(this.timer)
     this.timer = undefined
-    return this.inTurn(async () => {
-      if (this.isAhead.value) await this.send((writer, work) => writer.save(work as unknown as Json))
+    return this.enqueue(async () => {
+      if (this.isDirty.value) await this.send((writer, work) => writer.save(work as unknown as Json))
     })
   }
 
   /** Submits the current work. `submitState` reports the outcome. Never rejects. */
-  hand(): Promise<void> {
-    if (this.handIn.value === 'on-its-way') return Promise.resolve()
-    this.handIn.value = 'on-its-way'
-    return this.inTurn(async () => {
-      const isSaved = await this.send((writer, work) => writer.handIn(work as unknown as Json))
-      this.handIn.value = isSaved ? 'idle' : 'failed'
+  submit(): Promise<void> {
+    if (this.submitState.value === 'on-its-way') return Promise.resolve()
+    this.submitState.value = 'on-its-way'
+    return this.enqueue(async () => {
+      const isSaved = await this.send((writer, work) => writer.submit(work as unknown as Json))
+      this.submitState.value = isSaved ? 'idle' : 'failed'
     })
   }
 
   /** Fetches the grade and any edits from other devices. Never rejects. */
   refresh(): Promise<void> {
-    return this.inTurn(async () => {
+    return this.enqueue(async () => {
       const result = await this.remote?.fetch()
-      if (result?.ok === true) this.meet(result.value)
+      if (result?.ok === true) this.reconcile(result.value)
     })
   }
 
   /** Continues with one version and discards the other. */
-  choose(which: 'own' | 'rival'): void {
-    const rival = this.rival.value
-    if (rival === null) return
+  resolveConflict(which: 'own' | 'rival'): void {
+    const conflict = this.conflict.value
+    if (conflict === null) return
     batch(() => {
-      this.rival.value = null
-      this.rebase(this.head.value?.revision ?? 0)
-      if (which === 'rival') this.settle(rival)
+      this.conflict.value = null
+      this.rebase(this.summary.value?.revision ?? 0)
+      if (which === 'rival') this.markSynced(conflict)
       else this.change(this.work.value)
     })
   }
 
-  private inTurn(talk: () => Promise<void>): Promise<void> {
-    const done = this.turn.then(talk)
-    this.turn = done
+  private enqueue(task: () => Promise<void>): Promise<void> {
+    const done = this.queue.then(task)
+    this.queue = done
     return done
   }
 
-  private saveIn(waitMs: number): void {
+  private scheduleSave(waitMs: number): void {
     if (this.remote !== null) this.timer ??= setTimeout(() => void this.save(), waitMs)
   }
 
   private store(): void {
-    const draft: Draft = { work: this.work.value, base: this.base, unanswered: this.unanswered }
+    const draft: Draft = { work: this.work.value, baseRevision: this.baseRevision, unacknowledged: this.unacknowledged }
     this.isInBrowser.value = this.slot.write(draft)
   }
 
-  private takeDraft({ work, base, unanswered }: Draft): void {
-    this.rebase(base)
-    this.unanswered = unanswered
+  private applyDraft({ work, baseRevision, unacknowledged }: Draft): void {
+    this.rebase(baseRevision)
+    this.unacknowledged = unacknowledged
     batch(() => {
       this.work.value = work
-      this.isAhead.value = this.isInBrowser.value = true
+      this.isDirty.value = this.isInBrowser.value = true
     })
-    this.saveIn(RETRY_EVERY_MS)
+    this.scheduleSave(RETRY_INTERVAL_MS)
   }
 
   private rebase(revision: number): void {
-    this.base = revision
-    this.unanswered = []
+    this.baseRevision = revision
+    this.unacknowledged = []
     this.writer = null
   }
 
   /** Adopts `work`, which the server has, and clears the draft. */
-  private settle(work: SheetWork): void {
+  private markSynced(work: SheetWork): void {
     // A draft that differs belongs to another tab.
-    const stored = draftIn(this.slot.read(), work.sheet)
+    const stored = parseDraft(this.slot.read(), work.sheet)
     if (stored !== null && fingerprint(stored.work) === fingerprint(this.work.value)) this.slot.write(null)
     if (fingerprint(work) !== fingerprint(this.work.value)) this.work.value = work
-    this.isAhead.value = false
-    this.trouble.value = this.rival.value = null
+    this.isDirty.value = false
+    this.errorText.value = this.conflict.value = null
   }
 
   /** Reconciles the server's version with the local one. */
-  private meet({ content, ...head }: OwnPiece): void {
+  private reconcile({ content, ...summary }: OwnPiece): void {
     const theirs = workIn(content, this.work.value.sheet)
-    const print = theirs === null ? null : fingerprint(theirs)
+    const workFingerprint = theirs === null ? null : fingerprint(theirs)
     batch(() => {
-      this.head.value = head
-      if (theirs !== null && (!this.isAhead.value || print === fingerprint(this.work.value))) {
-        this.rebase(head.revision)
-        this.settle(theirs)
+      this.summary.value = summary
+      if (theirs !== null && (!this.isDirty.value || workFingerprint === fingerprint(this.work.value))) {
+        this.rebase(summary.revision)
+        this.markSynced(theirs)
         // A submission may have succeeded even though its response was lost.
-        if (this.handIn.value === 'failed' && head.handed !== null && !head.hasDraft) this.handIn.value = 'idle'
-      } else if (print === null || head.revision === this.base || this.unanswered.includes(print)) {
-        if (head.revision !== this.base) this.rebase(head.revision)
-        if (this.isAhead.value) this.change(this.work.value)
-      } else this.rival.value = theirs
+        if (this.submitState.value === 'failed' && summary.handed !== null && !summary.hasDraft)
+          this.submitState.value = 'idle'
+      } else if (
+        workFingerprint === null ||
+        summary.revision === this.baseRevision ||
+        this.unacknowledged.includes(workFingerprint)
+      ) {
+        if (summary.revision !== this.baseRevision) this.rebase(summary.revision)
+        if (this.isDirty.value) this.change(this.work.value)
+      } else this.conflict.value = theirs
     })
   }
 
@@ -187,29 +192,31 @@ export class SheetKeeper {
   private async send(
     write: (writer: PieceWriter, work: SheetWork) => Promise<ApiResult<PieceWriteResult>>,
   ): Promise<boolean> {
-    if (this.remote === null || this.rival.value !== null) return false
+    if (this.remote === null || this.conflict.value !== null) return false
     const work = this.work.value
-    const print = fingerprint(work)
-    this.unanswered = [...this.unanswered.filter(one => one !== print), print].slice(-UNANSWERED_MAX)
-    if (this.isAhead.value) this.store()
-    const result = await write((this.writer ??= this.remote.writerFrom(this.base)), work)
-    this.trouble.value = result.ok ? null : result.reason
+    const workFingerprint = fingerprint(work)
+    this.unacknowledged = [...this.unacknowledged.filter(item => item !== workFingerprint), workFingerprint].slice(
+      -UNACKNOWLEDGED_MAX,
+    )
+    if (this.isDirty.value) this.store()
+    const result = await write((this.writer ??= this.remote.writerFrom(this.baseRevision)), work)
+    this.errorText.value = result.ok ? null : result.reason
     if (!result.ok) {
-      if (result.passing === true) this.saveIn(RETRY_EVERY_MS)
+      if (result.isTransient === true) this.scheduleSave(RETRY_INTERVAL_MS)
       return false
     }
     if (result.value.outcome === 'newer') {
-      const before = this.base
-      this.meet(result.value.piece)
+      const before = this.baseRevision
+      this.reconcile(result.value.piece)
       // Retry if the newer revision was our own earlier write. A write from elsewhere needs the student's review.
-      return this.base !== before && this.work.value === work && this.send(write)
+      return this.baseRevision !== before && this.work.value === work && this.send(write)
     }
     const { piece } = result.value
     batch(() => {
-      this.head.value = piece
-      this.base = piece.revision
-      this.unanswered = []
-      if (this.work.value === work) this.settle(work)
+      this.summary.value = piece
+      this.baseRevision = piece.revision
+      this.unacknowledged = []
+      if (this.work.value === work) this.markSynced(work)
       else this.store()
     })
     return true

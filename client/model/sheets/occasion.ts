@@ -5,19 +5,19 @@ import { parseOccasion } from '#shared/wire/work.ts'
 import type { OwnPieceSummary, OwnWork } from '#shared/wire/work.ts'
 
 /** Returns a student's saved work on one worksheet, for all occasions. */
-export const piecesOf = ({ pieces }: Pick<OwnWork, 'pieces'>, sheet: SheetId): OwnPieceSummary[] =>
+export const piecesForSheet = ({ pieces }: Pick<OwnWork, 'pieces'>, sheet: SheetId): OwnPieceSummary[] =>
   pieces.filter(({ item }) => item.kind === 'sheet' && item.name === sheet)
 
 /**
  * Chooses the round that a worksheet refers to when the URL does not say. A student continues a started sheet, and sees
  * a submitted one until they play another round that it applies to.
  */
-export function roundMeant(
+export function defaultSheetRound(
   sheet: SheetId,
   own: Pick<OwnWork, 'round' | 'pieces'>,
   played: readonly PlayedRound[],
 ): number {
-  const [latest] = piecesOf(own, sheet)
+  const [latest] = piecesForSheet(own, sheet)
     .flatMap(({ item, handed }) => {
       const occasion = parseOccasion(item.occasion)
       return occasion !== null && 'round' in occasion ? [{ round: occasion.round, handed }] : []

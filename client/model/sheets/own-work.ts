@@ -8,46 +8,46 @@ import { itemKey, formatOccasion, parseOccasion } from '#shared/wire/work.ts'
 import type { WorkItem, Grade, Occasion, OwnPieceSummary, OwnWork } from '#shared/wire/work.ts'
 
 /** How long unsubmitted homework stays listed after its deadline. */
-const OVERDUE_MS = 14 * 86_400_000
+const OVERDUE_LISTED_MS = 14 * 86_400_000
 
-const isHanded = ({ pieces }: Pick<OwnWork, 'pieces'>, item: WorkItem): boolean =>
+const isSubmitted = ({ pieces }: Pick<OwnWork, 'pieces'>, item: WorkItem): boolean =>
   pieces.some(piece => piece.handed !== null && itemKey(piece.item) === itemKey(item))
 
 /** Returns the homework to list at `nowMs` (Unix time). `lateMs` is negative before the deadline. */
-export function homeworkOf(
+export function listHomework(
   own: Pick<OwnWork, 'pieces' | 'exercises'>,
   nowMs: number,
 ): { exercise: Exercise; isDone: boolean; lateMs: number }[] {
   return own.exercises
-    .map(exercise => ({ exercise, isDone: isHanded(own, roundItemOf(exercise)), lateMs: nowMs - exercise.dueAtMs }))
-    .filter(({ isDone, lateMs }) => lateMs <= (isDone ? 0 : OVERDUE_MS))
+    .map(exercise => ({ exercise, isDone: isSubmitted(own, roundItemOf(exercise)), lateMs: nowMs - exercise.dueAtMs }))
+    .filter(({ isDone, lateMs }) => lateMs <= (isDone ? 0 : OVERDUE_LISTED_MS))
 }
 
 /** Returns the worksheet for the latest round, whose mission is given, or null if there is none or it was submitted. */
 export function sheetToDo(own: Pick<OwnWork, 'pieces' | 'round'>, mission: string): SheetId | null {
   const [name] = sheetsForMission(mission)
   const occasion = formatOccasion({ round: own.round })
-  return name === undefined || isHanded(own, { kind: 'sheet', name, occasion }) ? null : name
+  return name === undefined || isSubmitted(own, { kind: 'sheet', name, occasion }) ? null : name
 }
 
-export interface MarkedSheet {
+export interface GradedSheet {
   sheet: SheetId
   occasion: Occasion
-  mark: Grade
+  grade: Grade
 }
 
 /** Returns the graded worksheets, most recently graded first. */
-export function markedSheets({ pieces }: Pick<OwnWork, 'pieces'>): MarkedSheet[] {
+export function gradedSheets({ pieces }: Pick<OwnWork, 'pieces'>): GradedSheet[] {
   return pieces
-    .flatMap(({ item, mark }) => {
+    .flatMap(({ item, mark: grade }) => {
       const occasion = parseOccasion(item.occasion)
-      return item.kind === 'sheet' && isSheetId(item.name) && occasion !== null && mark !== null
-        ? [{ sheet: item.name, occasion, mark }]
+      return item.kind === 'sheet' && isSheetId(item.name) && occasion !== null && grade !== null
+        ? [{ sheet: item.name, occasion, grade }]
         : []
     })
-    .toSorted((a, b) => b.mark.atMs - a.mark.atMs)
+    .toSorted((a, b) => b.grade.atMs - a.grade.atMs)
 }
 
 /** Returns whether the grade applies to the current work: nothing was edited or resubmitted since. */
-export const isMarkedAsItStands = ({ mark, handed, hasDraft }: OwnPieceSummary): boolean =>
-  mark !== null && mark.of === handed?.n && !hasDraft
+export const isGradeCurrent = ({ mark: grade, handed, hasDraft }: OwnPieceSummary): boolean =>
+  grade !== null && grade.of === handed?.n && !hasDraft

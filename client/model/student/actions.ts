@@ -1,115 +1,136 @@
-import type { Action, OpenField, Choice, Picked, Desk, MessageCard, Ticket } from './desk.ts'
+import type {
+  Action,
+  OpenField,
+  ActionButton,
+  PanelSelection,
+  ActionPanel,
+  MessageCard,
+  RequestTicket,
+} from './desk.ts'
 import type { Field } from '#shared/sim/model/fields.ts'
 import type { ActionSpec, Mission } from '#shared/sim/model/scenario.ts'
 import type { StudentView, MessageCardText } from '#shared/sim/model/shown/screen.ts'
 import type { InboxMessage, Level, NodeId, PendingRequest, Self, MissionTypes } from '#shared/sim/model/types.ts'
 import { describeRefusal } from '../../localized/refusals.ts'
 import { texts } from '../../texts/play.ts'
-import { dialsOf } from './sliders.ts'
+import { buildSliders } from './sliders.ts'
 import { dueTimers } from '#shared/analysis/decisions/waiting.ts'
 import { pendingRules } from '#shared/analysis/decisions/pending-rules.ts'
 
 /** Most buttons on screen at once. */
-export const KEYS_MAX = 6
+export const BUTTONS_MAX = 6
 /** A choice field with at most this many options gets one button per option. */
 const OPTIONS_MAX = 3
 /** Age, by the node's clock, at which a card that needs no action is shown as old. */
-const freshMs = 6_000
+const CARD_FRESH_MS = 6_000
 /** Age at which an unanswered message stops counting as pending. It can still be selected. */
-const waitsMs = 20_000
+const CARD_PENDING_MS = 20_000
 
 type Spec = ActionSpec<MissionTypes, MissionTypes['action']>
-type On = InboxMessage | PendingRequest | null
+type ActionSubject = InboxMessage | PendingRequest | null
 
-const names = (fields: Spec['fields'], type: Field['type']): string | null =>
+const findFieldOfType = (fields: Spec['fields'], type: Field['type']): string | null =>
   Object.keys(fields).find(name => fields[name]?.type === type) ?? null
 
 /**
  * Returns the peer that an action targets by default: the one selected on the stage, else the one that the mission
  * suggests, else the most recently heard leader.
  */
-export function defaultTargetPeer(view: StudentView, picked: NodeId | null): NodeId | null {
-  if (picked !== null && Object.hasOwn(view.peers, picked)) return picked
+export function defaultTargetPeer(view: StudentView, selectedPeer: NodeId | null): NodeId | null {
+  if (selectedPeer !== null && Object.hasOwn(view.peers, selectedPeer)) return selectedPeer
   if (view.defaultTarget !== undefined && view.defaultTarget !== null) return view.defaultTarget
   const leaders = Object.entries(view.peers).filter(([, peer]) => peer.isLeader && peer.belief === 'alive')
   return leaders.sort(([, a], [, b]) => (b.lastHeardAtMs ?? 0) - (a.lastHeardAtMs ?? 0))[0]?.[0] ?? null
 }
 
-function choicesOf(
+function buildButtons(
   mission: Mission,
   [kind, spec]: [string, Spec],
   self: Self,
   level: Level,
-  on: On,
+  subject: ActionSubject,
   target: NodeId | null,
-): Choice[] {
-  const filled = level === 'L0' ? {} : (spec.autofill?.(self, on) ?? {})
+): ActionButton[] {
+  const filled = level === 'L0' ? {} : (spec.autofill?.(self, subject) ?? {})
   const action: Action = { kind, ...filled }
-  const asks: OpenField[] = []
-  let aimed = false
+  const openFields: OpenField[] = []
+  let isTargeted = false
   for (const [name, field] of Object.entries(spec.fields)) {
     switch (field.type) {
       case 'letter':
       case 'request':
-        if (on !== null) action[name] = on.n
+        if (subject !== null) action[name] = subject.n
         break
       case 'peer':
-        if (target === null || spec.shortcutOptions !== undefined) asks.push({ name, field })
+        if (target === null || spec.shortcutOptions !== undefined) openFields.push({ name, field })
         else {
           action[name] = target
-          aimed = true
+          isTargeted = true
         }
         break
       case 'integer':
       case 'choice':
       case 'stamp':
-        if (!Object.hasOwn(action, name)) asks.push({ name, field })
+        if (!Object.hasOwn(action, name)) openFields.push({ name, field })
         break
       case 'durable':
         break
     }
   }
-  const choice = (
-    own: Pick<Choice, 'id' | 'number' | 'label' | 'consequence' | 'action' | 'asks' | 'inRow'>,
-  ): Choice => {
-    const ready = own.asks.length === 0
-    const refusal = ready ? (spec.refusal?.(self, own.action) ?? null) : null
+  const makeButton = (
+    base: Pick<ActionButton, 'id' | 'shortcut' | 'label' | 'consequence' | 'action' | 'openFields' | 'inRow'>,
+  ): ActionButton => {
+    const isComplete = base.openFields.length === 0
+    const refusal = isComplete ? (spec.refusal?.(self, base.action) ?? null) : null
     return {
-      ...own,
-      fills: Object.keys(filled),
-      now: spec.currentValues?.(self, target) ?? {},
+      ...base,
+      autoFilled: Object.keys(filled),
+      currentValues: spec.currentValues?.(self, target) ?? {},
       refusal: refusal === null ? null : describeRefusal(refusal, mission),
-      warning: ready && level !== 'L0' ? (spec.warning?.(self, own.action) ?? null) : null,
+      warning: isComplete && level !== 'L0' ? (spec.warning?.(self, base.action) ?? null) : null,
     }
   }
-  const id = on === null ? kind : `${kind} ${on.n}`
+  const id = subject === null ? kind : `${kind} ${subject.n}`
   // The student has to enter the timestamp, so the button must not give it away.
-  const consequence = asks.some(({ field: one }) => one.type === 'stamp')
+  const consequence = openFields.some(({ field: item }) => item.type === 'stamp')
     ? null
-    : (spec.consequence?.(self, on, aimed ? target : null) ?? (aimed && target !== null ? texts.toPeer(target) : null))
-  const [{ name, field } = { name: '', field: null }] = asks
-  const few = field?.type === 'choice' && field.options.length <= OPTIONS_MAX ? field : null
-  const options = spec.shortcutOptions?.(self) ?? few?.options
-  if (asks.length !== 1 || options === undefined)
+    : (spec.consequence?.(self, subject, isTargeted ? target : null) ??
+      (isTargeted && target !== null ? texts.toPeer(target) : null))
+  const [{ name, field } = { name: '', field: null }] = openFields
+  const shortChoiceField = field?.type === 'choice' && field.options.length <= OPTIONS_MAX ? field : null
+  const options = spec.shortcutOptions?.(self) ?? shortChoiceField?.options
+  if (openFields.length !== 1 || options === undefined)
     return [
-      choice({ id, number: spec.shortcut ?? null, label: spec.label(self), consequence, action, asks, inRow: false }),
+      makeButton({
+        id,
+        shortcut: spec.shortcut ?? null,
+        label: spec.label(self),
+        consequence,
+        action,
+        openFields,
+        inRow: false,
+      }),
     ]
-  const row = options.flatMap((word, at) =>
-    word === null
+  const row = options.flatMap((option, index) =>
+    option === null
       ? []
-      : { word, at, ...(spec.optionLabel?.(self, word) ?? { label: few?.names?.[word] ?? word, consequence }) },
+      : {
+          word: option,
+          at: index,
+          ...(spec.optionLabel?.(self, option) ?? { label: shortChoiceField?.names?.[option] ?? option, consequence }),
+        },
   )
   // The labels are part of each id, so that a changed question yields different buttons. Shortcuts depend on an
   // option's original index, and so do not shift when other options are missing.
-  const about = row.map(({ label }) => label).join(' ')
-  return row.map(({ word, at, label, consequence: does }) =>
-    choice({
-      id: `${id} ${word} of ${field?.type === 'integer' ? label : about}`,
-      number: spec.shortcut === undefined ? null : spec.shortcut + at,
+  const labelsKey = row.map(({ label }) => label).join(' ')
+  return row.map(({ word: option, at: index, label, consequence: optionConsequence }) =>
+    makeButton({
+      id: `${id} ${option} of ${field?.type === 'integer' ? label : labelsKey}`,
+      shortcut: spec.shortcut === undefined ? null : spec.shortcut + index,
       label,
-      consequence: does,
-      action: { ...action, [name]: field?.type === 'integer' ? Number(word) : word },
-      asks: [],
+      consequence: optionConsequence,
+      action: { ...action, [name]: field?.type === 'integer' ? Number(option) : option },
+      openFields: [],
       inRow: spec.shortcutOptions === undefined,
     }),
   )
@@ -120,96 +141,119 @@ function choicesOf(
  * help level get no button. At most one card and one ticket are active, with at most six buttons in all. L3 has sliders
  * instead of buttons.
  */
-export function deskOf(mission: Mission, self: Self, level: Level, before: Picked, target: NodeId | null): Desk {
+export function buildActionPanel(
+  mission: Mission,
+  self: Self,
+  level: Level,
+  previous: PanelSelection,
+  target: NodeId | null,
+): ActionPanel {
   const view = mission.view(self)
-  const aim = defaultTargetPeer(view, target)
-  const isPolicy = level === 'L3'
+  const targetPeer = defaultTargetPeer(view, target)
+  const isTuningOnly = level === 'L3'
   const specs = Object.entries<Spec>(mission.actions)
-  const byItself = (kind: string): boolean =>
+  const isAutomated = (kind: string): boolean =>
     mission.levels[level].includes(kind) && mission.rules[kind]?.sort === 'chore'
-  const offered = (type: 'letter' | 'request' | null, on: On): Choice[] =>
-    (isPolicy ? [] : specs)
+  const offeredButtons = (type: 'letter' | 'request' | null, subject: ActionSubject): ActionButton[] =>
+    (isTuningOnly ? [] : specs)
       .filter(
         ([kind, { fields }]) =>
           (type === null
-            ? names(fields, 'letter') === null && names(fields, 'request') === null
-            : names(fields, type) !== null) && !byItself(kind),
+            ? findFieldOfType(fields, 'letter') === null && findFieldOfType(fields, 'request') === null
+            : findFieldOfType(fields, type) !== null) && !isAutomated(kind),
       )
-      .filter(([, spec]) => spec.isOffered(self, on))
-      .flatMap(one => choicesOf(mission, one, self, level, on, aim))
+      .filter(([, spec]) => spec.isOffered(self, subject))
+      .flatMap(item => buildButtons(mission, item, self, level, subject, targetPeer))
 
-  const messages = latest(mission, self).map(({ letter: message, times }) => {
-    const choices = offered('letter', message)
-    const description = describeCard(mission, self, message, choices)
+  const messages = dedupeInbox(mission, self).map(({ letter: message, repeatCount }) => {
+    const buttons = offeredButtons('letter', message)
+    const description = describeCard(mission, self, message, buttons)
     return {
       letter: message,
-      times,
+      repeatCount,
       description,
-      choices,
-      waits:
-        choices.length > 0 && !description.stale && description.early !== true && self.clockMs - message.atMs < waitsMs,
+      buttons,
+      isPending:
+        buttons.length > 0 &&
+        !description.stale &&
+        description.early !== true &&
+        self.clockMs - message.atMs < CARD_PENDING_MS,
     }
   })
   const requests = [...self.requests]
     .sort((a, b) => a.deadlineAtMs - b.deadlineAtMs)
-    .map(request => ({ request, choices: offered('request', request), ...mission.describeRequest(self, request) }))
-  const dock = offered(null, null)
+    .map(request => ({
+      request,
+      buttons: offeredButtons('request', request),
+      ...mission.describeRequest(self, request),
+    }))
+  const dock = offeredButtons(null, null)
 
   const stillSelected = messages.find(
-    each =>
-      each.letter.n === before.letter && each.choices.length > 0 && (each.waits || each.letter.n === before.taken),
+    item =>
+      item.letter.n === previous.letter &&
+      item.buttons.length > 0 &&
+      (item.isPending || item.letter.n === previous.pinnedMessage),
   )
-  const activeMessage = stillSelected ?? messages.find(each => each.waits) ?? null
-  const due = requests.filter(({ isEarly: early, request }) => early !== true || request.n === before.takenRequest)
-  const first = due.length === 0 ? requests : due
-  const hotRequest = isPolicy ? null : (first.find(each => each.request.n === before.request) ?? first[0] ?? null)
-  const room = KEYS_MAX - Math.min(dock.length, KEYS_MAX)
-  const both = (activeMessage?.choices.length ?? 0) + (hotRequest?.choices.length ?? 0)
-  const onlyOne = activeMessage !== null && hotRequest !== null && both > room
-  const isMessageActive = activeMessage !== null && !(onlyOne && before.last === 'request')
-  const requestHot = hotRequest !== null && !(onlyOne && isMessageActive)
+  const activeMessage = stillSelected ?? messages.find(item => item.isPending) ?? null
+  const due = requests.filter(({ isEarly, request }) => isEarly !== true || request.n === previous.pinnedRequest)
+  const candidates = due.length === 0 ? requests : due
+  const activeRequest = isTuningOnly
+    ? null
+    : (candidates.find(item => item.request.n === previous.request) ?? candidates[0] ?? null)
+  const freeSlots = BUTTONS_MAX - Math.min(dock.length, BUTTONS_MAX)
+  const activeButtonCount = (activeMessage?.buttons.length ?? 0) + (activeRequest?.buttons.length ?? 0)
+  const fitsOnlyOne = activeMessage !== null && activeRequest !== null && activeButtonCount > freeSlots
+  const isMessageActive = activeMessage !== null && !(fitsOnlyOne && previous.lastColumn === 'request')
+  const isRequestActive = activeRequest !== null && !(fitsOnlyOne && isMessageActive)
 
-  const cards = messages.map(({ waits, ...rest }): MessageCard => {
+  const cards = messages.map(({ isPending, ...rest }): MessageCard => {
     const state =
       isMessageActive && rest.letter === activeMessage.letter
         ? 'hot'
-        : waits
+        : isPending
           ? 'new'
-          : rest.description.stale || self.clockMs - rest.letter.atMs > freshMs
+          : rest.description.stale || self.clockMs - rest.letter.atMs > CARD_FRESH_MS
             ? 'old'
             : 'done'
     return { ...rest, state }
   })
-  const tickets = requests.map((one): Ticket => ({ ...one, hot: requestHot && one === hotRequest }))
+  const tickets = requests.map((item): RequestTicket => ({
+    ...item,
+    isActive: isRequestActive && item === activeRequest,
+  }))
 
-  const hotKeys = [...(isMessageActive ? activeMessage.choices : []), ...(requestHot ? hotRequest.choices : [])]
+  const activeButtons = [
+    ...(isMessageActive ? activeMessage.buttons : []),
+    ...(isRequestActive ? activeRequest.buttons : []),
+  ]
   // Dock buttons that do not fit, or whose shortcut an active item uses, are hidden until that item is handled. The
   // mission lists its actions by priority.
-  const shown = dock
-    .filter(({ number }) => number === null || hotKeys.every(hot => hot.number !== number))
-    .slice(0, Math.max(0, KEYS_MAX - hotKeys.length))
-  for (const choice of [...messages, ...requests].flatMap(one => one.choices))
-    if (!hotKeys.includes(choice)) choice.number = null
-  const chores = dueChores(mission, level, self)
+  const visibleDock = dock
+    .filter(({ shortcut }) => shortcut === null || activeButtons.every(hot => hot.shortcut !== shortcut))
+    .slice(0, Math.max(0, BUTTONS_MAX - activeButtons.length))
+  for (const button of [...messages, ...requests].flatMap(item => item.buttons))
+    if (!activeButtons.includes(button)) button.shortcut = null
+  const routines = dueRoutines(mission, level, self)
   return {
     view,
-    cards: pinned(cards),
+    cards: sortCards(cards),
     tickets,
-    dock: shown.sort((a, b) => (a.number ?? 0) - (b.number ?? 0)),
-    due: shown.filter(({ id }) => chores.includes(id)),
-    dials: isPolicy ? dialsOf(mission, self, target) : [],
-    picked: {
+    dock: visibleDock.sort((a, b) => (a.shortcut ?? 0) - (b.shortcut ?? 0)),
+    due: visibleDock.filter(({ id }) => routines.includes(id)),
+    sliders: isTuningOnly ? buildSliders(mission, self, target) : [],
+    selection: {
       letter: isMessageActive ? activeMessage.letter.n : null,
-      request: requestHot ? hotRequest.request.n : null,
-      taken: before.taken,
-      takenRequest: before.takenRequest,
-      last: before.last,
+      request: isRequestActive ? activeRequest.request.n : null,
+      pinnedMessage: previous.pinnedMessage,
+      pinnedRequest: previous.pinnedRequest,
+      lastColumn: previous.lastColumn,
     },
   }
 }
 
 /** Returns the manual routines whose timer has fired, such as the next heartbeat at L0. */
-const dueChores = (mission: Mission, level: Level, self: Self): string[] =>
+const dueRoutines = (mission: Mission, level: Level, self: Self): string[] =>
   dueTimers(mission, self)
     .flatMap(timer => pendingRules(mission, level, self, timer))
     .flatMap(([id, rule]) => (rule.sort === 'chore' ? [id] : []))
@@ -222,50 +266,50 @@ function describeCard(
   mission: Mission,
   self: Self,
   message: InboxMessage,
-  choices: readonly Choice[],
+  buttons: readonly ActionButton[],
 ): MessageCardText {
   const description = mission.describeMessage(self, message)
-  return message.handled && choices.length === 0 && !description.stale ? { ...description, why: null } : description
+  return message.handled && buttons.length === 0 && !description.stale ? { ...description, why: null } : description
 }
 
 /** Returns the panel of a crashed node: no actions, and its last known state. */
-export function emptyDesk(view: StudentView): Desk {
+export function emptyActionPanel(view: StudentView): ActionPanel {
   return {
     view,
     cards: [],
     tickets: [],
     dock: [],
     due: [],
-    dials: [],
-    picked: { letter: null, request: null, taken: null, last: null },
+    sliders: [],
+    selection: { letter: null, request: null, pinnedMessage: null, lastColumn: null },
   }
 }
 
 /** Returns the inbox, newest first, with retransmissions collapsed into their latest copy. */
-function latest(mission: Mission, self: Self): { letter: InboxMessage; times: number }[] {
-  const found = new Map<string, { letter: InboxMessage; times: number }>()
+function dedupeInbox(mission: Mission, self: Self): { letter: InboxMessage; repeatCount: number }[] {
+  const byContent = new Map<string, { letter: InboxMessage; repeatCount: number }>()
   for (const message of [...self.inbox].reverse()) {
     const about = mission.messages[message.body.kind]?.subject(message.body) ?? String(message.n)
     const key = `${message.from} ${message.body.kind} ${about}`
-    const same = found.get(key)
-    if (same === undefined) found.set(key, { letter: message, times: 1 })
-    else same.times++
+    const same = byContent.get(key)
+    if (same === undefined) byContent.set(key, { letter: message, repeatCount: 1 })
+    else same.repeatCount++
   }
-  return [...found.values()]
+  return [...byContent.values()]
 }
 
 /** Sorts in place: the active card, then pending ones, then the rest, each newest first. */
-function pinned(cards: MessageCard[]): MessageCard[] {
+function sortCards(cards: MessageCard[]): MessageCard[] {
   const rank = { hot: 0, new: 1, done: 2, old: 2 }
   return cards.sort((a, b) => rank[a.state] - rank[b.state] || b.letter.n - a.letter.n)
 }
 
 /** Returns the button with this number key, or null. */
-export function keyAt(desk: Desk, number: number): Choice | null {
+export function buttonForShortcut(panel: ActionPanel, number: number): ActionButton | null {
   const all = [
-    ...desk.cards.flatMap(card => card.choices),
-    ...desk.tickets.flatMap(ticket => ticket.choices),
-    ...desk.dock,
+    ...panel.cards.flatMap(card => card.buttons),
+    ...panel.tickets.flatMap(ticket => ticket.buttons),
+    ...panel.dock,
   ]
-  return all.find(choice => choice.number === number) ?? null
+  return all.find(button => button.shortcut === number) ?? null
 }

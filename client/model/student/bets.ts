@@ -7,10 +7,10 @@ import type { Mission } from '#shared/sim/model/scenario.ts'
 import { pendingTasks } from '#shared/analysis/decisions/open-questions.ts'
 
 /** A student with this many prompts in the last minute, or with an action pending, gets the longer quiet period. */
-const BUSY_COUNT = 6
+const BUSY_PROMPT_COUNT = 6
 const BUSY_QUIET_MS = 25_000
 /** No bet is asked for this long after a crash or pause. */
-const WAKING_MS = 6_000
+const RECOVERY_GRACE_MS = 6_000
 /** A bet older than this is dismissed by the next decision. */
 const STALE_MS = 8_000
 
@@ -24,7 +24,7 @@ interface BetPrompt {
 }
 
 /** Updates a prompt's values from the node's current state, so that it never contradicts the screen. */
-function followed({ bets }: Mission, prompt: BetPrompt, self: Self, nowMs: SimMs): BetPrompt {
+function refreshPrompt({ bets }: Mission, prompt: BetPrompt, self: Self, nowMs: SimMs): BetPrompt {
   const spec = bets?.[prompt.bet]
   const values = prompt.isPast ? null : (spec?.values(self) ?? null)
   return values === null || (spec?.isAboutPeer === true && values[0] !== prompt.values[0])
@@ -32,19 +32,19 @@ function followed({ bets }: Mission, prompt: BetPrompt, self: Self, nowMs: SimMs
     : { ...prompt, values, aboutMs: nowMs }
 }
 
-export interface BetWatch {
+export interface BetScheduler {
   /** Call a few times a second, with null for `self` while the node is down. Returns what has newly appeared. */
-  see(level: Level, self: Self | null, nowMs: SimMs): 'decision' | 'bet' | null
+  update(level: Level, self: Self | null, nowMs: SimMs): 'decision' | 'bet' | null
   /** Returns the latest bet. It has no deadline, and remains until another prompt replaces it or the node stops. */
   currentPrompt(): BetPrompt | null
 }
 
 /** Schedules bets for one seat from `fromMs` on. Skips bets that could not be settled before `endMs()`. */
-export function watchBets(mission: Mission, fromMs: SimMs, endMs: () => SimMs): BetWatch {
+export function createBetScheduler(mission: Mission, fromMs: SimMs, endMs: () => SimMs): BetScheduler {
   let prompt: BetPrompt | null = null
   let lastBet = ''
-  let open: readonly string[] = []
-  let thingsMs: SimMs[] = []
+  let openKeys: readonly string[] = []
+  let promptTimesMs: SimMs[] = []
   let stoppedMs = -Infinity
   /** Picks a bet, avoiding the previous one if there is another. */
   const nextBet = (self: Self, promptedAtMs: SimMs): BetPrompt | null => {
@@ -58,22 +58,22 @@ export function watchBets(mission: Mission, fromMs: SimMs, endMs: () => SimMs): 
   }
   return {
     currentPrompt: () => prompt,
-    see(level, self, nowMs) {
+    update(level, self, nowMs) {
       if (self === null || level === 'L3') {
         prompt = null
         stoppedMs = nowMs
         return null
       }
-      prompt &&= followed(mission, prompt, self, nowMs)
-      const questions = pendingTasks(mission, level, self).filter(({ isMechanical: isHandWork }) => !isHandWork)
-      const isNew = questions.some(({ key }) => !open.includes(key))
-      const recentMs = thingsMs.filter(ms => nowMs - ms < 60_000)
-      const isBusy = recentMs.length >= BUSY_COUNT || questions.some(({ action }) => action !== null)
-      const isQuiet = nowMs - (thingsMs.at(-1) ?? fromMs) >= (isBusy ? BUSY_QUIET_MS : QUIET_MS)
-      open = questions.map(({ key }) => key)
-      const bet = !isNew && isQuiet && nowMs - stoppedMs >= WAKING_MS ? nextBet(self, nowMs) : null
+      prompt &&= refreshPrompt(mission, prompt, self, nowMs)
+      const questions = pendingTasks(mission, level, self).filter(({ isMechanical }) => !isMechanical)
+      const isNew = questions.some(({ key }) => !openKeys.includes(key))
+      const recentMs = promptTimesMs.filter(ms => nowMs - ms < 60_000)
+      const isBusy = recentMs.length >= BUSY_PROMPT_COUNT || questions.some(({ action }) => action !== null)
+      const isQuiet = nowMs - (promptTimesMs.at(-1) ?? fromMs) >= (isBusy ? BUSY_QUIET_MS : QUIET_MS)
+      openKeys = questions.map(({ key }) => key)
+      const bet = !isNew && isQuiet && nowMs - stoppedMs >= RECOVERY_GRACE_MS ? nextBet(self, nowMs) : null
       if (!isNew && bet === null) return null
-      thingsMs = [...recentMs, nowMs]
+      promptTimesMs = [...recentMs, nowMs]
       prompt = bet ?? (prompt !== null && nowMs - prompt.promptedAtMs < STALE_MS ? prompt : null)
       lastBet = bet?.bet ?? lastBet
       return isNew ? 'decision' : 'bet'

@@ -4,10 +4,10 @@ import type { ReadonlySignal } from '@preact/signals'
 import type { Field } from '#shared/sim/model/fields.ts'
 import type { StudentView, MessageCardText } from '#shared/sim/model/shown/screen.ts'
 import type { Json, InboxMessage, NodeId, PendingRequest, MissionTypes } from '#shared/sim/model/types.ts'
-import type { Did } from './known.ts'
+import type { ActionOutcome } from './known.ts'
 
 /** A numeric parameter of the node, shown as a slider. */
-export interface Dial {
+export interface Slider {
   /** Composed of the action, its target peer and the field name. */
   id: string
   /** Sliders of the same action are sent together. */
@@ -20,51 +20,51 @@ export interface Dial {
   max: number
   step: number
   unit: string
-  now: number
+  value: number
   /** The action that sets it, with the current values of all its fields. */
   action: Action
   /**
    * Actions that return control to the rule that also sets this value. Empty while the rule has control; null if there
    * is no such rule.
    */
-  handBack: readonly Action[] | null
+  restoreActions: readonly Action[] | null
 }
 
 /** The student's input state: the selection, a button awaiting confirmation, and the open form. Times are page ms. */
-export interface Hands {
-  readonly picked: ReadonlySignal<Picked>
+export interface InputController {
+  readonly selection: ReadonlySignal<PanelSelection>
   readonly target: ReadonlySignal<NodeId | null>
-  readonly warned: ReadonlySignal<string | null>
-  readonly editing: ReadonlySignal<string | null>
+  readonly confirmingId: ReadonlySignal<string | null>
+  readonly editingId: ReadonlySignal<string | null>
   readonly sending: ReadonlySignal<ReadonlySet<string>>
   /** Buttons that were pressed but whose action the node has not performed yet, for example because it is slow. */
-  readonly underWay: ReadonlySignal<ReadonlySet<string>>
+  readonly queued: ReadonlySignal<ReadonlySet<string>>
   /** Returns the actions of those buttons, oldest first. */
-  waiting(): readonly Action[]
+  queuedActions(): readonly Action[]
   /**
    * Returns whether the button was pressed while the node is paused. It then stays down and cannot be pressed again.
    */
-  isDown(choice: Choice): boolean
-  take(column: 'letter' | 'request', n: number): void
-  aim(peer: NodeId): void
+  isHeldDown(button: ActionButton): boolean
+  select(column: 'letter' | 'request', n: number): void
+  togglePeer(peer: NodeId): void
   /** `isDoubleClick` marks the second click of two, which may hit a button that the first moved under the pointer. */
-  press(choice: Choice, isDoubleClick?: boolean): void
+  press(button: ActionButton, isDoubleClick?: boolean): void
   /** Handles a number key. Does nothing if no button has that shortcut. */
-  pressNumber(desk: Desk, number: number): void
+  pressNumber(panel: ActionPanel, number: number): void
   /** Performs a button's action with the values from its form. */
-  fill(choice: Choice, values: { readonly [name: string]: Json }): void
+  submitForm(button: ActionButton, values: { readonly [name: string]: Json }): void
   /** Performs an action that has no button, such as a slider's. `id` identifies it in `sending` and `queued`. */
-  set(id: string, action: Action): void
+  perform(id: string, action: Action): void
   cancel(): void
   /** Updates the queue when the node performs or refuses an action. */
-  did(what: Did): void
+  handleOutcome(outcome: ActionOutcome): void
   /**
    * Records the panel as rendered, so that active items stay active. `question` identifies an open question whose
    * answers use the number keys.
    */
-  see(desk: Desk, question?: string | null): void
+  observe(panel: ActionPanel, question?: string | null): void
   /** Returns whether a number key's meaning has not just changed. If it has, warns the student. */
-  isSteady(number: number): boolean
+  isShortcutStable(number: number): boolean
 }
 
 /** A field of an action that the student must fill in. */
@@ -73,7 +73,7 @@ export type OpenField = { name: string; field: Extract<Field, { type: 'integer' 
 export type Action = MissionTypes['action'] & { [field: string]: Json }
 
 /** A button and the action that it performs. */
-export interface Choice {
+export interface ActionButton {
   /** The action kind and the message or request that it applies to. */
   id: string
   label: string
@@ -83,28 +83,28 @@ export interface Choice {
    * Fields that are filled in automatically. They are displayed but not sent, because the node may know more by the
    * time it performs the action.
    */
-  fills: readonly string[]
+  autoFilled: readonly string[]
   /** Fields that the student must fill in first. */
-  asks: OpenField[]
-  now: { readonly [field: string]: number }
+  openFields: OpenField[]
+  currentValues: { readonly [field: string]: number }
   refusal: string | null
   warning: string | null
   /** Whether it is one of several answers to a question, shown in one row. */
   inRow: boolean
   /** The number key (1 to 9) that the mission assigns; null while its card or ticket is not active. */
-  number: number | null
+  shortcut: number | null
 }
 
 /** An inbox card. `repeatCount`: how many times the sender has sent this same message. */
 export interface MessageCard {
   letter: InboxMessage
-  times: number
+  repeatCount: number
   description: MessageCardText
   state: 'hot' | 'new' | 'done' | 'old'
-  choices: Choice[]
+  buttons: ActionButton[]
 }
 
-export interface Ticket {
+export interface RequestTicket {
   request: PendingRequest
   command: string
   waitReason: string
@@ -112,31 +112,31 @@ export interface Ticket {
   isEarly?: boolean
   /** Text to show instead of the time until the deadline. */
   countdown?: string
-  hot: boolean
-  choices: Choice[]
+  isActive: boolean
+  buttons: ActionButton[]
 }
 
 /**
  * The selected message and request. `pinnedMessage` was selected by hand and stays active however old it is.
  * `lastColumn` was touched last, and retains its buttons if not all fit.
  */
-export interface Picked {
+export interface PanelSelection {
   letter: number | null
   request: number | null
-  taken: number | null
+  pinnedMessage: number | null
   /** A request that was selected by hand. It stays active even if it is early. */
-  takenRequest?: number | undefined
-  last: 'letter' | 'request' | null
+  pinnedRequest?: number | undefined
+  lastColumn: 'letter' | 'request' | null
 }
 
-export interface Desk {
+export interface ActionPanel {
   view: StudentView
   cards: MessageCard[]
-  tickets: Ticket[]
-  dock: Choice[]
+  tickets: RequestTicket[]
+  dock: ActionButton[]
   /** Dock buttons for manual routines that are due. */
-  due: Choice[]
+  due: ActionButton[]
   /** The tunable parameters at L3; empty at other levels. */
-  dials: Dial[]
-  picked: Picked
+  sliders: Slider[]
+  selection: PanelSelection
 }

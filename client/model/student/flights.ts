@@ -1,45 +1,45 @@
 import type { VisibleFact } from '#shared/seat/visibility.ts'
-import { departShownMs } from '../../stage/flight.ts'
+import { DEPART_ANIMATION_MS } from '../../stage/flight.ts'
 import type { StagePacket } from '../../stage/scene.ts'
-import type { Seat } from './known.ts'
+import type { SeatState } from './known.ts'
 
 export const ANIMATED_PACKETS_MAX = 48
 
 /** The packets on a student's stage, which are shown only as they leave or approach the student's node. */
-export interface Flights {
-  add(here: Seat, one: Extract<VisibleFact, { kind: 'sent' | 'delivered' }>, atMs: number): void
+export interface PacketAnimations {
+  add(seat: SeatState, item: Extract<VisibleFact, { kind: 'sent' | 'delivered' }>, atMs: number): void
   at(nowMs: number): StagePacket[]
   clear(): void
 }
 
-export function makeFlights(): Flights {
-  let flights: StagePacket[] = []
+export function createPacketAnimations(): PacketAnimations {
+  let packets: StagePacket[] = []
   let count = 0
   return {
-    add({ mission, self }, one, atMs) {
-      const spec = mission.messages[one.body.kind]
+    add({ mission, self }, item, atMs) {
+      const spec = mission.messages[item.body.kind]
       if (spec === undefined) return
-      const sent = one.kind === 'sent'
+      const isOutgoing = item.kind === 'sent'
       const packet: StagePacket = {
         key: String(++count),
-        from: sent ? self.id : one.from,
-        to: sent ? one.to : self.id,
+        from: isOutgoing ? self.id : item.from,
+        to: isOutgoing ? item.to : self.id,
         family: spec.family,
         letter: spec.letter,
-        hollow: spec.isHollow?.(one.body) ?? false,
+        hollow: spec.isHollow?.(item.body) ?? false,
         departMs: atMs,
-        arriveMs: sent ? atMs + departShownMs : atMs,
-        fate: sent ? 'fades' : 'arrives',
+        arriveMs: isOutgoing ? atMs + DEPART_ANIMATION_MS : atMs,
+        fate: isOutgoing ? 'fades' : 'arrives',
       }
-      flights = [...flights, packet].slice(-ANIMATED_PACKETS_MAX)
+      packets = [...packets, packet].slice(-ANIMATED_PACKETS_MAX)
     },
     at(nowMs) {
-      if (flights.some(one => nowMs - one.arriveMs > departShownMs))
-        flights = flights.filter(one => nowMs - one.arriveMs <= departShownMs)
-      return flights
+      if (packets.some(item => nowMs - item.arriveMs > DEPART_ANIMATION_MS))
+        packets = packets.filter(item => nowMs - item.arriveMs <= DEPART_ANIMATION_MS)
+      return packets
     },
     clear() {
-      flights = []
+      packets = []
     },
   }
 }

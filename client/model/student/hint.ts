@@ -3,15 +3,15 @@ import type { Level, NodeEvent, Self } from '#shared/sim/model/types.ts'
 import { saidAt } from '#shared/missions/said-at.ts'
 import { pendingRules } from '#shared/analysis/decisions/pending-rules.ts'
 import { dueTimers } from '#shared/analysis/decisions/waiting.ts'
-import type { Desk } from './desk.ts'
+import type { ActionPanel } from './desk.ts'
 
 /** Most hints shown at once. */
 const HINTS_MAX = 2
 
 /** Returns the events that rules can be matched against: the active card, the active ticket, then due timers. */
-function eventsOf(mission: Mission, self: Self, desk: Desk): NodeEvent[] {
-  const card = desk.cards.find(({ state }) => state === 'hot')
-  const ticket = desk.tickets.find(({ hot }) => hot)
+function currentEvents(mission: Mission, self: Self, panel: ActionPanel): NodeEvent[] {
+  const card = panel.cards.find(({ state }) => state === 'hot')
+  const ticket = panel.tickets.find(({ isActive }) => isActive)
   return [
     ...(card === undefined ? [] : [{ on: 'message' as const, letter: card.letter }]),
     ...(ticket === undefined ? [] : [{ on: 'request' as const, request: ticket.request }]),
@@ -23,18 +23,20 @@ function eventsOf(mission: Mission, self: Self, desk: Desk): NodeEvent[] {
  * Returns the descriptions of the manual rules that apply now. If none applies, returns those of the rules that forbid
  * a button, so that e.g. a leader without a lease learns why it must wait. Uses only the node's own knowledge.
  */
-export function hintsOf(mission: Mission, level: Level, self: Self, desk: Desk): string[] {
-  if (desk.view.hint !== undefined) return [desk.view.hint]
-  const fitting = eventsOf(mission, self, desk).flatMap(event =>
+export function computeHints(mission: Mission, level: Level, self: Self, panel: ActionPanel): string[] {
+  if (panel.view.hint !== undefined) return [panel.view.hint]
+  const applicableRules = currentEvents(mission, self, panel).flatMap(event =>
     pendingRules(mission, level, self, event)
       .slice(0, 1)
       .map(([, rule]) => rule),
   )
-  const forbidding = [...desk.cards, ...desk.tickets]
-    .flatMap(({ choices }) => choices)
-    .flatMap(({ number, warning, action }) =>
-      number === null || warning === null ? [] : (mission.rules[action.kind] ?? []),
+  const forbiddingRules = [...panel.cards, ...panel.tickets]
+    .flatMap(({ buttons }) => buttons)
+    .flatMap(({ shortcut, warning, action }) =>
+      shortcut === null || warning === null ? [] : (mission.rules[action.kind] ?? []),
     )
-  const hints = (fitting.length > 0 ? fitting : forbidding).map(rule => saidAt(rule.sentence, mission, level))
+  const hints = (applicableRules.length > 0 ? applicableRules : forbiddingRules).map(rule =>
+    saidAt(rule.sentence, mission, level),
+  )
   return [...new Set(hints)].slice(0, HINTS_MAX)
 }

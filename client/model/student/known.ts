@@ -8,16 +8,16 @@ import type { QuestionView } from '#shared/wire/question.ts'
 import type { StagePacket } from '../../stage/scene.ts'
 
 /** The node's state as of its last step. */
-export interface Seat {
+export interface SeatState {
   round: number
   mission: Mission
   level: Level
   self: Self
 }
 /** How a client request ended. `key` is unique. */
-export interface Outcome {
+export interface RequestOutcome {
   key: number
-  how: 'replied' | 'redirected' | 'expired'
+  kind: 'replied' | 'redirected' | 'expired'
   command: string
   text: string
   clockMs: ClockMs
@@ -28,7 +28,7 @@ export interface StudentNotice {
   kind: 'info' | 'warning'
 }
 /** A crashed node. `backInMs` is the time until its restart as of page time `receivedAtMs`, or null if unknown. */
-export interface Crash {
+export interface CrashState {
   backInMs: number | null
   receivedAtMs: number
 }
@@ -37,18 +37,22 @@ export interface Crash {
  * The result of the student's queued actions: the node performed this one, refused the oldest, has none left, or is
  * paused with these waiting.
  */
-export type Did = MissionTypes['action'] | 'refused' | 'nothing left' | { waiting: readonly MissionTypes['action'][] }
+export type ActionOutcome =
+  | MissionTypes['action']
+  | 'refused'
+  | 'nothing left'
+  | { waiting: readonly MissionTypes['action'][] }
 
 /** Everything that a student's page has received. */
-export interface Student {
-  readonly seat: ReadonlySignal<Seat | null>
-  readonly outcomes: ReadonlySignal<readonly Outcome[]>
+export interface StudentModel {
+  readonly seat: ReadonlySignal<SeatState | null>
+  readonly outcomes: ReadonlySignal<readonly RequestOutcome[]>
   /** The label of the button that the student pressed for each message, by message number. */
-  readonly answered: ReadonlyMap<number, string>
-  readonly frozen: ReadonlySignal<boolean>
+  readonly answerLabels: ReadonlyMap<number, string>
+  readonly isPaused: ReadonlySignal<boolean>
   /** When the node last resumed, in page time, and how long it was paused, in simulated ms. */
-  readonly woke: ReadonlySignal<{ atMs: number; pausedMs: number } | null>
-  readonly crash: ReadonlySignal<Crash | null>
+  readonly lastResume: ReadonlySignal<{ atMs: number; pausedMs: number } | null>
+  readonly crash: ReadonlySignal<CrashState | null>
   readonly recording: ReadonlySignal<{ round: number; mission: string; name: string; id: string } | null>
   /** The latest transient notice. */
   readonly notice: ReadonlySignal<StudentNotice | null>
@@ -69,7 +73,7 @@ export interface Student {
   readonly quality: ReadonlySignal<QualitySummary | null>
   readonly studentId: ReadonlySignal<string | null>
   /** Handlers for server messages. */
-  readonly hear: {
+  readonly handlers: {
     [
       K in
         | 'welcome'
@@ -87,15 +91,15 @@ export interface Student {
     ]: (message: ToClient[K]) => void
   }
   /** Shows another moment of a finished round. */
-  replayed(moment: PageState): void
+  showMoment(moment: PageState): void
   /** Sets the simulation speed; 0 while the round is paused. */
-  pace(speed: number): void
+  setSpeed(speed: number): void
   notify(text: string, kind: StudentNotice['kind']): void
   /** Returns the page time, frozen while the node is paused. */
-  shownMs(): number
+  displayTimeMs(): number
   clockMs(): ClockMs
   /** Returns how long the node has been paused, in simulated ms, or null if it is running. */
-  asleepMs(): number | null
+  pausedForMs(): number | null
   /** Returns the packets for the stage, timed by `displayTimeMs`. */
-  flights(): StagePacket[]
+  packets(): StagePacket[]
 }

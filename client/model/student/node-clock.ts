@@ -8,34 +8,34 @@ export interface NodeClock {
   /** Records the clock value that the node reported. */
   sync(clockMs: ClockMs, pageMs: number): void
   /** Sets the speed from now on; 0 stops the clock. */
-  pace(speed: number, pageMs: number): void
+  setSpeed(speed: number, pageMs: number): void
   /** Lets the clock go back, to no less than `minMs`, for a new round or a seek. */
   reset(minMs: ClockMs): void
   at(pageMs: number): ClockMs
 }
 
-export function nodeClock(): NodeClock {
+export function createNodeClock(): NodeClock {
   let syncedMs = 0
   let syncedAtPageMs = 0
   let speed = 0
-  let shownMs = 0
-  const run = (pageMs: number): ClockMs => syncedMs + Math.max(0, pageMs - syncedAtPageMs) * speed
+  let displayedMs = 0
+  const extrapolate = (pageMs: number): ClockMs => syncedMs + Math.max(0, pageMs - syncedAtPageMs) * speed
   return {
     sync(clockMs, pageMs) {
       syncedMs = clockMs
       syncedAtPageMs = pageMs
     },
-    pace(next, pageMs) {
-      syncedMs = run(pageMs)
+    setSpeed(next, pageMs) {
+      syncedMs = extrapolate(pageMs)
       syncedAtPageMs = pageMs
       speed = next
     },
     reset(minMs) {
-      shownMs = minMs
+      displayedMs = minMs
     },
     at(pageMs) {
-      shownMs = Math.max(shownMs, Math.round(run(pageMs)))
-      return shownMs
+      displayedMs = Math.max(displayedMs, Math.round(extrapolate(pageMs)))
+      return displayedMs
     },
   }
 }

@@ -5,58 +5,58 @@ import type { RunningTimer } from './timers.ts'
 import { texts } from '../../texts/play.ts'
 import { formatSecondsWithUnit } from '#shared/i18n/format.ts'
 
-const share = (part: number, whole: number): number => (whole <= 0 ? 0 : Math.min(1, Math.max(0, part / whole)))
+const clampedRatio = (part: number, whole: number): number => (whole <= 0 ? 0 : Math.min(1, Math.max(0, part / whole)))
 
-export interface SceneNow {
+export interface StudentSceneState {
   clockMs: ClockMs
-  shownMs: number
-  flights: StagePacket[]
+  displayTimeMs: number
+  packets: StagePacket[]
   frozen: boolean
   crashed: boolean
-  picked: NodeId | null
+  selectedPeer: NodeId | null
   timers: readonly RunningTimer[]
   isBot(id: NodeId): boolean
   /** Whether the mission's own drawing occupies the centre. */
-  framed?: boolean
+  isFramed?: boolean
 }
 
-function peerNode(id: NodeId, view: StudentView, now: SceneNow): StageNode {
+function peerNode(id: NodeId, view: StudentView, sceneState: StudentSceneState): StageNode {
   const peer = view.peers[id]
   const base = {
     id,
-    shape: now.isBot(id) ? ('square' as const) : ('circle' as const),
+    shape: sceneState.isBot(id) ? ('square' as const) : ('circle' as const),
     own: false,
-    selected: now.picked === id,
-    tab: null,
+    selected: sceneState.selectedPeer === id,
+    badge: null,
   }
   // A crashed node knows nothing about its peers.
-  if (now.crashed)
-    return { ...base, fill: 'empty', pennant: false, state: 'silent', ring: null, freshness: 0, lines: [] }
+  if (sceneState.crashed)
+    return { ...base, fill: 'empty', isLeader: false, state: 'silent', ring: null, freshness: 0, labelLines: [] }
   if (peer === undefined || peer.lastHeardAtMs === null) {
     return {
       ...base,
       fill: 'empty',
-      pennant: false,
+      isLeader: false,
       state: 'silent',
       ring: null,
       freshness: 0,
-      lines:
-        now.framed === true && peer !== undefined && peer.note !== null
+      labelLines:
+        sceneState.isFramed === true && peer !== undefined && peer.note !== null
           ? [peer.note, texts.notHeard]
           : [texts.notHeard, texts.nothingSince],
     }
   }
-  const silentMs = now.clockMs - peer.lastHeardAtMs
-  const freshness = share(peer.suspectAfterMs - silentMs, peer.suspectAfterMs)
+  const silentMs = sceneState.clockMs - peer.lastHeardAtMs
+  const freshness = clampedRatio(peer.suspectAfterMs - silentMs, peer.suspectAfterMs)
   if (peer.belief === 'suspected') {
     return {
       ...base,
       fill: 'empty',
-      pennant: false,
+      isLeader: false,
       state: 'suspected',
       ring: null,
       freshness: 0,
-      lines: [texts.suspected, texts.silentFor(formatSecondsWithUnit(silentMs, 'running'))],
+      labelLines: [texts.suspected, texts.silentFor(formatSecondsWithUnit(silentMs, 'running'))],
     }
   }
   // Even without suspecting a silent peer, a node does not know that it is alive.
@@ -65,59 +65,74 @@ function peerNode(id: NodeId, view: StudentView, now: SceneNow): StageNode {
       ? [texts.silentFor(formatSecondsWithUnit(silentMs, 'running')), texts.threeCauses]
       : [
           ...(silentMs > (peer.aliveMs ?? Infinity) ? [] : [texts.alive]),
-          texts.heardAgo(formatSecondsWithUnit(silentMs, 'running')),
+          texts.lastHeard(formatSecondsWithUnit(silentMs, 'running')),
         ]
   // A low frame fits only the first line. For a responsive peer, its note is more useful than "alive".
-  const inFrame = (note: string): string[] =>
+  const framedLines = (note: string): string[] =>
     silentMs > peer.suspectAfterMs ? [...statusLines.slice(0, 1), note] : [note, ...statusLines.slice(0, 1)]
   return {
     ...base,
     fill: peer.fill,
-    pennant: peer.isLeader,
+    isLeader: peer.isLeader,
     state: 'ok',
     ring: { fraction: freshness },
     freshness,
-    lines: peer.note === null ? statusLines : now.framed === true ? inFrame(peer.note) : [...statusLines, peer.note],
+    labelLines:
+      peer.note === null
+        ? statusLines
+        : sceneState.isFramed === true
+          ? framedLines(peer.note)
+          : [...statusLines, peer.note],
   }
 }
 
 /** Builds the student's scene: their node in the centre, and its peers as the node believes them to be. */
-export function sceneOf(own: NodeId, peers: readonly NodeId[], view: StudentView, now: SceneNow): StageScene {
-  const { countdown: ring } = view
-  const leftMs = ring === null ? 0 : Math.max(0, ring.dueMs - now.clockMs)
+export function buildStudentScene(
+  own: NodeId,
+  peers: readonly NodeId[],
+  view: StudentView,
+  sceneState: StudentSceneState,
+): StageScene {
+  const { countdown } = view
+  const leftMs = countdown === null ? 0 : Math.max(0, countdown.dueMs - sceneState.clockMs)
   const self: StageNode = {
     id: own,
     shape: 'circle',
     own: true,
     selected: false,
     fill: view.fill,
-    pennant: view.isLeader,
-    tab: null,
+    isLeader: view.isLeader,
+    badge: null,
     freshness: 1,
-    state: now.crashed ? 'crashed' : 'ok',
-    ring: ring === null || now.crashed ? null : { fraction: share(leftMs, ring.dueMs - ring.fromMs) },
-    timers: now.crashed ? [] : now.timers.map(timer => timer.fraction),
-    lines: now.crashed
+    state: sceneState.crashed ? 'crashed' : 'ok',
+    ring:
+      countdown === null || sceneState.crashed
+        ? null
+        : { fraction: clampedRatio(leftMs, countdown.dueMs - countdown.fromMs) },
+    timers: sceneState.crashed ? [] : sceneState.timers.map(timer => timer.fraction),
+    labelLines: sceneState.crashed
       ? []
       : [
-          ...(ring === null
+          ...(countdown === null
             ? [view.role]
             : [
                 leftMs > 0
-                  ? texts.ringIn(ring.label, formatSecondsWithUnit(leftMs, 'running'))
-                  : texts.ringNow(ring.label),
+                  ? texts.ringIn(countdown.label, formatSecondsWithUnit(leftMs, 'running'))
+                  : texts.ringNow(countdown.label),
               ]),
-          ...now.timers.map(timer => texts.ringIn(timer.label, formatSecondsWithUnit(timer.leftMs, 'running'))),
-        ].slice(0, now.framed === true ? 2 : undefined),
+          ...sceneState.timers.map(timer =>
+            texts.ringIn(timer.label, formatSecondsWithUnit(timer.remainingMs, 'running')),
+          ),
+        ].slice(0, sceneState.isFramed === true ? 2 : undefined),
   }
   return {
     viewport: 'student',
-    nowMs: now.shownMs,
-    cuts: [],
-    dark: now.crashed,
-    frozen: now.frozen,
-    framed: now.framed === true,
-    nodes: [self, ...peers.map(id => peerNode(id, view, now))],
-    packets: now.crashed ? [] : now.flights,
+    nowMs: sceneState.displayTimeMs,
+    partitions: [],
+    dark: sceneState.crashed,
+    frozen: sceneState.frozen,
+    hasDrawing: sceneState.isFramed === true,
+    nodes: [self, ...peers.map(id => peerNode(id, view, sceneState))],
+    packets: sceneState.crashed ? [] : sceneState.packets,
   }
 }

@@ -4,178 +4,182 @@
 
 import { signal } from '@preact/signals'
 import type { NodeId } from '#shared/sim/model/types.ts'
-import type { Answer } from '../../link/room/requests.ts'
+import type { RequestResult } from '../../link/room/requests.ts'
 import { describeRefusal } from '../../localized/refusals.ts'
 import { texts } from '../../texts/play.ts'
-import { keyAt } from './actions.ts'
-import type { Action, Choice, Picked, Hands } from './desk.ts'
+import { buttonForShortcut } from './actions.ts'
+import type { Action, ActionButton, PanelSelection, InputController } from './desk.ts'
 
 /** Time window for the second press that confirms a warning. The minimum stops a double click from confirming. */
 export const CONFIRM_MS_MIN = 250
 export const CONFIRM_MS_MAX = 8_000
 /** A number key is ignored for this long after its meaning changes, because the student was aiming for the old one. */
-export const STEADY_MS = 500
-const NUMBER_MAX = 9
+export const SHORTCUT_GUARD_MS = 500
+const SHORTCUT_MAX = 9
 
-export interface Tools {
+export interface InputDependencies {
   now(): number
-  live(): boolean
-  frozen(): boolean
-  act(action: Action): Promise<Answer>
+  isLive(): boolean
+  isPaused(): boolean
+  act(action: Action): Promise<RequestResult>
   warn(text: string): void
 }
 
 /** Returns a button's action without the automatically filled fields. */
-const sentOf = ({ action, fills }: Choice): Action =>
-  Object.fromEntries(Object.entries(action).filter(([name]) => !fills.includes(name))) as Action
+const actionToSend = ({ action, autoFilled }: ActionButton): Action =>
+  Object.fromEntries(Object.entries(action).filter(([name]) => !autoFilled.includes(name))) as Action
 
 /** Returns a key for what a press would do. "Suspect" for B differs from "Suspect" for C. */
-const meaningOf = (choice: Choice): string => JSON.stringify([choice.id, sentOf(choice)])
+const meaningOf = (button: ActionButton): string => JSON.stringify([button.id, actionToSend(button)])
 
 /** Returns whether `action` has every field of `part`. Fields that a form or the server added are ignored. */
-const covers = (action: Action, part: Action): boolean =>
+const includesFields = (action: Action, part: Action): boolean =>
   Object.entries(part).every(([name, value]) => JSON.stringify(action[name]) === JSON.stringify(value))
 
-export function makeHands({ now, live, frozen, act, warn }: Tools): Hands {
-  const picked = signal<Picked>({ letter: null, request: null, taken: null, last: null })
+export function createInputController({ now, isLive, isPaused, act, warn }: InputDependencies): InputController {
+  const selection = signal<PanelSelection>({ letter: null, request: null, pinnedMessage: null, lastColumn: null })
   const target = signal<NodeId | null>(null)
-  const warned = signal<string | null>(null)
-  const editing = signal<string | null>(null)
+  const confirmingId = signal<string | null>(null)
+  const editingId = signal<string | null>(null)
   const sending = signal<ReadonlySet<string>>(new Set())
-  const underWay = signal<ReadonlySet<string>>(new Set())
+  const queued = signal<ReadonlySet<string>>(new Set())
   /** Actions sent to the node, in the order in which it will perform them. */
   let queue: { id: string; action: Action }[] = []
   let warnedAtMs = 0
-  let warnedOf = ''
+  let warnedMeaning = ''
   let performedAtMs = -Infinity
   /** Each number key's current meaning, and when its previous one ended. */
-  const numbers = new Map<number, { meaning: string | null; otherUntilMs: number }>()
+  const shortcuts = new Map<number, { meaning: string | null; changedAtMs: number }>()
 
-  const isSteady = (number: number): boolean => {
-    if (now() - (numbers.get(number)?.otherUntilMs ?? -Infinity) >= STEADY_MS) return true
+  const isShortcutStable = (number: number): boolean => {
+    if (now() - (shortcuts.get(number)?.changedAtMs ?? -Infinity) >= SHORTCUT_GUARD_MS) return true
     warn(texts.changed(number))
     return false
   }
 
   const setQueue = (next: typeof queue): void => {
     queue = next
-    underWay.value = new Set(queue.map(one => one.id))
+    queued.value = new Set(queue.map(entry => entry.id))
   }
 
   const perform = (id: string, action: Action): void => {
-    warned.value = editing.value = null
+    confirmingId.value = editingId.value = null
     performedAtMs = now()
-    const one = { id, action }
+    const entry = { id, action }
     sending.value = new Set([...sending.value, id])
-    setQueue([...queue, one])
+    setQueue([...queue, entry])
     void act(action).then(answer => {
-      sending.value = new Set([...sending.value].filter(one => one !== id))
+      sending.value = new Set([...sending.value].filter(entry => entry !== id))
       if (answer.ok) return
-      setQueue(queue.filter(each => each !== one))
+      setQueue(queue.filter(other => other !== entry))
       warn(describeRefusal(answer.reason, null))
     })
   }
 
-  const isDown = (choice: Choice): boolean => frozen() && queue.some(({ action }) => covers(action, sentOf(choice)))
+  const isHeldDown = (button: ActionButton): boolean =>
+    isPaused() && queue.some(({ action }) => includesFields(action, actionToSend(button)))
 
-  const press = (choice: Choice, isDoubleClick = false): void => {
-    if (isDoubleClick && now() - performedAtMs < STEADY_MS) return
-    if (sending.value.has(choice.id) || isDown(choice)) return
-    if (!live()) return warn(texts.goneShort)
-    if (choice.refusal !== null) return warn(choice.refusal)
-    if (choice.asks.length > 0) {
-      editing.value = editing.value === choice.id ? null : choice.id
+  const press = (button: ActionButton, isDoubleClick = false): void => {
+    if (isDoubleClick && now() - performedAtMs < SHORTCUT_GUARD_MS) return
+    if (sending.value.has(button.id) || isHeldDown(button)) return
+    if (!isLive()) return warn(texts.goneShort)
+    if (button.refusal !== null) return warn(button.refusal)
+    if (button.openFields.length > 0) {
+      editingId.value = editingId.value === button.id ? null : button.id
       return
     }
-    if (choice.warning !== null) {
+    if (button.warning !== null) {
       const sinceMs = now() - warnedAtMs
-      if (warned.value !== choice.id || warnedOf !== meaningOf(choice) || sinceMs > CONFIRM_MS_MAX) {
-        warned.value = choice.id
+      if (confirmingId.value !== button.id || warnedMeaning !== meaningOf(button) || sinceMs > CONFIRM_MS_MAX) {
+        confirmingId.value = button.id
         warnedAtMs = now()
-        warnedOf = meaningOf(choice)
+        warnedMeaning = meaningOf(button)
         return
       }
       if (sinceMs < CONFIRM_MS_MIN) return
     }
-    perform(choice.id, sentOf(choice))
+    perform(button.id, actionToSend(button))
   }
 
   return {
-    picked,
+    selection,
     target,
-    warned,
-    editing,
+    confirmingId,
+    editingId,
     sending,
-    underWay,
+    queued,
     press,
-    isSteady,
-    isDown,
-    waiting: () => queue.map(({ action }) => action),
-    take(column, n) {
-      picked.value = {
-        ...picked.value,
+    isShortcutStable,
+    isHeldDown,
+    queuedActions: () => queue.map(({ action }) => action),
+    select(column, n) {
+      selection.value = {
+        ...selection.value,
         [column]: n,
-        last: column,
-        ...(column === 'letter' ? { taken: n } : { takenRequest: n }),
+        lastColumn: column,
+        ...(column === 'letter' ? { pinnedMessage: n } : { pinnedRequest: n }),
       }
     },
-    aim(peer) {
+    togglePeer(peer) {
       target.value = target.value === peer ? null : peer
     },
-    pressNumber(desk, number) {
-      const choice = keyAt(desk, number)
-      if (choice !== null && !isDown(choice) && isSteady(number)) press(choice)
+    pressNumber(panel, number) {
+      const button = buttonForShortcut(panel, number)
+      if (button !== null && !isHeldDown(button) && isShortcutStable(number)) press(button)
     },
-    fill(choice, values) {
-      if (!live()) return warn(texts.goneShort)
-      perform(choice.id, { ...sentOf(choice), ...values })
+    submitForm(button, values) {
+      if (!isLive()) return warn(texts.goneShort)
+      perform(button.id, { ...actionToSend(button), ...values })
     },
-    set(id, action) {
-      if (!live()) return warn(texts.goneShort)
+    perform(id, action) {
+      if (!isLive()) return warn(texts.goneShort)
       perform(id, action)
     },
     cancel() {
-      warned.value = editing.value = null
+      confirmingId.value = editingId.value = null
     },
-    did(what) {
-      if (what === 'nothing left') return setQueue([])
-      if (what !== 'refused' && !('kind' in what)) {
+    handleOutcome(outcome) {
+      if (outcome === 'nothing left') return setQueue([])
+      if (outcome !== 'refused' && !('kind' in outcome)) {
         // A press that is still being resent is not known to the server yet.
-        const known = what.waiting.map(action => ({ id: '', action: action as Action }))
+        const known = outcome.waiting.map(action => ({ id: '', action: action as Action }))
         const resent = queue.filter(
-          one => sending.value.has(one.id) && !known.some(({ action }) => covers(action, one.action)),
+          entry => sending.value.has(entry.id) && !known.some(({ action }) => includesFields(action, entry.action)),
         )
         // After a reload, reselect the card and ticket whose buttons are held down.
-        for (const { letter: message = picked.value.letter, request = picked.value.request } of what.waiting)
-          picked.value = { ...picked.value, letter: message, request }
+        for (const { letter: message = selection.value.letter, request = selection.value.request } of outcome.waiting)
+          selection.value = { ...selection.value, letter: message, request }
         return setQueue([...known, ...resent])
       }
-      const at =
-        what === 'refused'
+      const index =
+        outcome === 'refused'
           ? 0
           : queue.findIndex(
               ({ action }) =>
-                action.kind === what.kind && action['letter'] === what.letter && action['request'] === what.request,
+                action.kind === outcome.kind &&
+                action['letter'] === outcome.letter &&
+                action['request'] === outcome.request,
             )
       // An action that met a full queue is dropped silently, so also remove everything before the completed one.
-      if (at >= 0) setQueue(queue.slice(at + 1))
+      if (index >= 0) setQueue(queue.slice(index + 1))
     },
-    see(desk, question = null) {
-      const held = picked.value
+    observe(panel, question = null) {
+      const previous = selection.value
       // Store only the displayed selection. The other column chooses again when it becomes active.
-      const message = desk.picked.letter ?? held.letter
-      const request = desk.picked.request ?? held.request
-      if (message !== held.letter || request !== held.request) picked.value = { ...held, letter: message, request }
-      for (let number = 1; number <= NUMBER_MAX; number++) {
-        const choice = keyAt(desk, number)
+      const message = panel.selection.letter ?? previous.letter
+      const request = panel.selection.request ?? previous.request
+      if (message !== previous.letter || request !== previous.request)
+        selection.value = { ...previous, letter: message, request }
+      for (let number = 1; number <= SHORTCUT_MAX; number++) {
+        const button = buttonForShortcut(panel, number)
         // A button released on resume counts as changed, or a student still pressing it would act twice.
-        const meaning = question ?? (choice === null ? null : isDown(choice) ? 'down' : meaningOf(choice))
-        const known = numbers.get(number) ?? { meaning: null, otherUntilMs: -Infinity }
+        const meaning = question ?? (button === null ? null : isHeldDown(button) ? 'down' : meaningOf(button))
+        const known = shortcuts.get(number) ?? { meaning: null, changedAtMs: -Infinity }
         const hasEnded = known.meaning !== null && known.meaning !== meaning
-        numbers.set(number, { meaning, otherUntilMs: hasEnded ? now() : known.otherUntilMs })
-        if (hasEnded && known.meaning === warnedOf) warned.value = null
+        shortcuts.set(number, { meaning, changedAtMs: hasEnded ? now() : known.changedAtMs })
+        if (hasEnded && known.meaning === warnedMeaning) confirmingId.value = null
       }
-      if (warned.value !== null && now() - warnedAtMs > CONFIRM_MS_MAX) warned.value = null
+      if (confirmingId.value !== null && now() - warnedAtMs > CONFIRM_MS_MAX) confirmingId.value = null
     },
   }
 }

@@ -5,13 +5,13 @@ import type { ActionSpec, Mission } from '#shared/sim/model/scenario.ts'
 import type { NodeId, Self, MissionTypes } from '#shared/sim/model/types.ts'
 import type { MetricsUpdate } from '#shared/wire/messages.ts'
 import { texts } from '../../texts/play.ts'
-import type { Action, Hands, Dial } from './desk.ts'
+import type { Action, InputController, Slider } from './desk.ts'
 import { formatSecondsWithUnit } from '#shared/i18n/format.ts'
 
 /** A value is sent once its slider has not moved for this long. */
-export const REST_MS = 300
+export const DEBOUNCE_MS = 300
 /** The same limit as for buttons. */
-const DIALS_MAX = 6
+const SLIDERS_MAX = 6
 
 type Spec = ActionSpec<MissionTypes, MissionTypes['action']>
 type Integer = Extract<Field, { type: 'integer' }>
@@ -22,17 +22,17 @@ const setsNumbers = (spec: Spec): boolean =>
   spec.currentValues !== undefined &&
   Object.values(spec.fields).some(({ type }) => type === 'integer') &&
   Object.values(spec.fields).every(({ type }) => type === 'integer' || type === 'peer')
-const asksPeer = ({ fields }: Spec): string | null =>
+const peerFieldName = ({ fields }: Spec): string | null =>
   Object.keys(fields).find(name => fields[name]?.type === 'peer') ?? null
 const settersOf = (mission: Mission): [string, Spec][] =>
   Object.entries<Spec>(mission.actions).filter(([, spec]) => setsNumbers(spec))
 
 /** Returns what a mission lets students tune: nothing, parameters of the node, or also per-peer parameters. */
-export function settable(mission: Mission): 'nothing' | 'numbers' | 'peers too' {
+export function tunableScope(mission: Mission): 'nothing' | 'numbers' | 'peers too' {
   const setters = settersOf(mission)
   return setters.length === 0
     ? 'nothing'
-    : setters.some(([, spec]) => asksPeer(spec) !== null)
+    : setters.some(([, spec]) => peerFieldName(spec) !== null)
       ? 'peers too'
       : 'numbers'
 }
@@ -48,111 +48,119 @@ function maxAllowedValue(spec: Spec, self: Self, action: Action, name: string, {
  * Returns the node's sliders. They do not depend on what the node is doing, which changes too fast at L3, but only on
  * its assigned role. Per-peer sliders appear once `target` is selected.
  */
-export function dialsOf(mission: Mission, self: Self, target: NodeId | null): Dial[] {
+export function buildSliders(mission: Mission, self: Self, target: NodeId | null): Slider[] {
   return settersOf(mission)
     .filter(([, { role = self.role }]) => role === self.role)
-    .flatMap(([kind, spec]): Dial[] => {
-      const peer = asksPeer(spec)
-      const picked = target !== null && self.peers.includes(target) ? target : null
-      if (peer !== null && picked === null) return []
+    .flatMap(([kind, spec]): Slider[] => {
+      const peerField = peerFieldName(spec)
+      const selectedPeer = target !== null && self.peers.includes(target) ? target : null
+      if (peerField !== null && selectedPeer === null) return []
       const numbers = Object.entries(spec.fields).filter(isNumber)
-      const now = spec.currentValues?.(self, picked) ?? {}
-      const values = Object.fromEntries(numbers.map(([name, field]) => [name, now[name] ?? field.defaultValue]))
-      const action: Action = { kind, ...values, ...(peer === null || picked === null ? {} : { [peer]: picked }) }
-      const group = peer === null ? kind : `${kind} ${picked}`
-      const handBack = (spec.resetToAuto?.(self, picked) ?? null) as readonly Action[] | null
+      const currentValues = spec.currentValues?.(self, selectedPeer) ?? {}
+      const values = Object.fromEntries(
+        numbers.map(([name, field]) => [name, currentValues[name] ?? field.defaultValue]),
+      )
+      const action: Action = {
+        kind,
+        ...values,
+        ...(peerField === null || selectedPeer === null ? {} : { [peerField]: selectedPeer }),
+      }
+      const group = peerField === null ? kind : `${kind} ${selectedPeer}`
+      const restoreActions = (spec.resetToAuto?.(self, selectedPeer) ?? null) as readonly Action[] | null
       return numbers.map(([name, field]) => ({
         id: `${group} ${name}`,
         group,
         name,
         label: numbers.length === 1 ? spec.label(self) : field.label,
         note:
-          peer === null
+          peerField === null
             ? ((typeof spec.price === 'object' ? spec.price[name] : spec.price) ?? null)
-            : (spec.consequence?.(self, null, picked) ?? null),
+            : (spec.consequence?.(self, null, selectedPeer) ?? null),
         min: field.min,
         max: maxAllowedValue(spec, self, action, name, field),
         step: field.step,
         unit: field.unit,
-        now: values[name] ?? field.defaultValue,
+        value: values[name] ?? field.defaultValue,
         action,
-        handBack,
+        restoreActions,
       }))
     })
-    .slice(0, DIALS_MAX)
+    .slice(0, SLIDERS_MAX)
 }
 
-export const valueText = (value: number, unit: string): string =>
+export const formatValueWithUnit = (value: number, unit: string): string =>
   unit === 'ms' ? formatSecondsWithUnit(value) : unit === '' ? String(value) : `${value} ${unit}`
 
 /** The input state of the sliders. */
-export interface Dials {
+export interface SliderController {
   /** Returns the position to show: the student's value until the node applies it, then the node's. */
-  at(dial: Dial): number
-  state(dial: Dial): 'still' | 'moving' | 'sending' | 'under way'
-  move(dial: Dial, value: number): void
+  valueOf(slider: Slider): number
+  state(slider: Slider): 'still' | 'moving' | 'sending' | 'under way'
+  move(slider: Slider, value: number): void
   /** Returns control of the value to its rule. */
-  handBack(dial: Dial): void
+  restoreRule(slider: Slider): void
   /** The metrics when a value was last sent, for comparison with the current ones. */
-  readonly before: ReadonlySignal<MetricsUpdate['values'] | null>
+  readonly metricsBeforeChange: ReadonlySignal<MetricsUpdate['values'] | null>
 }
 
-export interface DialTools {
-  hands: Pick<Hands, 'set' | 'sending' | 'underWay' | 'waiting'>
-  live(): boolean
+export interface SliderDependencies {
+  controller: Pick<InputController, 'perform' | 'sending' | 'queued' | 'queuedActions'>
+  isLive(): boolean
   warn(text: string): void
   metrics(): MetricsUpdate['values'] | null
 }
 
 /** Creates the controller. Values are debounced, and those of one action are sent together. */
-export function makeDials({ hands, live, warn, metrics }: DialTools): Dials {
-  const held = signal<{ readonly [group: string]: { readonly [name: string]: number } }>({})
-  const before = signal<MetricsUpdate['values'] | null>(null)
-  const resting = new Map<string, ReturnType<typeof setTimeout>>()
+export function createSliderController({ controller, isLive, warn, metrics }: SliderDependencies): SliderController {
+  const localValues = signal<{ readonly [group: string]: { readonly [name: string]: number } }>({})
+  const metricsBeforeChange = signal<MetricsUpdate['values'] | null>(null)
+  const debounceTimers = new Map<string, ReturnType<typeof setTimeout>>()
 
-  const isUnderWay = (group: string): boolean => hands.sending.value.has(group) || hands.underWay.value.has(group)
-  const heldOf = (group: string): { readonly [name: string]: number } => {
-    const values = held.value[group] ?? {}
-    return resting.has(group) || isUnderWay(group) ? values : {}
+  const isPending = (group: string): boolean =>
+    controller.sending.value.has(group) || controller.queued.value.has(group)
+  const localValuesOf = (group: string): { readonly [name: string]: number } => {
+    const values = localValues.value[group] ?? {}
+    return debounceTimers.has(group) || isPending(group) ? values : {}
   }
 
   /** Returns a slider's action that is still queued at the node. After a reload, only the server knows its values. */
   const pendingOf = (action: Action): Action | undefined =>
-    hands
-      .waiting()
-      .findLast(one =>
-        Object.entries(action).every(([name, value]) => typeof value === 'number' || one[name] === value),
+    controller
+      .queuedActions()
+      .findLast(queuedAction =>
+        Object.entries(action).every(([name, value]) => typeof value === 'number' || queuedAction[name] === value),
       )
 
   const send = (group: string, action: Action): void => {
-    const values = heldOf(group)
-    resting.delete(group)
-    before.value = metrics()
-    hands.set(group, { ...action, ...pendingOf(action), ...values })
+    const values = localValuesOf(group)
+    debounceTimers.delete(group)
+    metricsBeforeChange.value = metrics()
+    controller.perform(group, { ...action, ...pendingOf(action), ...values })
     // Trigger a re-render, so that the slider snaps back if nothing was sent.
-    held.value = { ...held.value, [group]: values }
+    localValues.value = { ...localValues.value, [group]: values }
   }
 
   return {
-    before,
-    at: dial => heldOf(dial.group)[dial.name] ?? Number(pendingOf(dial.action)?.[dial.name] ?? dial.now),
+    metricsBeforeChange,
+    valueOf: slider =>
+      localValuesOf(slider.group)[slider.name] ?? Number(pendingOf(slider.action)?.[slider.name] ?? slider.value),
     state({ group, name }) {
-      if (heldOf(group)[name] === undefined) return 'still'
-      return resting.has(group) ? 'moving' : hands.sending.value.has(group) ? 'sending' : 'under way'
+      if (localValuesOf(group)[name] === undefined) return 'still'
+      return debounceTimers.has(group) ? 'moving' : controller.sending.value.has(group) ? 'sending' : 'under way'
     },
     move({ group, name, action }, value) {
-      if (!live()) return warn(texts.goneShort)
-      const values = { ...heldOf(group), [name]: value }
-      clearTimeout(resting.get(group))
-      resting.set(
+      if (!isLive()) return warn(texts.goneShort)
+      const values = { ...localValuesOf(group), [name]: value }
+      clearTimeout(debounceTimers.get(group))
+      debounceTimers.set(
         group,
-        setTimeout(() => send(group, action), REST_MS),
+        setTimeout(() => send(group, action), DEBOUNCE_MS),
       )
-      held.value = { ...held.value, [group]: values }
+      localValues.value = { ...localValues.value, [group]: values }
     },
-    handBack({ group, handBack }) {
-      before.value = metrics()
-      for (const action of handBack ?? []) hands.set(`${group} back`, action)
+    restoreRule({ group, restoreActions }) {
+      metricsBeforeChange.value = metrics()
+      for (const action of restoreActions ?? []) controller.perform(`${group} back`, action)
     },
   }
 }

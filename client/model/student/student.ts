@@ -3,7 +3,7 @@ import { signal } from '@preact/signals'
 import { applyPatch } from 'fast-json-patch'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { ClockMs, Self } from '#shared/sim/model/types.ts'
-import { missionNow } from '../../localized/missions.ts'
+import { getMissionIfLoaded } from '../../localized/missions.ts'
 import { describeRefusal } from '../../localized/refusals.ts'
 import type { PageState } from '#shared/recording/seat-replay.ts'
 import type { VisibleFact } from '#shared/seat/visibility.ts'
@@ -12,9 +12,9 @@ import type { QuestionView } from '#shared/wire/question.ts'
 import type { StudentSurveyView } from '#shared/wire/survey.ts'
 import type { SelfSnapshot } from '#shared/seat/messages.ts'
 import { texts } from '../../texts/play.ts'
-import { makeFlights } from './flights.ts'
-import type { Crash, Did, Outcome, StudentNotice, Seat, Student } from './known.ts'
-import { nodeClock } from './node-clock.ts'
+import { createPacketAnimations } from './flights.ts'
+import type { CrashState, ActionOutcome, RequestOutcome, StudentNotice, SeatState, StudentModel } from './known.ts'
+import { createNodeClock } from './node-clock.ts'
 import { translateServerText } from '../../texts/said.ts'
 
 export const OUTCOMES_MAX = 6
@@ -26,17 +26,17 @@ const ANSWER_LABELS_MAX = 64
  * when a step cannot be applied, so that the page can resync. `onWelcome` receives the seat token, and
  * `onActionOutcome` the results of the student's actions. `missionOf` returns null for an unknown mission.
  */
-export function makeStudent(
+export function createStudentModel(
   now: () => number,
   onGap: () => void,
   onWelcome: (token: string) => void,
-  onDid: (did: Did) => void,
-  missionOf: (id: string) => Mission | null = missionNow,
-): Student {
-  const seat = signal<Seat | null>(null)
-  const outcomes = signal<readonly Outcome[]>([])
-  const frozen = signal(false)
-  const crash = signal<Crash | null>(null)
+  onActionOutcome: (outcome: ActionOutcome) => void,
+  missionOf: (id: string) => Mission | null = getMissionIfLoaded,
+): StudentModel {
+  const seat = signal<SeatState | null>(null)
+  const outcomes = signal<readonly RequestOutcome[]>([])
+  const isPaused = signal(false)
+  const crash = signal<CrashState | null>(null)
   const recording = signal<{ round: number; mission: string; name: string; id: string } | null>(null)
   const notice = signal<StudentNotice | null>(null)
   const studentId = signal<string | null>(null)
@@ -48,81 +48,81 @@ export function makeStudent(
   const chart = signal<MetricsUpdate['chart']>(undefined)
   const recentMetrics = signal<MetricsUpdate['recent'] | null>(null)
   const quality = signal<QualitySummary | null>(null)
-  const clock = nodeClock()
+  const clock = createNodeClock()
   /** Measures how long the node has been paused. */
-  const stopwatch = nodeClock()
-  const woke = signal<Student['woke']['value']>(null)
+  const stopwatch = createNodeClock()
+  const lastResume = signal<StudentModel['lastResume']['value']>(null)
   const operations = new Map<number, string>()
-  const answered = new Map<number, string>()
-  const flights = makeFlights()
+  const answerLabels = new Map<number, string>()
+  const packets = createPacketAnimations()
   let count = 0
-  let frozenAtMs = 0
+  let pausedAtMs = 0
   let speed = 0
 
-  const shownMs = (): number => (frozen.value ? frozenAtMs : now())
+  const displayTimeMs = (): number => (isPaused.value ? pausedAtMs : now())
   const notify = (text: string, kind: StudentNotice['kind']): void => {
     notice.value = { key: ++count, text, kind }
   }
 
-  const setPace = (): void => {
-    clock.pace(frozen.value || crash.value !== null ? 0 : speed, now())
-    stopwatch.pace(speed, now())
+  const updateClockSpeeds = (): void => {
+    clock.setSpeed(isPaused.value || crash.value !== null ? 0 : speed, now())
+    stopwatch.setSpeed(speed, now())
   }
 
-  const freeze = (on: boolean, forMs = 0): void => {
-    if (on === frozen.value) return
-    if (on) frozenAtMs = now()
+  const setPaused = (shouldPause: boolean, forMs = 0): void => {
+    if (shouldPause === isPaused.value) return
+    if (shouldPause) pausedAtMs = now()
     stopwatch.reset(0)
     stopwatch.sync(forMs, now())
-    frozen.value = on
-    setPace()
+    isPaused.value = shouldPause
+    updateClockSpeeds()
   }
 
-  function end(how: Outcome['how'], request: number, text: string, clockMs: ClockMs): void {
+  function recordOutcome(kind: RequestOutcome['kind'], request: number, text: string, clockMs: ClockMs): void {
     outcomes.value = [
-      { key: ++count, how, command: operations.get(request) ?? texts.aRequest, text, clockMs },
+      { key: ++count, kind, command: operations.get(request) ?? texts.aRequest, text, clockMs },
       ...outcomes.value,
     ].slice(0, OUTCOMES_MAX)
   }
 
   /** Applies a visible fact. Only live facts are animated and announced, not the history in a snapshot. */
-  function take(here: Seat, one: VisibleFact, live: boolean): void {
-    switch (one.kind) {
+  function applyFact(current: SeatState, item: VisibleFact, isLive: boolean): void {
+    switch (item.kind) {
       case 'requested': {
-        const { command } = here.mission.describeRequest(here.self, {
-          n: one.request,
-          operation: one.operation,
-          atMs: one.atMs,
-          deadlineAtMs: one.atMs,
+        const { command } = current.mission.describeRequest(current.self, {
+          n: item.request,
+          operation: item.operation,
+          atMs: item.atMs,
+          deadlineAtMs: item.atMs,
         })
-        return setBounded(operations, one.request, command, OPERATIONS_MAX)
+        return setBounded(operations, item.request, command, OPERATIONS_MAX)
       }
       case 'acted': {
-        if (live && one.rule === null) onDid(one.action)
-        const label = here.mission.actions[one.action.kind]?.label(here.self)
-        return one.rule === null && one.action.letter !== undefined && label !== undefined
-          ? setBounded(answered, one.action.letter, label, ANSWER_LABELS_MAX)
+        if (isLive && item.rule === null) onActionOutcome(item.action)
+        const label = current.mission.actions[item.action.kind]?.label(current.self)
+        return item.rule === null && item.action.letter !== undefined && label !== undefined
+          ? setBounded(answerLabels, item.action.letter, label, ANSWER_LABELS_MAX)
           : undefined
       }
       case 'sent':
       case 'delivered':
-        return live ? flights.add(here, one, now()) : undefined
+        return isLive ? packets.add(current, item, now()) : undefined
       case 'replied':
-        return end('replied', one.request, here.mission.describeReply(one.reply), one.atMs)
+        return recordOutcome('replied', item.request, current.mission.describeReply(item.reply), item.atMs)
       case 'redirected':
-        return end('redirected', one.request, texts.redirectedTo(one.to), one.atMs)
+        return recordOutcome('redirected', item.request, texts.redirectedTo(item.to), item.atMs)
       case 'expired':
-        return end('expired', one.request, texts.ranOut, one.atMs)
+        return recordOutcome('expired', item.request, texts.ranOut, item.atMs)
       case 'refused':
-        if (!live) return
-        onDid('refused')
-        return notify(describeRefusal(one.reason, here.mission), 'warning')
+        if (!isLive) return
+        onActionOutcome('refused')
+        return notify(describeRefusal(item.reason, current.mission), 'warning')
       case 'resumed':
-        if (!live) return
-        woke.value = { atMs: now(), pausedMs: one.pausedMs }
-        return notify(texts.asleep.woke(here.self.id, one.pausedMs), 'info')
+        if (!isLive) return
+        lastResume.value = { atMs: now(), pausedMs: item.pausedMs }
+        return notify(texts.asleep.woke(current.self.id, item.pausedMs), 'info')
       case 'restarted':
-        return live ? notify(texts.restarted, 'info') : undefined
+        return isLive ? notify(texts.restarted, 'info') : undefined
       case 'stored':
       case 'timer':
       case 'crashed':
@@ -130,37 +130,38 @@ export function makeStudent(
     }
   }
 
-  function anew(snapshot: SelfSnapshot, selfAt: PageState['selfAt'] = new Map()): void {
+  function applySnapshot(snapshot: SelfSnapshot, selfAt: PageState['selfAt'] = new Map()): void {
     const mission = missionOf(snapshot.mission)
     if (mission === null) return notify(texts.unknownMission, 'warning')
-    const known = seat.value
-    if (known === null || known.round !== snapshot.round || known.self.id !== snapshot.self.id) {
+    const previous = seat.value
+    if (previous === null || previous.round !== snapshot.round || previous.self.id !== snapshot.self.id) {
       clock.reset(0)
       recording.value = null
       score.value = metrics.value = recentMetrics.value = quality.value = null
       chart.value = undefined
     }
     operations.clear()
-    answered.clear()
-    flights.clear()
+    answerLabels.clear()
+    packets.clear()
     outcomes.value = []
-    onDid(snapshot.pause === undefined ? 'nothing left' : { waiting: snapshot.pause.queuedActions })
-    const here: Seat = { round: snapshot.round, mission, level: snapshot.level, self: snapshot.self }
-    for (const one of snapshot.visibleFacts) take({ ...here, self: selfAt.get(one) ?? here.self }, one, false)
-    for (const one of snapshot.self.requests)
-      if (!operations.has(one.n)) operations.set(one.n, mission.describeRequest(snapshot.self, one).command)
-    if (crash.value !== null && snapshot.crashed === null && known?.round === snapshot.round)
+    onActionOutcome(snapshot.pause === undefined ? 'nothing left' : { waiting: snapshot.pause.queuedActions })
+    const current: SeatState = { round: snapshot.round, mission, level: snapshot.level, self: snapshot.self }
+    for (const item of snapshot.visibleFacts)
+      applyFact({ ...current, self: selfAt.get(item) ?? current.self }, item, false)
+    for (const item of snapshot.self.requests)
+      if (!operations.has(item.n)) operations.set(item.n, mission.describeRequest(snapshot.self, item).command)
+    if (crash.value !== null && snapshot.crashed === null && previous?.round === snapshot.round)
       notify(texts.restarted, 'info')
     crash.value = snapshot.crashed === null ? null : { backInMs: snapshot.crashed.restartInMs, receivedAtMs: now() }
-    frozen.value = false
-    woke.value = null
-    freeze(snapshot.frozen, snapshot.pause?.forMs)
+    isPaused.value = false
+    lastResume.value = null
+    setPaused(snapshot.frozen, snapshot.pause?.forMs)
     clock.sync(snapshot.self.clockMs, now())
-    setPace()
-    seat.value = here
+    updateClockSpeeds()
+    seat.value = current
   }
 
-  const hear: Student['hear'] = {
+  const handlers: StudentModel['handlers'] = {
     welcome(message) {
       studentId.value = message.student
       // The server resends a question that is still open.
@@ -169,7 +170,7 @@ export function makeStudent(
     },
     self(snapshot) {
       clock.reset(0)
-      anew(snapshot)
+      applySnapshot(snapshot)
     },
     step(message) {
       const before = seat.value
@@ -181,21 +182,21 @@ export function makeStudent(
       } catch {
         return onGap()
       }
-      freeze(false)
-      const here = { ...before, self }
+      setPaused(false)
+      const current = { ...before, self }
       clock.sync(message.clockMs, now())
-      for (const one of message.visibleFacts) take(here, one, true)
-      if (message.visibleFacts.some(one => one.kind === 'restarted')) crash.value = null
-      setPace()
-      seat.value = here
+      for (const item of message.visibleFacts) applyFact(current, item, true)
+      if (message.visibleFacts.some(item => item.kind === 'restarted')) crash.value = null
+      updateClockSpeeds()
+      seat.value = current
     },
-    frozen: message => freeze(message.frozen),
+    frozen: message => setPaused(message.frozen),
     crashed(message) {
       crash.value = { backInMs: message.restartInMs, receivedAtMs: now() }
-      flights.clear()
-      onDid('nothing left')
-      freeze(false)
-      setPace()
+      packets.clear()
+      onActionOutcome('nothing left')
+      setPaused(false)
+      updateClockSpeeds()
     },
     recordings(message) {
       const own = message.recordings[0]
@@ -221,7 +222,7 @@ export function makeStudent(
     figures: message => {
       metrics.value = message.values
       // A paused node's screen shows nothing new.
-      if (frozen.value) return
+      if (isPaused.value) return
       recentMetrics.value = message.recent
       chart.value = message.chart
     },
@@ -230,9 +231,9 @@ export function makeStudent(
   return {
     seat,
     outcomes,
-    answered,
-    frozen,
-    woke,
+    answerLabels,
+    isPaused,
+    lastResume,
     crash,
     recording,
     notice,
@@ -245,20 +246,20 @@ export function makeStudent(
     chart,
     quality,
     studentId,
-    hear,
+    handlers,
     notify,
-    shownMs,
-    replayed({ snapshot, selfAt, clockMinMs }) {
+    displayTimeMs,
+    showMoment({ snapshot, selfAt, clockMinMs }) {
       clock.reset(clockMinMs)
-      anew(snapshot, selfAt)
+      applySnapshot(snapshot, selfAt)
     },
-    pace(next) {
+    setSpeed(next) {
       speed = next
-      setPace()
+      updateClockSpeeds()
     },
-    clockMs: () => clock.at(shownMs()),
-    asleepMs: () => (frozen.value ? stopwatch.at(now()) : null),
-    flights: () => flights.at(shownMs()),
+    clockMs: () => clock.at(displayTimeMs()),
+    pausedForMs: () => (isPaused.value ? stopwatch.at(now()) : null),
+    packets: () => packets.at(displayTimeMs()),
   }
 }
 

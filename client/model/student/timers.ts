@@ -5,7 +5,7 @@ import type { ClockMs, Self } from '#shared/sim/model/types.ts'
 export interface RunningTimer {
   label: string
   fraction: number
-  leftMs: number
+  remainingMs: number
 }
 
 /**
@@ -13,19 +13,21 @@ export interface RunningTimer {
  * remembers when it first saw each.
  */
 export function createTimerTracker(): (mission: Mission, self: Self, clockMs: ClockMs) => RunningTimer[] {
-  const since = new Map<string, { dueMs: ClockMs; fromMs: ClockMs }>()
+  const spans = new Map<string, { dueMs: ClockMs; fromMs: ClockMs }>()
   return (mission, self, clockMs) => {
     const due = mission.timers(self)
     return Object.entries(mission.timerNames ?? {}).flatMap(([name, label]): RunningTimer[] => {
       const dueMs = due[name] ?? null
       if (dueMs === null) {
-        since.delete(name)
+        spans.delete(name)
         return []
       }
-      let seen = since.get(name)
-      if (seen?.dueMs !== dueMs) since.set(name, (seen = { dueMs, fromMs: clockMs }))
-      const leftMs = Math.max(0, dueMs - clockMs)
-      return leftMs === 0 ? [] : [{ label, leftMs, fraction: Math.min(1, leftMs / Math.max(1, dueMs - seen.fromMs)) }]
+      let span = spans.get(name)
+      if (span?.dueMs !== dueMs) spans.set(name, (span = { dueMs, fromMs: clockMs }))
+      const remainingMs = Math.max(0, dueMs - clockMs)
+      return remainingMs === 0
+        ? []
+        : [{ label, remainingMs, fraction: Math.min(1, remainingMs / Math.max(1, dueMs - span.fromMs)) }]
     })
   }
 }

@@ -5,49 +5,51 @@ import type { Fault, FaultParams } from '#shared/sim/model/fault.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { texts as all } from '../../texts/replay.ts'
 import { withoutFault } from './alternatives.ts'
-import type { Alternative, FaultThen } from './alternatives.ts'
+import type { Alternative, RemovableFault } from './alternatives.ts'
 import { summarizeParams } from '../faults/form.ts'
-import { faultName } from '../faults/groups.ts'
-import type { Round } from '../replay/replay.ts'
+import { shortFaultName } from '../faults/groups.ts'
+import type { ReplayRound } from '../replay/replay.ts'
 
 const texts = all.whatIf
 
 /** Returns the alternative that starts a fault at the fork. Node selectors in `params` must already be resolved. */
-export function addedFault(
-  round: Round,
+export function addFaultAlternative(
+  round: ReplayRound,
   { type, fault, params, durationMs }: { type: string; fault: Fault; params: FaultParams; durationMs: number | null },
   atMs: SimMs,
 ): Alternative {
   const { recording } = round.replayed
-  const taken = new Set(inputsOf(recording).flatMap(input => (input.kind === 'fault' ? [input.id] : [])))
-  const free =
-    Array.from({ length: taken.size + 1 }, (_, n) => `what-if-${type}${n === 0 ? '' : `-${n}`}`).find(
-      id => !taken.has(id),
+  const takenIds = new Set(inputsOf(recording).flatMap(input => (input.kind === 'fault' ? [input.id] : [])))
+  const freeId =
+    Array.from({ length: takenIds.size + 1 }, (_, n) => `what-if-${type}${n === 0 ? '' : `-${n}`}`).find(
+      id => !takenIds.has(id),
     ) ?? type
   const description =
-    `${faultName(type) ?? fault.title} ${summarizeParams(fault, params, recording.header.nodes)}`.trim()
+    `${shortFaultName(type) ?? fault.title} ${summarizeParams(fault, params, recording.header.nodes)}`.trim()
   return {
     key: `add ${JSON.stringify([type, params, durationMs])}`,
     label: texts.also(description),
-    changes: [{ kind: 'add-fault', fault: { kind: 'fault', atMs, id: free, type, params: { ...params }, durationMs } }],
+    changes: [
+      { kind: 'add-fault', fault: { kind: 'fault', atMs, id: freeId, type, params: { ...params }, durationMs } },
+    ],
   }
 }
 
 /**
  * Returns the alternative in which a bot plays the node from the fork on, with a misconception or, if null, correctly.
  */
-export function otherPlayer(round: Round, node: NodeId, belief: string | null): Alternative {
+export function botAlternative(round: ReplayRound, node: NodeId, misconception: string | null): Alternative {
   const seat = round.replayed.recording.header.nodes.indexOf(node)
-  const idea = belief === null ? '' : (round.mission.misconceptions[belief]?.statement ?? belief)
+  const idea = misconception === null ? '' : (round.mission.misconceptions[misconception]?.statement ?? misconception)
   return {
-    key: `play ${seat} ${belief ?? ''}`,
-    label: belief === null ? texts.good(node) : texts.believes(node, idea),
-    changes: [{ kind: 'play', seat, misconception: belief }],
+    key: `play ${seat} ${misconception ?? ''}`,
+    label: misconception === null ? texts.good(node) : texts.believes(node, idea),
+    changes: [{ kind: 'play', seat, misconception }],
   }
 }
 
 /** Returns a key for what a change affects. Changes with equal keys conflict. */
-const aboutOf = (change: ForkChange): string =>
+const changeTarget = (change: ForkChange): string =>
   change.kind === 'play'
     ? `seat ${change.seat}`
     : change.kind === 'add-fault'
@@ -55,7 +57,7 @@ const aboutOf = (change: ForkChange): string =>
       : `input ${change.input}`
 
 /** Combines several alternatives into one. */
-export function joined(parts: readonly Alternative[]): Alternative {
+export function combineAlternatives(parts: readonly Alternative[]): Alternative {
   return {
     key: parts.map(({ key }) => key).join(' and '),
     label: parts.map(({ label }) => label).join('; '),
@@ -65,12 +67,12 @@ export function joined(parts: readonly Alternative[]): Alternative {
 
 /** Adds a part, removing those that conflict with it. */
 export function withPart(parts: readonly Alternative[], part: Alternative): Alternative[] {
-  const about = new Set(part.changes.map(aboutOf))
-  return [...parts.filter(({ changes }) => !changes.some(change => about.has(aboutOf(change)))), part]
+  const targets = new Set(part.changes.map(changeTarget))
+  return [...parts.filter(({ changes }) => !changes.some(change => targets.has(changeTarget(change)))), part]
 }
 
 /** Returns the recorded faults that the parts remove. */
-export const goneIn = (parts: readonly Alternative[]): ReadonlySet<InputIndex> =>
+export const removedFaults = (parts: readonly Alternative[]): ReadonlySet<InputIndex> =>
   new Set(
     parts.flatMap(({ changes }) => changes.flatMap(change => (change.kind === 'drop-fault' ? [change.input] : []))),
   )
@@ -78,18 +80,23 @@ export const goneIn = (parts: readonly Alternative[]): ReadonlySet<InputIndex> =
 /** Updates the parts so that they remove exactly the faults in `removed`. `faults` lists all removable ones. */
 export function withoutFaults(
   parts: readonly Alternative[],
-  faults: readonly FaultThen[],
-  gone: ReadonlySet<InputIndex>,
+  faults: readonly RemovableFault[],
+  removed: ReadonlySet<InputIndex>,
 ): Alternative[] {
-  const rest = parts.filter(part => goneIn([part]).size === 0)
-  const taken = faults.filter(({ no }) => gone.has(no))
-  const one = joined(taken.map(withoutFault))
-  return taken.length === 0
+  const rest = parts.filter(part => removedFaults([part]).size === 0)
+  const removedList = faults.filter(({ inputNo }) => removed.has(inputNo))
+  const combined = combineAlternatives(removedList.map(withoutFault))
+  return removedList.length === 0
     ? rest
-    : [...rest, taken.length > 1 && taken.length === faults.length ? { ...one, label: texts.noFaults } : one]
+    : [
+        ...rest,
+        removedList.length > 1 && removedList.length === faults.length
+          ? { ...combined, label: texts.noFaults }
+          : combined,
+      ]
 }
 
 /** Returns why the alternative is invalid at that time, or null if it is valid. */
-export function refusalOf(round: Round, { changes }: Alternative, atMs: SimMs): string | null {
+export function validateAlternative(round: ReplayRound, { changes }: Alternative, atMs: SimMs): string | null {
   return validateFork(round.mission, round.replayed.recording, round.endMs, { atMs, changes })
 }

@@ -8,38 +8,38 @@ import { replaySteps } from '#shared/recording/replay.ts'
 import type { Fact, FactKind } from '#shared/sim/model/facts.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
-import { planAt } from './alternatives.ts'
+import { forkPlanAt } from './alternatives.ts'
 import type { Alternative } from './alternatives.ts'
 import { texts as all } from '../../texts/replay.ts'
-import { roundSteps } from '../replay/replay.ts'
-import type { Round } from '../replay/replay.ts'
+import { buildReplayRound } from '../replay/replay.ts'
+import type { ReplayRound } from '../replay/replay.ts'
 
 const texts = all.fork
 type Act = Extract<Input, { kind: 'act' }>
 
 /** Another history that is shown beside the round: a fork, or another cluster's round. */
-export interface Beside {
+export interface Comparison {
   title: string
-  round: Round
+  round: ReplayRound
   /** Null if the histories are the same. */
   firstDifference: Difference | null
   /** Null for another cluster's round. */
-  fork: Forking | null
+  fork: ForkSummary | null
   /** The first student decision that differs in another cluster's round. Null if there is none, and for a fork. */
-  decision: { node: NodeId; atMs: SimMs; did: string } | null
+  decision: { node: NodeId; atMs: SimMs; actionLabel: string } | null
 }
 
 /** What a fork changed, and which recorded decisions it could not replay. */
-interface Forking {
+interface ForkSummary {
   label: string
   atMs: SimMs
   replayedCount: number
-  taken: readonly NodeId[]
+  takenOverNodes: readonly NodeId[]
   /** Recorded decisions that no longer apply in the fork. */
   dropped: readonly {
     node: NodeId
     atMs: SimMs
-    did: string
+    actionLabel: string
     cause: ForkResult['dropped'][number]['cause']
     why: string
   }[]
@@ -50,12 +50,12 @@ interface Forking {
  */
 export interface Difference {
   own: FactNo | null
-  its: FactNo | null
+  other: FactNo | null
   atMs: SimMs
 }
 
 /** Changes of faults and players. They are the cause of a divergence, so the comparison skips them. */
-const CHANGES: ReadonlySet<FactKind> = new Set<FactKind>([
+const INTERVENTION_KINDS: ReadonlySet<FactKind> = new Set<FactKind>([
   'seat-changed',
   'level-changed',
   'fault-started',
@@ -65,21 +65,21 @@ const CHANGES: ReadonlySet<FactKind> = new Set<FactKind>([
 ])
 
 /** Simulates a fork of the round, yielding periodically. Returns null if the alternative is invalid at that time. */
-export function* branchSteps(
-  round: Round,
+export function* buildForkComparison(
+  round: ReplayRound,
   alternative: Alternative,
   atMs: SimMs,
-): Generator<void, Beside | null, void> {
-  const plan = planAt(round, alternative, atMs)
+): Generator<void, Comparison | null, void> {
+  const plan = forkPlanAt(round, alternative, atMs)
   if (plan === null) return null
   const { nodes } = round.replayed.recording.header
   const inputs = inputsOf(round.replayed.recording)
   const origin = forkOriginOf(round.mission, round.replayed, atMs)
-  const forked = yield* quietly(forkSteps(origin, plan))
-  const replayed = yield* quietly(replaySteps(forkToRecording(origin, forked)))
-  const other = yield* roundSteps(replayed)
+  const forked = yield* discardProgress(forkSteps(origin, plan))
+  const replayed = yield* discardProgress(replaySteps(forkToRecording(origin, forked)))
+  const other = yield* buildReplayRound(replayed)
   const cursor = createCursor(replayed)
-  const did = ({ atMs: doneMs, seat, action }: Extract<Input, { kind: 'act' }>): string => {
+  const actionLabel = ({ atMs: doneMs, seat, action }: Extract<Input, { kind: 'act' }>): string => {
     const self = cursor.at(doneMs).selves[seat]
     return self === undefined ? action.kind : (round.mission.actions[action.kind]?.label(self) ?? action.kind)
   }
@@ -92,7 +92,7 @@ export function* branchSteps(
       label: alternative.label,
       atMs,
       replayedCount: forked.appliedCount,
-      taken: [...new Set(forked.takenOver.map(({ seat }) => nodes[seat] ?? ''))],
+      takenOverNodes: [...new Set(forked.takenOver.map(({ seat }) => nodes[seat] ?? ''))],
       dropped: forked.dropped.flatMap(({ input: no, cause, why }) => {
         const input = inputs[no]
         return input?.kind === 'act'
@@ -100,7 +100,7 @@ export function* branchSteps(
               {
                 node: nodes[input.seat] ?? '',
                 atMs: input.atMs,
-                did: did(input),
+                actionLabel: actionLabel(input),
                 cause,
                 why: why === null ? '' : describeRefusal(why, round.mission),
               },
@@ -111,7 +111,7 @@ export function* branchSteps(
   }
 }
 
-function* quietly<R>(steps: Generator<unknown, R, void>): Generator<void, R, void> {
+function* discardProgress<R>(steps: Generator<unknown, R, void>): Generator<void, R, void> {
   for (;;) {
     const step = steps.next()
     if (step.done === true) return step.value
@@ -120,64 +120,75 @@ function* quietly<R>(steps: Generator<unknown, R, void>): Generator<void, R, voi
 }
 
 /** Compares with another cluster's round. Fails if the mission or the cluster size differs. */
-export function compared(round: Round, other: Round): { ok: true; beside: Beside } | { ok: false; error: string } {
-  const own = round.replayed.recording.header
-  const its = other.replayed.recording.header
-  if (own.scenario !== its.scenario) return { ok: false, error: all.compare.otherMission(other.mission.title) }
-  if (own.nodes.length !== its.nodes.length) return { ok: false, error: all.compare.otherSize(its.nodes.length) }
+export function compareRounds(
+  round: ReplayRound,
+  other: ReplayRound,
+): { ok: true; comparison: Comparison } | { ok: false; error: string } {
+  const ownHeader = round.replayed.recording.header
+  const otherHeader = other.replayed.recording.header
+  if (ownHeader.scenario !== otherHeader.scenario)
+    return { ok: false, error: all.compare.otherMission(other.mission.title) }
+  if (ownHeader.nodes.length !== otherHeader.nodes.length)
+    return { ok: false, error: all.compare.otherSize(otherHeader.nodes.length) }
   return {
     ok: true,
-    beside: {
-      title: all.compare.title(its.cluster, own.seed === its.seed),
+    comparison: {
+      title: all.compare.title(otherHeader.cluster, ownHeader.seed === otherHeader.seed),
       round: other,
       fork: null,
       firstDifference: firstDifference(round.replayed.facts, other.replayed.facts, 0),
-      decision: firstDecision(round, other),
+      decision: firstDifferingDecision(round, other),
     },
   }
 }
 
 /** Returns the first student decision that differs between two rounds, or that only one of them has. */
-function firstDecision(round: Round, other: Round): Beside['decision'] {
+function firstDifferingDecision(round: ReplayRound, other: ReplayRound): Comparison['decision'] {
   const [ours, theirs] = [round, other].map(({ replayed }) =>
     inputsOf(replayed.recording).filter(input => input.kind === 'act'),
   ) as [Act[], Act[]]
-  const at = ours.findIndex((act, n) => JSON.stringify(act) !== JSON.stringify(theirs[n]))
-  const place = at >= 0 ? at : theirs.length > ours.length ? ours.length : -1
-  if (place < 0) return null
+  const mismatch = ours.findIndex((act, n) => JSON.stringify(act) !== JSON.stringify(theirs[n]))
+  const index = mismatch >= 0 ? mismatch : theirs.length > ours.length ? ours.length : -1
+  if (index < 0) return null
   // The earlier of the two is the point of divergence.
-  const own = ours[place]
-  const its = theirs[place]
-  const [act, whose] =
-    its !== undefined && (own === undefined || its.atMs <= own.atMs) ? [its, other] : [own as Act, round]
-  const self = createCursor(whose.replayed).at(act.atMs).selves[act.seat]
+  const ownAct = ours[index]
+  const otherAct = theirs[index]
+  const [act, sourceRound] =
+    otherAct !== undefined && (ownAct === undefined || otherAct.atMs <= ownAct.atMs)
+      ? [otherAct, other]
+      : [ownAct as Act, round]
+  const self = createCursor(sourceRound.replayed).at(act.atMs).selves[act.seat]
   return {
-    node: whose.replayed.recording.header.nodes[act.seat] ?? '',
+    node: sourceRound.replayed.recording.header.nodes[act.seat] ?? '',
     atMs: act.atMs,
-    did:
+    actionLabel:
       self === undefined ? act.action.kind : (round.mission.actions[act.action.kind]?.label(self) ?? act.action.kind),
   }
 }
 
 /** Returns where two histories first diverge from `fromMs` on, or null. They must be the same before that time. */
-export function firstDifference(own: readonly Fact[], its: readonly Fact[], fromMs: SimMs): Difference | null {
-  const ours = happenings(own, fromMs)
-  const theirs = happenings(its, fromMs)
+export function firstDifference(
+  ownFacts: readonly Fact[],
+  otherFacts: readonly Fact[],
+  fromMs: SimMs,
+): Difference | null {
+  const ours = comparableFacts(ownFacts, fromMs)
+  const theirs = comparableFacts(otherFacts, fromMs)
   for (;;) {
-    const one = ours.next().value
+    const fact = ours.next().value
     const other = theirs.next().value
-    if (one === undefined && other === undefined) return null
-    if (one === undefined || other === undefined || outcomeKey(one) !== outcomeKey(other))
+    if (fact === undefined && other === undefined) return null
+    if (fact === undefined || other === undefined || outcomeKey(fact) !== outcomeKey(other))
       return {
-        own: one?.n ?? null,
-        its: other?.n ?? null,
-        atMs: Math.min(one?.atMs ?? Infinity, other?.atMs ?? Infinity),
+        own: fact?.n ?? null,
+        other: other?.n ?? null,
+        atMs: Math.min(fact?.atMs ?? Infinity, other?.atMs ?? Infinity),
       }
   }
 }
 
-function* happenings(facts: readonly Fact[], fromMs: SimMs): Generator<Fact, undefined, void> {
-  for (const fact of facts) if (fact.atMs >= fromMs && !CHANGES.has(fact.kind)) yield fact
+function* comparableFacts(facts: readonly Fact[], fromMs: SimMs): Generator<Fact, undefined, void> {
+  for (const fact of facts) if (fact.atMs >= fromMs && !INTERVENTION_KINDS.has(fact.kind)) yield fact
 }
 
 /** Returns a key for what happened, ignoring who decided it. A changed latency shows at the delivery, not the send. */

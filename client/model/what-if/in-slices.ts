@@ -2,10 +2,10 @@
 const SLICE_MS = 15
 
 /** Runs a generator to completion, yielding to the event loop every `sliceMs`. Rejects if `signal` aborts. */
-export async function inSlices<Y, R>(
+export async function runInSlices<Y, R>(
   steps: Generator<Y, R, void>,
   signal: AbortSignal,
-  progress: (step: Y) => void,
+  onProgress: (step: Y) => void,
   sliceMs = SLICE_MS,
 ): Promise<R> {
   for (;;) {
@@ -14,12 +14,12 @@ export async function inSlices<Y, R>(
       const step = steps.next()
       if (step.done === true) return step.value
       if (performance.now() >= untilMs) {
-        progress(step.value)
+        onProgress(step.value)
         break
       }
     }
-    await new Promise(settle => {
-      setTimeout(settle, 0)
+    await new Promise(resolve => {
+      setTimeout(resolve, 0)
     })
     signal.throwIfAborted()
   }

@@ -8,49 +8,51 @@ import type { Json, Self, MissionTypes } from '#shared/sim/model/types.ts'
 import { describeRefusal } from '../../localized/refusals.ts'
 import { texts } from '../../texts/replay.ts'
 import type { OpenField } from '../student/desk.ts'
-import { valueText } from '../student/sliders.ts'
-import type { Round } from '../replay/replay.ts'
+import { formatValueWithUnit } from '../student/sliders.ts'
+import type { ReplayRound } from '../replay/replay.ts'
 
 type Spec = ActionSpec<MissionTypes, MissionTypes['action']>
-export type Values = { readonly [name: string]: Json }
+export type FieldValues = { readonly [name: string]: Json }
 
 /** An action with fields that the user must still fill in, such as a timeout or the peer to suspect. */
 export interface OpenAction {
   action: RecordedAction
   label: string
-  asks: readonly OpenField[]
+  openFields: readonly OpenField[]
   /** The form's initial values. */
-  values: Values
+  values: FieldValues
   /** Whether this is the action that the student performed. */
-  isSame: boolean
+  isRecorded: boolean
 }
 
 /** Wraps a partial action. Its missing fields are left for the user to fill in. */
-export function openAction(spec: Spec, self: Self, action: RecordedAction): OpenAction {
-  const asks = editableFields(spec).filter(({ name }) => action[name] === undefined)
-  const now = spec.currentValues?.(self, null) ?? {}
+export function createOpenAction(spec: Spec, self: Self, action: RecordedAction): OpenAction {
+  const openFields = editableFields(spec).filter(({ name }) => action[name] === undefined)
+  const currentValues = spec.currentValues?.(self, null) ?? {}
   return {
     action,
     label: spec.label(self),
-    asks,
-    values: Object.fromEntries(asks.map(({ name, field }) => [name, now[name] ?? defaultFieldValue(field, self)])),
-    isSame: false,
+    openFields,
+    values: Object.fromEntries(
+      openFields.map(({ name, field }) => [name, currentValues[name] ?? defaultFieldValue(field, self)]),
+    ),
+    isRecorded: false,
   }
 }
 
 /** Wraps a recorded action so that the values the student entered can be edited. Returns null for an unknown action. */
-export function sameAction(mission: Mission, self: Self, action: RecordedAction): OpenAction | null {
+export function reopenAction(mission: Mission, self: Self, action: RecordedAction): OpenAction | null {
   const spec = Object.hasOwn(mission.actions, action.kind)
     ? (mission.actions as { readonly [kind: string]: Spec })[action.kind]
     : undefined
   if (spec === undefined) return null
-  const asks = editableFields(spec).filter(({ name }) => action[name] !== undefined)
+  const openFields = editableFields(spec).filter(({ name }) => action[name] !== undefined)
   return {
     action,
     label: spec.label(self),
-    asks,
-    values: Object.fromEntries(asks.map(({ name }) => [name, action[name] as Json])),
-    isSame: true,
+    openFields,
+    values: Object.fromEntries(openFields.map(({ name }) => [name, action[name] as Json])),
+    isRecorded: true,
   }
 }
 
@@ -75,17 +77,17 @@ function defaultFieldValue(field: OpenField['field'], self: Self): Json {
 }
 
 /** Describes an action with its values, e.g. `All timeouts (18 s)`. */
-export function describeAction({ label, asks }: OpenAction, values: Values): string {
-  const valueTexts = asks.flatMap(({ name, field }) =>
-    values[name] === undefined ? [] : [valueOf(field, values[name])],
+export function describeAction({ label, openFields }: OpenAction, values: FieldValues): string {
+  const valueTexts = openFields.flatMap(({ name, field }) =>
+    values[name] === undefined ? [] : [formatActionValue(field, values[name])],
   )
   return valueTexts.length === 0 ? label : `${label} (${valueTexts.join(', ')})`
 }
 
-function valueOf(field: OpenField['field'], value: Json): string {
+function formatActionValue(field: OpenField['field'], value: Json): string {
   switch (field.type) {
     case 'integer':
-      return valueText(Number(value), field.unit)
+      return formatValueWithUnit(Number(value), field.unit)
     case 'choice':
       return field.names?.[String(value)] ?? String(value)
     case 'peer':
@@ -99,13 +101,16 @@ function valueOf(field: OpenField['field'], value: Json): string {
  * Returns a function that checks a replacement for a recorded action, and gives the refusal that the student would have
  * seen, or null. The cluster is simulated up to that input only once.
  */
-export function refuserAt(round: Round, no: InputIndex): (action: RecordedAction) => string | null {
-  const input = inputsOf(round.replayed.recording)[no]
+export function createActionValidator(
+  round: ReplayRound,
+  inputNo: InputIndex,
+): (action: RecordedAction) => string | null {
+  const input = inputsOf(round.replayed.recording)[inputNo]
   if (input?.kind !== 'act') return () => null
-  const found = simulationBeforeInput(forkOriginOf(round.mission, round.replayed, input.atMs), no)
+  const stateAtInput = simulationBeforeInput(forkOriginOf(round.mission, round.replayed, input.atMs), inputNo)
   return action => {
     if (JSON.stringify(action) === JSON.stringify(input.action)) return texts.compose.asDone
-    const why = found.refusalOf(input.seat, action)
-    return why === null ? null : describeRefusal(why, round.mission)
+    const reason = stateAtInput.refusalOf(input.seat, action)
+    return reason === null ? null : describeRefusal(reason, round.mission)
   }
 }

@@ -4,43 +4,43 @@ import { NO_FUTURES, countFuture, pointOfNoReturn } from '#shared/fork/futures.t
 import type { FutureCounts } from '#shared/fork/futures.ts'
 import type { ForkPlan } from '#shared/fork/change.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
-import { planAt } from './alternatives.ts'
+import { forkPlanAt } from './alternatives.ts'
 import type { Alternative } from './alternatives.ts'
-import type { Crew } from './worker-pool.ts'
-import type { Round } from '../replay/replay.ts'
+import type { WorkerPool } from './worker-pool.ts'
+import type { ReplayRound } from '../replay/replay.ts'
 
 /** Futures simulated per alternative and fork time. */
-export const FUTURES = 100
-export const CURVE_TIMES = 60
+export const FUTURE_COUNT = 100
+export const CURVE_POINT_COUNT = 60
 /** The curve is computed in passes, so that its shape appears early. Each entry is the last future of a pass. */
-const PASSES: readonly number[] = [5, 30, FUTURES]
+const PASSES: readonly number[] = [5, 30, FUTURE_COUNT]
 /** Futures of the chosen alternative that are simulated before the curve, for a quick estimate. */
 export const FIRST_FUTURES = 30
 /**
  * Lower runs first: an estimate at the cursor, the curve's first pass, the rest of the chosen alternative, the other
  * alternatives, and the curve's later passes.
  */
-const URGENCY = { chosen: 0, shape: 1, exact: 2, other: 3, finer: 4 }
+const PRIORITY = { chosen: 0, shape: 1, exact: 2, other: 3, finer: 4 }
 
 export interface CurvePoint {
   atMs: SimMs
   shares: FutureCounts
 }
 /** The remaining futures of one pass at one fork time. */
-interface Left {
+interface PendingBatch {
   plan: ForkPlan
-  urgency: number
+  priority: number
   futures: readonly number[]
 }
 
 /**
  * Returns the percentage of futures that violate an invariant (any, if it is null), or null if there are no futures.
  */
-export function percentOf(
-  { total: of, violating: any, byInvariant }: FutureCounts,
+export function violationPercent(
+  { total, violating, byInvariant }: FutureCounts,
   invariant: string | null,
 ): number | null {
-  return of === 0 ? null : (100 * (invariant === null ? any : (byInvariant[invariant] ?? 0))) / of
+  return total === 0 ? null : (100 * (invariant === null ? violating : (byInvariant[invariant] ?? 0))) / total
 }
 
 /** Returns the invariants that any of these futures violate. */
@@ -48,7 +48,8 @@ export function violatedInvariants(all: readonly FutureCounts[]): ReadonlySet<st
   return new Set(all.flatMap(({ byInvariant }) => Object.keys(byInvariant)))
 }
 
-const numbers = (from: number, to: number): number[] => Array.from({ length: to - from }, (_, at) => from + at + 1)
+const futureNumbers = (from: number, to: number): number[] =>
+  Array.from({ length: to - from }, (_, index) => from + index + 1)
 
 /** Returns the indices below `count` in bit-reversed order, so that each one halves the largest gap. */
 export function coarseToFine(count: number): number[] {
@@ -59,23 +60,23 @@ export function coarseToFine(count: number): number[] {
 }
 
 /** Simulates a round's futures: for each alternative at the cursor, and for a curve over all fork times. */
-export class WhatIf {
-  readonly #round: Round
-  readonly #crew: Crew
+export class WhatIfRunner {
+  readonly #round: ReplayRound
+  readonly #workerPool: WorkerPool
   readonly #shares = signal<ReadonlyMap<string, FutureCounts>>(new Map())
   readonly #curve = signal<readonly CurvePoint[]>([])
-  readonly #done = signal<number | null>(null)
+  readonly #progress = signal<number | null>(null)
   readonly #stopped = signal(false)
   readonly #error = signal<string | null>(null)
-  #looking = new AbortController()
-  #drawing = new AbortController()
-  #drawn = ''
+  #evaluationAbort = new AbortController()
+  #curveAbort = new AbortController()
+  #curveKey = ''
   #times = 0
-  #left: readonly Left[] = []
+  #pending: readonly PendingBatch[] = []
 
-  constructor(round: Round, crew: Crew) {
+  constructor(round: ReplayRound, workerPool: WorkerPool) {
     this.#round = round
-    this.#crew = crew
+    this.#workerPool = workerPool
   }
 
   /** The results at the cursor, by alternative key. */
@@ -87,8 +88,8 @@ export class WhatIf {
     return this.#curve
   }
   /** The completed fraction of the curve; null when it is complete or there is none. */
-  get done(): ReadonlySignal<number | null> {
-    return this.#done
+  get progress(): ReadonlySignal<number | null> {
+    return this.#progress
   }
   /** Whether computing the curve is paused. */
   get stopped(): ReadonlySignal<boolean> {
@@ -100,96 +101,108 @@ export class WhatIf {
   }
 
   /** Simulates the alternatives at a fork time, the chosen one first. Cancels the previous evaluation. */
-  look(atMs: SimMs, alternatives: readonly Alternative[], chosen: string): void {
-    this.#looking.abort()
-    const { signal: aborted } = (this.#looking = new AbortController())
+  evaluateAt(atMs: SimMs, alternatives: readonly Alternative[], chosen: string): void {
+    this.#evaluationAbort.abort()
+    const { signal: abortSignal } = (this.#evaluationAbort = new AbortController())
     this.#shares.value = new Map()
-    for (const one of alternatives) {
-      const plan = planAt(this.#round, one, atMs)
+    for (const alternative of alternatives) {
+      const plan = forkPlanAt(this.#round, alternative, atMs)
       if (plan === null) continue
-      const count = (broken: string[][]): void => {
-        const before = this.#shares.value.get(one.key) ?? NO_FUTURES
-        this.#shares.value = new Map([...this.#shares.value, [one.key, broken.reduce(countFuture, before)]])
+      const addResults = (violations: string[][]): void => {
+        const before = this.#shares.value.get(alternative.key) ?? NO_FUTURES
+        this.#shares.value = new Map([...this.#shares.value, [alternative.key, violations.reduce(countFuture, before)]])
       }
-      const isChosen = one.key === chosen
+      const isChosen = alternative.key === chosen
       this.#run(
-        this.#crew.run(plan, numbers(0, FIRST_FUTURES), isChosen ? URGENCY.chosen : URGENCY.other, aborted, count),
+        this.#workerPool.run(
+          plan,
+          futureNumbers(0, FIRST_FUTURES),
+          isChosen ? PRIORITY.chosen : PRIORITY.other,
+          abortSignal,
+          addResults,
+        ),
       )
       this.#run(
-        this.#crew.run(plan, numbers(FIRST_FUTURES, FUTURES), isChosen ? URGENCY.exact : URGENCY.other, aborted, count),
+        this.#workerPool.run(
+          plan,
+          futureNumbers(FIRST_FUTURES, FUTURE_COUNT),
+          isChosen ? PRIORITY.exact : PRIORITY.other,
+          abortSignal,
+          addResults,
+        ),
       )
     }
   }
 
   /** Starts an alternative's curve, coarse to fine. Does nothing if that curve was already started. */
-  draw(alternative: Alternative): void {
-    if (this.#drawn === alternative.key) return
-    this.#drawn = alternative.key
-    const times = coarseToFine(CURVE_TIMES)
-      .map(n => Math.round((this.#round.endMs * n) / CURVE_TIMES))
+  computeCurve(alternative: Alternative): void {
+    if (this.#curveKey === alternative.key) return
+    this.#curveKey = alternative.key
+    const times = coarseToFine(CURVE_POINT_COUNT)
+      .map(n => Math.round((this.#round.endMs * n) / CURVE_POINT_COUNT))
       .flatMap(atMs => {
-        const plan = planAt(this.#round, alternative, atMs)
+        const plan = forkPlanAt(this.#round, alternative, atMs)
         return plan === null ? [] : [plan]
       })
     this.#curve.value = []
     this.#times = times.length
-    this.#left = PASSES.flatMap((to, pass) =>
-      times.map((plan): Left => ({
+    this.#pending = PASSES.flatMap((to, pass) =>
+      times.map((plan): PendingBatch => ({
         plan,
-        urgency: pass === 0 ? URGENCY.shape : URGENCY.finer + pass,
-        futures: numbers(PASSES[pass - 1] ?? 0, to),
+        priority: pass === 0 ? PRIORITY.shape : PRIORITY.finer + pass,
+        futures: futureNumbers(PASSES[pass - 1] ?? 0, to),
       })),
     )
-    this.#done.value = times.length === 0 ? null : 0
-    this.goOn()
+    this.#progress.value = times.length === 0 ? null : 0
+    this.resume()
   }
 
   /** Pauses the curve and retains its results so far. */
   stop(): void {
-    this.#drawing.abort()
+    this.#curveAbort.abort()
     this.#stopped.value = true
   }
 
   /** Computes the rest of the curve. */
-  goOn(): void {
-    this.#drawing.abort()
-    const { signal: aborted } = (this.#drawing = new AbortController())
-    const all = this.#times * FUTURES
+  resume(): void {
+    this.#curveAbort.abort()
+    const { signal: abortSignal } = (this.#curveAbort = new AbortController())
+    const total = this.#times * FUTURE_COUNT
     const points = new Map(this.#curve.value.map(({ atMs, shares }) => [atMs, shares]))
     let played = this.#curve.value.reduce((sum, { shares }) => sum + shares.total, 0)
     this.#stopped.value = false
-    this.#left = this.#left.filter(({ futures }) => futures.length > 0)
-    for (const left of this.#left) {
+    this.#pending = this.#pending.filter(({ futures }) => futures.length > 0)
+    for (const pending of this.#pending) {
       this.#run(
-        this.#crew.run(left.plan, left.futures, left.urgency, aborted, (broken, these) => {
-          left.futures = left.futures.filter(n => !these.includes(n))
-          points.set(left.plan.atMs, broken.reduce(countFuture, points.get(left.plan.atMs) ?? NO_FUTURES))
-          played += broken.length
+        this.#workerPool.run(pending.plan, pending.futures, pending.priority, abortSignal, (violations, completed) => {
+          pending.futures = pending.futures.filter(n => !completed.includes(n))
+          points.set(pending.plan.atMs, violations.reduce(countFuture, points.get(pending.plan.atMs) ?? NO_FUTURES))
+          played += violations.length
           this.#curve.value = [...points]
             .map(([atMs, shares]) => ({ atMs, shares }))
             .toSorted((a, b) => a.atMs - b.atMs)
-          this.#done.value = played === all ? null : played / all
+          this.#progress.value = played === total ? null : played / total
         }),
       )
     }
   }
 
-  end(): void {
-    this.#looking.abort()
-    this.#drawing.abort()
-    this.#crew.end()
+  dispose(): void {
+    this.#evaluationAbort.abort()
+    this.#curveAbort.abort()
+    this.#workerPool.terminate()
   }
 
   /** Returns the time from which a violation was almost inevitable, or null if there is none or the curve has gaps. */
   noReturnMs(invariant: string | null): SimMs | null {
     if (this.#curve.value.length < this.#times) return null
     return pointOfNoReturn(
-      this.#curve.value.map(({ atMs, shares }) => ({ atMs, percent: percentOf(shares, invariant) ?? 0 })),
+      this.#curve.value.map(({ atMs, shares }) => ({ atMs, percent: violationPercent(shares, invariant) ?? 0 })),
     )
   }
 
-  #run(running: Promise<void>): void {
-    running.catch((error: unknown) => {
+  #run(promise: Promise<void>): void {
+    promise.catch((error: unknown) => {
       this.#error.value = error instanceof Error ? error.message : String(error)
     })
   }

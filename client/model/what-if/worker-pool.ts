@@ -1,42 +1,42 @@
 import type { ForkPlan } from '#shared/fork/change.ts'
 import type { PlayedRound } from '#shared/fork/run.ts'
-import type { FromWorker, ToWorker } from '../../workers/futures-worker.ts'
+import type { FuturesResponse, FuturesRequest } from '../../workers/futures-worker.ts'
 import { watchWorker } from '../../link/page/updates.ts'
 
 /** The pool's interface to a worker. */
-export interface Hand {
-  post(message: ToWorker): void
-  onAnswer: (answer: FromWorker) => void
-  end(): void
+export interface WorkerHandle {
+  post(message: FuturesRequest): void
+  onResponse: (response: FuturesResponse) => void
+  terminate(): void
 }
 
 /** Futures per job. Small, so that urgent jobs never wait long and all workers finish at about the same time. */
-const FUTURES_AT_ONCE = 5
+const BATCH_SIZE = 5
 
 interface Job {
   plan: ForkPlan
   futures: readonly number[]
-  urgency: number
+  priority: number
   signal: AbortSignal
-  settle: (broken: string[][]) => void
-  fail: (error: Error) => void
+  resolve: (violations: string[][]) => void
+  reject: (error: Error) => void
 }
 
 /** Simulates futures on several workers, in priority order. Aborted jobs are dropped. */
-export class Crew {
-  readonly #hands: readonly Hand[]
-  readonly #idle: Hand[]
+export class WorkerPool {
+  readonly #handles: readonly WorkerHandle[]
+  readonly #idle: WorkerHandle[]
   readonly #jobs: Job[] = []
-  readonly #under = new Map<number, { job: Job; hand: Hand }>()
+  readonly #running = new Map<number, { job: Job; handle: WorkerHandle }>()
   #id = 0
 
-  constructor(round: PlayedRound, hands: readonly Hand[]) {
-    this.#hands = hands
-    this.#idle = [...hands]
-    for (const hand of hands) {
-      hand.onAnswer = answer => this.#take(answer)
+  constructor(round: PlayedRound, handles: readonly WorkerHandle[]) {
+    this.#handles = handles
+    this.#idle = [...handles]
+    for (const handle of handles) {
+      handle.onResponse = response => this.#handleResponse(response)
       // Workers do not need the facts, which are most of the data.
-      hand.post({
+      handle.post({
         kind: 'round',
         round: { recording: round.recording, checkpoints: round.checkpoints, endMs: round.endMs, facts: null },
       })
@@ -50,75 +50,75 @@ export class Crew {
   async run(
     plan: ForkPlan,
     futures: readonly number[],
-    urgency: number,
+    priority: number,
     signal: AbortSignal,
-    onBatch: (broken: string[][], played: readonly number[]) => void,
+    onBatch: (violations: string[][], played: readonly number[]) => void,
   ): Promise<void> {
     const parts: Promise<void>[] = []
-    for (let at = 0; at < futures.length; at += FUTURES_AT_ONCE) {
-      const some = futures.slice(at, at + FUTURES_AT_ONCE)
+    for (let index = 0; index < futures.length; index += BATCH_SIZE) {
+      const batch = futures.slice(index, index + BATCH_SIZE)
       parts.push(
-        new Promise<string[][]>((settle, fail) => {
-          this.#jobs.push({ plan, futures: some, urgency, signal, settle, fail })
-        }).then(broken => onBatch(broken, some)),
+        new Promise<string[][]>((resolve, reject) => {
+          this.#jobs.push({ plan, futures: batch, priority, signal, resolve, reject })
+        }).then(violations => onBatch(violations, batch)),
       )
     }
-    this.#go()
+    this.#dispatch()
     await Promise.all(parts)
   }
 
-  end(): void {
-    for (const hand of this.#hands) hand.end()
+  terminate(): void {
+    for (const handle of this.#handles) handle.terminate()
     this.#jobs.length = 0
   }
 
-  #take(answer: FromWorker): void {
-    const under = this.#under.get(answer.id)
-    if (under === undefined) return
-    this.#under.delete(answer.id)
-    this.#idle.push(under.hand)
-    if (!under.job.signal.aborted) {
-      if (answer.broken === null) under.job.fail(new Error(answer.error))
-      else under.job.settle(answer.broken)
+  #handleResponse(response: FuturesResponse): void {
+    const running = this.#running.get(response.id)
+    if (running === undefined) return
+    this.#running.delete(response.id)
+    this.#idle.push(running.handle)
+    if (!running.job.signal.aborted) {
+      if (response.violated === null) running.job.reject(new Error(response.error))
+      else running.job.resolve(response.violated)
     }
-    this.#go()
+    this.#dispatch()
   }
 
-  #go(): void {
-    for (let hand = this.#idle.at(-1); hand !== undefined; hand = this.#idle.at(-1)) {
+  #dispatch(): void {
+    for (let handle = this.#idle.at(-1); handle !== undefined; handle = this.#idle.at(-1)) {
       const next = this.#next()
       if (next === undefined) return
       this.#idle.pop()
       const id = ++this.#id
-      this.#under.set(id, { job: next, hand })
-      hand.post({ kind: 'run', id, plan: next.plan, futures: next.futures })
+      this.#running.set(id, { job: next, handle })
+      handle.post({ kind: 'run', id, plan: next.plan, futures: next.futures })
     }
   }
 
   /** Removes and returns the oldest job of the lowest priority value, after dropping aborted jobs. */
   #next(): Job | undefined {
-    for (let at = this.#jobs.length - 1; at >= 0; at--)
-      if (this.#jobs[at]?.signal.aborted === true) this.#jobs.splice(at, 1)
+    for (let index = this.#jobs.length - 1; index >= 0; index--)
+      if (this.#jobs[index]?.signal.aborted === true) this.#jobs.splice(index, 1)
     let best = 0
-    for (let at = 1; at < this.#jobs.length; at++)
-      if ((this.#jobs[at]?.urgency ?? Infinity) < (this.#jobs[best]?.urgency ?? Infinity)) best = at
+    for (let index = 1; index < this.#jobs.length; index++)
+      if ((this.#jobs[index]?.priority ?? Infinity) < (this.#jobs[best]?.priority ?? Infinity)) best = index
     return this.#jobs.splice(best, 1)[0]
   }
 }
 
 /** Starts one worker per CPU core, up to four. */
-export function workers(): Hand[] {
+export function createWorkers(): WorkerHandle[] {
   const count = Math.max(1, Math.min(4, navigator.hardwareConcurrency))
   return Array.from({ length: count }, () => {
     const worker = watchWorker(
       new Worker(new URL('../../workers/futures-worker.ts', import.meta.url), { type: 'module' }),
     )
-    const hand: Hand = {
+    const handle: WorkerHandle = {
       post: message => worker.postMessage(message),
-      onAnswer: () => undefined,
-      end: () => worker.terminate(),
+      onResponse: () => undefined,
+      terminate: () => worker.terminate(),
     }
-    worker.addEventListener('message', ({ data }: MessageEvent<FromWorker>) => hand.onAnswer(data))
-    return hand
+    worker.addEventListener('message', ({ data }: MessageEvent<FuturesResponse>) => handle.onResponse(data))
+    return handle
   })
 }

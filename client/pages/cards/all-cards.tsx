@@ -4,7 +4,7 @@ import { CARD_PARTS, cardsOfPart } from '#shared/lesson/cards/registry.ts'
 import { CardNotes } from '../../components/cards/card-notes.tsx'
 import { ConceptCard } from '../../components/cards/concept-card.tsx'
 import { Button } from '../../components/controls.tsx'
-import { cardOf } from '../../localized/cards.ts'
+import { getCard } from '../../localized/cards.ts'
 import { texts } from '../../texts/cards.ts'
 import { partName, Readings } from './reading.tsx'
 import { printCards } from './state.ts'
@@ -13,20 +13,20 @@ import { printCards } from './state.ts'
 const QUOTED_LENGTH_MAX = 40
 
 /** Maximum number of the four grid columns that a part's cards occupy. Its reading list takes the rest. */
-const ACROSS_MAX = 3
+const CARD_COLUMNS_MAX = 3
 
 /**
  * Shows all cards, grouped by lesson part. When printed, they are the slides. `unknownId` is a URL fragment that
  * matched no card.
  */
-export function AllCards({ unknown }: { unknown: string | null }) {
+export function AllCards({ unknownId }: { unknownId: string | null }) {
   return (
     <main class="cards-all">
       <div class="cards-head">
         <div>
           <h1>{texts.title}</h1>
           <p class="quiet">{texts.lead}</p>
-          {unknown !== null && <p role="alert">{texts.unknown(unknown.slice(0, QUOTED_LENGTH_MAX))}</p>}
+          {unknownId !== null && <p role="alert">{texts.unknown(unknownId.slice(0, QUOTED_LENGTH_MAX))}</p>}
         </div>
         <div class="cards-print">
           <Button icon="save" onClick={() => printCards('slides')}>
@@ -37,11 +37,15 @@ export function AllCards({ unknown }: { unknown: string | null }) {
         </div>
       </div>
       {CARD_PARTS.map(part => (
-        <section class="cards-part" key={part} style={{ '--across': Math.min(ACROSS_MAX, cardsOfPart(part).length) }}>
+        <section
+          class="cards-part"
+          key={part}
+          style={{ '--across': Math.min(CARD_COLUMNS_MAX, cardsOfPart(part).length) }}
+        >
           <h2>{partName(part)}</h2>
           <ul class="cards-grid">
             {cardsOfPart(part).map(id => (
-              <Small key={id} id={id} />
+              <CardThumbnail key={id} id={id} />
             ))}
           </ul>
           <aside aria-label={texts.reading.ofPart(partName(part))}>
@@ -54,8 +58,8 @@ export function AllCards({ unknown }: { unknown: string | null }) {
   )
 }
 
-function Small({ id }: { id: CardId }) {
-  const { title, minutes } = cardOf(id)
+function CardThumbnail({ id }: { id: CardId }) {
+  const { title, minutes } = getCard(id)
   return (
     <li class="cards-slide">
       <div class="cards-face" aria-hidden="true">

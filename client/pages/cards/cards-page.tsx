@@ -3,12 +3,12 @@ import { isCardId } from '#shared/lesson/cards/ids.ts'
 import { Button } from '../../components/controls.tsx'
 import { Wordmark } from '../../components/stage/brand.tsx'
 import { pathTo } from '../../link/page/paths.ts'
-import { cardOf } from '../../localized/cards.ts'
+import { getCard } from '../../localized/cards.ts'
 import { texts } from '../../texts/cards.ts'
 import { chooseLanguage, language, LANGUAGES } from '../../texts/language.ts'
 import { AllCards } from './all-cards.tsx'
 import { Glossary } from './glossary.tsx'
-import { OneCard } from './one-card.tsx'
+import { SingleCard } from './one-card.tsx'
 import { ReadingList } from './reading.tsx'
 import { urlFragment, theme, toggleTheme } from './state.ts'
 
@@ -18,7 +18,7 @@ const VIEWS = ['all', 'reading', 'terms'] as const
  * Removes focus from a button clicked with the mouse, so that Space advances the card instead of pressing the button
  * again.
  */
-function letGo({ detail }: MouseEvent): void {
+function blurClickedButton({ detail }: MouseEvent): void {
   if (detail > 0 && document.activeElement instanceof HTMLButtonElement) document.activeElement.blur()
 }
 
@@ -26,34 +26,37 @@ function letGo({ detail }: MouseEvent): void {
 export function CardsPage() {
   const fragment = urlFragment.value
   const card = isCardId(fragment) ? fragment : null
-  const view = card === null ? (VIEWS.find(one => one === fragment) ?? 'all') : null
-  const other = language === 'en' ? 'es' : 'en'
+  const view = card === null ? (VIEWS.find(viewId => viewId === fragment) ?? 'all') : null
+  const otherLanguage = language === 'en' ? 'es' : 'en'
   useLayoutEffect(() => {
-    document.title = card === null ? texts.pageTitle : cardOf(card).title
+    document.title = card === null ? texts.pageTitle : getCard(card).title
     scrollTo(0, 0)
   }, [card, view])
   return (
-    <div class={card === null ? 'cards-page' : 'cards-page is-one'} onClick={card === null ? undefined : letGo}>
+    <div
+      class={card === null ? 'cards-page' : 'cards-page is-one'}
+      onClick={card === null ? undefined : blurClickedButton}
+    >
       <header class="topbar topbar-tall">
         <a class="cards-home" href={pathTo('/')}>
           <Wordmark sizePx={28} />
         </a>
         <nav class="topbar-left" aria-label={texts.viewsLabel}>
-          {VIEWS.map(one => (
-            <a href={`#${one}`} aria-current={one === view ? 'page' : undefined}>
-              {texts.views[one]}
+          {VIEWS.map(viewId => (
+            <a href={`#${viewId}`} aria-current={viewId === view ? 'page' : undefined}>
+              {texts.views[viewId]}
             </a>
           ))}
         </nav>
         <div class="topbar-right">
-          <button type="button" class="link" lang={other} onClick={() => chooseLanguage(other)}>
-            {LANGUAGES[other]}
+          <button type="button" class="link" lang={otherLanguage} onClick={() => chooseLanguage(otherLanguage)}>
+            {LANGUAGES[otherLanguage]}
           </button>
           <Button onClick={toggleTheme}>{texts.themes[theme.value === 'dark' ? 'light' : 'dark']}</Button>
         </div>
       </header>
-      {card !== null && <OneCard id={card} />}
-      {view === 'all' && <AllCards unknown={fragment === '' || fragment === 'all' ? null : fragment} />}
+      {card !== null && <SingleCard id={card} />}
+      {view === 'all' && <AllCards unknownId={fragment === '' || fragment === 'all' ? null : fragment} />}
       {view === 'reading' && <ReadingList />}
       {view === 'terms' && <Glossary />}
     </div>

@@ -3,12 +3,12 @@ import { formatList } from '#shared/i18n/format.ts'
 import { buildGlossary, searchGlossary } from '#shared/lesson/reading/glossary.ts'
 import { CardLinks } from '../../components/cards/card-links.tsx'
 import { courseStops, getCourseEntryText } from '../../localized/course.ts'
-import { loadAll } from '../../localized/missions.ts'
+import { loadAllMissions } from '../../localized/missions.ts'
 import { readingText } from '../../localized/reading.ts'
 import { texts } from '../../texts/cards.ts'
 import { language } from '../../texts/language.ts'
 
-type OfMissions = Parameters<typeof buildGlossary>[1]
+type MissionGlossaries = Parameters<typeof buildGlossary>[1]
 
 const missionNames = (ids: readonly string[]): string =>
   formatList(
@@ -18,19 +18,20 @@ const missionNames = (ids: readonly string[]): string =>
 
 /** Searchable glossary of the lesson's and all missions' terms. Loads the missions on mount. */
 export function Glossary() {
-  const [typed, setTyped] = useState('')
-  const [ofMissions, setOfMissions] = useState<OfMissions | 'loading' | 'failed'>('loading')
-  const field = useRef<HTMLInputElement>(null)
+  const [query, setQuery] = useState('')
+  const [missionGlossaries, setMissionGlossaries] = useState<MissionGlossaries | 'loading' | 'failed'>('loading')
+  const searchInput = useRef<HTMLInputElement>(null)
   useEffect(() => {
-    field.current?.focus()
-    loadAll().then(
-      all => setOfMissions(Object.fromEntries(Object.entries(all).map(([id, { lesson }]) => [id, lesson.glossary]))),
-      () => setOfMissions('failed'),
+    searchInput.current?.focus()
+    loadAllMissions().then(
+      all =>
+        setMissionGlossaries(Object.fromEntries(Object.entries(all).map(([id, { lesson }]) => [id, lesson.glossary]))),
+      () => setMissionGlossaries('failed'),
     )
   }, [])
-  const found = searchGlossary(
-    buildGlossary(readingText.terms, typeof ofMissions === 'string' ? {} : ofMissions, language),
-    typed,
+  const matches = searchGlossary(
+    buildGlossary(readingText.terms, typeof missionGlossaries === 'string' ? {} : missionGlossaries, language),
+    query,
     language,
   )
   return (
@@ -39,22 +40,22 @@ export function Glossary() {
       <label class="terms-search">
         <b>{texts.terms.search}</b>
         <input
-          ref={field}
+          ref={searchInput}
           class="field"
           type="search"
-          value={typed}
-          onInput={event => setTyped(event.currentTarget.value)}
+          value={query}
+          onInput={event => setQuery(event.currentTarget.value)}
         />
       </label>
       <p class="quiet" role="status">
-        {typeof ofMissions === 'string'
-          ? texts.terms[ofMissions]
-          : found.length === 0
-            ? texts.terms.none(typed)
-            : texts.terms.found(found.length)}
+        {typeof missionGlossaries === 'string'
+          ? texts.terms[missionGlossaries]
+          : matches.length === 0
+            ? texts.terms.none(query)
+            : texts.terms.resultCount(matches.length)}
       </p>
       <dl class="terms">
-        {found.map(({ term, meanings, cards }) => (
+        {matches.map(({ term, meanings, cards }) => (
           <div key={term}>
             <dt>{term}</dt>
             <dd>
@@ -63,7 +64,7 @@ export function Glossary() {
                   {text} {missions.length > 0 && <small>{texts.terms.inMissions(missionNames(missions))}</small>}
                 </p>
               ))}
-              <CardLinks ids={cards} isHere />
+              <CardLinks ids={cards} isOnCardsPage />
             </dd>
           </div>
         ))}

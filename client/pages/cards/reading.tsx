@@ -2,7 +2,7 @@ import { CARD_PARTS, cardsOfPart } from '#shared/lesson/cards/registry.ts'
 import type { CardPart } from '#shared/lesson/cards/registry.ts'
 import { readings } from '#shared/lesson/reading/list.ts'
 import { CardLinks } from '../../components/cards/card-links.tsx'
-import { Cited } from '../../components/cards/cited.tsx'
+import { Citation } from '../../components/cards/cited.tsx'
 import { readingText } from '../../localized/reading.ts'
 import { texts } from '../../texts/cards.ts'
 import { texts as courseTexts } from '../../texts/course.ts'
@@ -19,7 +19,7 @@ export function Readings({ part }: { part: CardPart }) {
           <li key={id}>
             <span class="readings-minutes">{texts.minutes(minutes)}</span>
             <span class="readings-source">
-              <Cited id={source} where={readingText.readings[id].where} url={url} />
+              <Citation id={source} where={readingText.readings[id].where} url={url} />
             </span>
             <p>{readingText.readings[id].question}</p>
           </li>
@@ -38,7 +38,7 @@ export function ReadingList() {
         <section key={part}>
           <h2>{partName(part)}</h2>
           <Readings part={part} />
-          <CardLinks ids={cardsOfPart(part)} isHere />
+          <CardLinks ids={cardsOfPart(part)} isOnCardsPage />
         </section>
       ))}
     </main>

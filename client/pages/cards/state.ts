@@ -1,5 +1,5 @@
 import { effect, signal } from '@preact/signals'
-import { showAddress } from '../../link/page/history-entry.ts'
+import { replaceUrl } from '../../link/page/history-entry.ts'
 import { saveTheme, loadTheme } from '../../link/storage/seats.ts'
 
 /** The URL fragment without `#`: a card id, `reading`, `terms`, or empty for all cards. */
@@ -9,8 +9,8 @@ addEventListener('hashchange', () => {
 })
 
 /** Navigates without adding a history entry, so the browser's Back button always leaves the deck. */
-export function turnTo(fragment: string): void {
-  showAddress(`#${fragment}`)
+export function navigateToCard(fragment: string): void {
+  replaceUrl(`#${fragment}`)
   urlFragment.value = fragment
 }
 
@@ -25,7 +25,7 @@ export function toggleNotes(): void {
   const url = new URL(location.href)
   if (hasNotes.value) url.searchParams.set('notes', '')
   else url.searchParams.delete('notes')
-  showAddress(url)
+  replaceUrl(url)
 }
 
 export const theme = signal(loadTheme())
@@ -48,7 +48,7 @@ addEventListener('afterprint', () => {
 })
 
 /** Opens the browser's print dialog. `print.css` puts each card on its own page. */
-export function printCards(what: 'slides' | 'notes'): void {
-  dataset['print'] = what
+export function printCards(layout: 'slides' | 'notes'): void {
+  dataset['print'] = layout
   print()
 }

@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks'
 import { cleanName } from '#shared/classroom/names.ts'
 import { isSheetId, sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import { Button } from '../../components/controls.tsx'
-import { momentText } from '../../components/homework/exercise-words.ts'
+import { formatDateTime } from '../../components/homework/exercise-words.ts'
 import { Notice } from '../../components/slips.tsx'
 import { getSheetText } from '../../localized/sheets.ts'
 import { texts as common } from '../../texts/common.ts'
@@ -13,19 +13,19 @@ import { translateServerText } from '../../texts/said.ts'
 import type { Homework } from './homework.ts'
 
 /** Shows the exercise, the student's name and their attempts so far. */
-export function Brief({ homework, onPlay }: { homework: Homework; onPlay: () => void }) {
+export function ExerciseBrief({ homework, onPlay }: { homework: Homework; onPlay: () => void }) {
   const { exercise, mission } = homework.task
-  const { name, tries: storedAttempts } = homework.stored.value
+  const { name, attempts: storedAttempts } = homework.stored.value
   const seat = homework.seat.value
-  const tries = homework.tries.value
+  const attempts = homework.attempts.value
   const role = mission.lesson.roles?.[exercise.role ?? '']
-  const [refused, setRefused] = useState('')
+  const [nameError, setNameError] = useState('')
   const play = (event: Event): void => {
     event.preventDefault()
     const cleaned = cleanName(name)
-    if (seat === null && !cleaned.ok) return setRefused(translateServerText(cleaned.reason))
+    if (seat === null && !cleaned.ok) return setNameError(translateServerText(cleaned.reason))
     // Not awaited: when offline, the name goes into the submission code, and submitting retries the enrolment.
-    void homework.takeSeat()
+    void homework.ensureSeat()
     onPlay()
   }
   return (
@@ -36,7 +36,7 @@ export function Brief({ homework, onPlay }: { homework: Homework; onPlay: () => 
         <dl>
           <dt>{texts.due}</dt>
           <dd>
-            <b>{momentText(exercise.dueAtMs)}</b> {Date.now() > exercise.dueAtMs && texts.overdue}
+            <b>{formatDateTime(exercise.dueAtMs)}</b> {Date.now() > exercise.dueAtMs && texts.overdue}
           </dd>
           <dt>{texts.round}</dt>
           <dd>
@@ -44,9 +44,9 @@ export function Brief({ homework, onPlay }: { homework: Homework; onPlay: () => 
           </dd>
           <dt>{common.levels[exercise.level]}</dt>
           <dd>{playTexts.levels[exercise.level]}</dd>
-          {exercise.sheets.filter(isSheetId).map((sheet, at) => (
+          {exercise.sheets.filter(isSheetId).map((sheet, index) => (
             <>
-              <dt>{texts.sheet(at + 1)}</dt>
+              <dt>{texts.sheet(index + 1)}</dt>
               <dd>
                 <b>{sheetTitle(sheet, language)}</b>
                 <br />
@@ -65,10 +65,10 @@ export function Brief({ homework, onPlay }: { homework: Homework; onPlay: () => 
               class="field"
               autocomplete="name"
               value={name}
-              aria-invalid={refused !== ''}
+              aria-invalid={nameError !== ''}
               onInput={event => homework.save({ name: event.currentTarget.value })}
             />
-            <small role={refused === '' ? undefined : 'alert'}>{refused || texts.nameNote}</small>
+            <small role={nameError === '' ? undefined : 'alert'}>{nameError || texts.nameNote}</small>
           </label>
         ) : (
           <p>
@@ -79,11 +79,11 @@ export function Brief({ homework, onPlay }: { homework: Homework; onPlay: () => 
             . <span class="quiet">{texts.notYou}</span>
           </p>
         )}
-        {storedAttempts.length > tries.length && <Notice kind="info">{texts.outdated}</Notice>}
-        {tries.length > 0 && <Tries homework={homework} />}
+        {storedAttempts.length > attempts.length && <Notice kind="info">{texts.outdated}</Notice>}
+        {attempts.length > 0 && <AttemptPicker homework={homework} />}
         <div>
-          <Button kind={tries.length === 0 ? 'primary' : 'plain'} type="submit" icon="play">
-            {tries.length === 0 ? texts.start : texts.again}
+          <Button kind={attempts.length === 0 ? 'primary' : 'plain'} type="submit" icon="play">
+            {attempts.length === 0 ? texts.start : texts.again}
           </Button>
         </div>
         <p class="quiet">{texts.triesNote}</p>
@@ -92,17 +92,17 @@ export function Brief({ homework, onPlay }: { homework: Homework; onPlay: () => 
   )
 }
 
-function Tries({ homework }: { homework: Homework }) {
+function AttemptPicker({ homework }: { homework: Homework }) {
   const { par } = homework.task.exercise
   return (
     <fieldset>
       <legend>{texts.whichTry}</legend>
-      {homework.tries.value.map(({ code, solution }) => (
+      {homework.attempts.value.map(({ code, solution }) => (
         <label key={code}>
           <input
             type="radio"
             name="try"
-            checked={code === homework.chosen.value?.code}
+            checked={code === homework.selectedAttempt.value?.code}
             onChange={() => homework.save({ chosen: code })}
           />
           <b>{texts.earned(solution.reported.earned, par?.total ?? null)}</b>

@@ -6,37 +6,37 @@ import { Segmented } from '../../components/controls.tsx'
 import { sheetTitles } from '../../components/homework/exercise-words.ts'
 import { TopBar } from '../../components/panels.tsx'
 import { Example } from '../../components/sheets/desk/example.tsx'
-import { OwnMark } from '../../components/sheets/desk/notes.tsx'
+import { OwnGrade } from '../../components/sheets/desk/notes.tsx'
 import '../../components/sheets/desk/sheet-desk.css'
-import { NotYours } from '../../components/sheets/parts/origin.tsx'
-import { Counted, Rubric } from '../../components/sheets/rubric.tsx'
+import { ExampleBadge } from '../../components/sheets/parts/origin.tsx'
+import { RubricCounts, Rubric } from '../../components/sheets/rubric.tsx'
 import { SheetForm } from '../../components/sheets/sheet-form.tsx'
 import { Notice } from '../../components/slips.tsx'
 import { getSheetText } from '../../localized/sheets.ts'
 import { texts } from '../../texts/homework.ts'
-import { Brief } from './brief.tsx'
-import { HandIn } from './hand-in.tsx'
+import { ExerciseBrief } from './brief.tsx'
+import { SubmitBar } from './hand-in.tsx'
 import type { Homework } from './homework.ts'
-import { useOwnPieces } from './sending.ts'
+import { useOwnSubmissions } from './sending.ts'
 import { useSheets } from './use-sheets.ts'
 
 interface Props {
   homework: Homework
   /** Whether to open the first worksheet, if there is one. */
-  atSheets: boolean
+  startsAtSheets: boolean
   onPlay: () => void
 }
 
 /** The homework screen outside a round: the exercise, its worksheets and the submit bar. */
-export function Desk({ homework, atSheets, onPlay }: Props) {
+export function Workspace({ homework, startsAtSheets, onPlay }: Props) {
   const { exercise } = homework.task
   const titles = sheetTitles(exercise)
-  const chosen = homework.chosen.value
-  const [step, setStep] = useState(atSheets && titles.length > 0 ? 1 : 0)
+  const selectedAttempt = homework.selectedAttempt.value
+  const [step, setStep] = useState(startsAtSheets && titles.length > 0 ? 1 : 0)
   const { sheets, write } = useSheets(homework)
-  const own = useOwnPieces(homework)
+  const submissions = useOwnSubmissions(homework)
   const work = sheets?.[step - 1]
-  const steps = [texts.round, ...titles.map((_, at) => texts.sheet(at + 1))]
+  const steps = [texts.round, ...titles.map((_, index) => texts.sheet(index + 1))]
   return (
     <div class="homework">
       <TopBar
@@ -46,7 +46,7 @@ export function Desk({ homework, atSheets, onPlay }: Props) {
           </b>
         }
         right={
-          chosen !== null &&
+          selectedAttempt !== null &&
           titles.length > 0 && (
             <Segmented
               label={texts.steps}
@@ -58,18 +58,18 @@ export function Desk({ homework, atSheets, onPlay }: Props) {
         }
       />
       <main key={step} aria-busy={step > 0 && work === undefined}>
-        {!homework.isPersisted.value && <Notice kind="info">{texts.keepsNothing}</Notice>}
-        {step === 0 && <Brief homework={homework} onPlay={onPlay} />}
+        {!homework.isPersisted.value && <Notice kind="info">{texts.storageUnavailable}</Notice>}
+        {step === 0 && <ExerciseBrief homework={homework} onPlay={onPlay} />}
         {work !== undefined && (
           <Worksheet
             title={titles[step - 1] ?? ''}
             work={work}
-            head={own.pieceOf(sheetItemOf(exercise, work.sheet))}
+            submission={submissions.find(sheetItemOf(exercise, work.sheet))}
             onChange={write}
           />
         )}
       </main>
-      <HandIn homework={homework} sheets={sheets} own={own} />
+      <SubmitBar homework={homework} sheets={sheets} submissions={submissions} />
     </div>
   )
 }
@@ -77,11 +77,11 @@ export function Desk({ homework, atSheets, onPlay }: Props) {
 interface WorksheetProps {
   title: string
   work: SheetWork
-  head: OwnPieceSummary | undefined
+  submission: OwnPieceSummary | undefined
   onChange: (work: SheetWork) => void
 }
 
-function Worksheet({ title, work, head, onChange }: WorksheetProps) {
+function Worksheet({ title, work, submission, onChange }: WorksheetProps) {
   return (
     <div class="homework-sheet">
       <header>
@@ -89,10 +89,10 @@ function Worksheet({ title, work, head, onChange }: WorksheetProps) {
         <Example sheet={work.sheet} />
       </header>
       <p>{getSheetText(work.sheet).task}</p>
-      {work.from === null && <NotYours />}
-      {head !== undefined && <OwnMark head={head} />}
+      {work.from === null && <ExampleBadge />}
+      {submission !== undefined && <OwnGrade head={submission} />}
       <SheetForm work={work} onChange={onChange} />
-      <Counted work={work} />
+      <RubricCounts work={work} />
       <Rubric sheet={work.sheet} />
     </div>
   )

@@ -7,14 +7,14 @@ import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import { roundItemOf } from '#shared/wire/homework.ts'
 import { CopyText } from '../../components/class/copy-link.tsx'
 import { Button } from '../../components/controls.tsx'
-import { momentText } from '../../components/homework/exercise-words.ts'
-import { Sheet } from '../../components/sheet.tsx'
+import { formatDateTime } from '../../components/homework/exercise-words.ts'
+import { Dialog } from '../../components/sheet.tsx'
 import { Notice } from '../../components/slips.tsx'
 import { saveFile } from '../../link/storage/save-file.ts'
 import { texts } from '../../texts/homework.ts'
 import type { Homework } from './homework.ts'
-import { send } from './sending.ts'
-import type { OwnPieces } from './sending.ts'
+import { submitHomework } from './sending.ts'
+import type { OwnSubmissions } from './sending.ts'
 
 /** Maximum message length of many chat apps, in characters. */
 const CHAT_LENGTH_MAX = 2_000
@@ -23,91 +23,116 @@ const CHAT_LENGTH_MAX = 2_000
  * A code for submitting offline. `submitError` is why the online submission failed, or null if the student requested
  * the code.
  */
-interface Made {
+interface SubmissionCode {
   code: string
   name: string
   hasSheets: boolean
-  why: string | null
+  submitError: string | null
 }
 
 /**
  * Shows the submission status and the submit button, and falls back to a submission code on failure. `sheets` comes
  * from `useSheets`.
  */
-export function HandIn({ homework, sheets, own }: { homework: Homework; sheets: SheetWork[] | null; own: OwnPieces }) {
+export function SubmitBar({
+  homework,
+  sheets,
+  submissions,
+}: {
+  homework: Homework
+  sheets: SheetWork[] | null
+  submissions: OwnSubmissions
+}) {
   const { task } = homework
-  const chosen = homework.chosen.value
+  const selectedAttempt = homework.selectedAttempt.value
   const answers = sheets?.map(serializeAnswers) ?? []
-  const content = JSON.stringify([chosen?.code, answers])
-  const handed = own.pieceOf(roundItemOf(task.exercise))?.handed ?? null
+  const content = JSON.stringify([selectedAttempt?.code, answers])
+  const submitted = submissions.find(roundItemOf(task.exercise))?.handed ?? null
   const [isSending, setSending] = useState(false)
-  const [sent, setSent] = useState<string | null>(null)
-  const [made, setMade] = useState<Made | null>(null)
-  if (chosen === null && handed === null) return null
-  const typed = cleanName(homework.stored.value.name)
-  const name = homework.seat.value?.name ?? (typed.ok ? typed.name : null)
-  const refusal = chosen === null || sheets === null ? texts.playFirst : name === null ? texts.nameFirst : null
-  const makeCode = (why: string | null): void => {
-    if (chosen === null || name === null) return
+  const [sentContent, setSentContent] = useState<string | null>(null)
+  const [submissionCode, setSubmissionCode] = useState<SubmissionCode | null>(null)
+  if (selectedAttempt === null && submitted === null) return null
+  const cleanedName = cleanName(homework.stored.value.name)
+  const name = homework.seat.value?.name ?? (cleanedName.ok ? cleanedName.name : null)
+  const disabledReason =
+    selectedAttempt === null || sheets === null ? texts.playFirst : name === null ? texts.nameFirst : null
+  const makeCode = (submitError: string | null): void => {
+    if (selectedAttempt === null || name === null) return
     const pass = homework.seat.peek()?.pass ?? null
-    const code = encodeSolution(task, { ...chosen.solution, name, pass, createdAtMs: Date.now(), sheets: answers })
-    setMade({ code, name, why, hasSheets: answers.some(one => one !== '') })
+    const code = encodeSolution(task, {
+      ...selectedAttempt.solution,
+      name,
+      pass,
+      createdAtMs: Date.now(),
+      sheets: answers,
+    })
+    setSubmissionCode({ code, name, submitError, hasSheets: answers.some(text => text !== '') })
   }
-  const handIn = async (): Promise<void> => {
-    if (chosen === null || sheets === null || isSending) return
+  const submit = async (): Promise<void> => {
+    if (selectedAttempt === null || sheets === null || isSending) return
     setSending(true)
-    const failed = await send(homework, chosen, sheets)
-    if (failed === null) {
-      await own.refresh()
-      setSent(content)
-    } else makeCode(failed)
+    const errorText = await submitHomework(homework, selectedAttempt, sheets)
+    if (errorText === null) {
+      await submissions.refresh()
+      setSentContent(content)
+    } else makeCode(errorText)
     setSending(false)
   }
-  const result = handed && homeworkResultOf(task.exercise, handed)
-  const blank = answers.filter(one => one === '').length
+  const result = submitted && homeworkResultOf(task.exercise, submitted)
+  const blankCount = answers.filter(text => text === '').length
   const statusSentences = [
-    handed === null || result === null
-      ? sent === null
-        ? texts.notHandedIn
+    submitted === null || result === null
+      ? sentContent === null
+        ? texts.notSubmitted
         : texts.arrived
-      : texts.handedIn(momentText(handed.atMs), result.earned),
+      : texts.submitted(formatDateTime(submitted.atMs), result.earned),
     result?.lateness.is === 'late' && texts.wasLate,
-    sent !== null && sent !== content && texts.changedSince,
+    sentContent !== null && sentContent !== content && texts.changedSince,
     result?.lateness.is === 'in-time' && Date.now() > task.exercise.dueAtMs && texts.wouldBeLate,
-    blank > 0 && texts.blankSheets(blank),
+    blankCount > 0 && texts.blankSheets(blankCount),
   ]
   return (
     <footer class="homework-foot">
-      <p role="status">{isSending ? texts.sending : statusSentences.filter(one => one !== false).join(' ')}</p>
-      <Button refusal={refusal} onClick={() => makeCode(null)}>
+      <p role="status">{isSending ? texts.sending : statusSentences.filter(text => text !== false).join(' ')}</p>
+      <Button disabledReason={disabledReason} onClick={() => makeCode(null)}>
         {texts.getCode}
       </Button>
       <Button
-        kind={sent === content ? 'plain' : 'primary'}
+        kind={sentContent === content ? 'plain' : 'primary'}
         icon="check"
-        refusal={refusal}
-        onClick={() => void handIn()}
+        disabledReason={disabledReason}
+        onClick={() => void submit()}
       >
-        {handed === null ? texts.handIn : texts.handInAgain}
+        {submitted === null ? texts.handIn : texts.handInAgain}
       </Button>
-      {made !== null && <CodeSheet made={made} mission={task.mission.id} onClose={() => setMade(null)} />}
+      {submissionCode !== null && (
+        <CodeDialog submissionCode={submissionCode} mission={task.mission.id} onClose={() => setSubmissionCode(null)} />
+      )}
     </footer>
   )
 }
 
-function CodeSheet({ made, mission, onClose }: { made: Made; mission: string; onClose: () => void }) {
-  const { code, name, hasSheets, why } = made
+function CodeDialog({
+  submissionCode,
+  mission,
+  onClose,
+}: {
+  submissionCode: SubmissionCode
+  mission: string
+  onClose: () => void
+}) {
+  const { code, name, hasSheets, submitError } = submissionCode
   const t = texts.code
   const save = (): void => saveFile(`netsplit-homework-${mission}-${name}.txt`, [`${code}\n`], 'text/plain')
   return (
-    <Sheet title={t.title} closeLabel={t.close} onClose={onClose}>
-      {why !== null && (
+    <Dialog title={t.title} closeLabel={t.close} onClose={onClose}>
+      {submitError !== null && (
         <Notice kind="error">
-          {t.notSent} {why}
+          {t.notSent} {submitError}
         </Notice>
       )}
       <p>{t.send}</p>
-      <CopyText label={t.label(code.length)} text={code} copy={t.copy} rows={5}>
+      <CopyText label={t.label(code.length)} text={code} buttonLabel={t.copy} rows={5}>
         <Button icon="save" onClick={save}>
           {t.save}
         </Button>
@@ -115,6 +140,6 @@ function CodeSheet({ made, mission, onClose }: { made: Made; mission: string; on
       <p class="quiet">
         {hasSheets && t.longer} {code.length > CHAT_LENGTH_MAX && t.tooLongForChats} {t.private}
       </p>
-    </Sheet>
+    </Dialog>
   )
 }

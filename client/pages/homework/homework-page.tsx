@@ -2,12 +2,12 @@ import { useEffect, useState } from 'preact/hooks'
 import { Button } from '../../components/controls.tsx'
 import { Wordmark } from '../../components/stage/brand.tsx'
 import { FogPanel } from '../../components/stage/fog-panel.tsx'
-import { roundInText, textOfRound } from '../../solo/kept-round.ts'
+import { deserializeRound, serializeRound } from '../../solo/kept-round.ts'
 import { startSolo } from '../../solo/solo-game.ts'
-import type { Solo, SoloChoice } from '../../solo/solo-game.ts'
+import type { SoloGame, SoloChoice } from '../../solo/solo-game.ts'
 import { texts } from '../../texts/homework.ts'
-import { Playing } from '../solo/playing.tsx'
-import { Desk } from './desk.tsx'
+import { SoloRound } from '../solo/playing.tsx'
+import { Workspace } from './desk.tsx'
 import type { Homework } from './homework.ts'
 
 /** A running round is saved periodically, because no unload event fires when a laptop loses power. */
@@ -17,10 +17,10 @@ const AUTOSAVE_INTERVAL_MS = 5_000
 export function HomeworkPage({ homework }: { homework: Homework }) {
   const { exercise, mission } = homework.task
   const choice: SoloChoice = { ...exercise, mission, chaos: true, hidden: false }
-  const [solo, setSolo] = useState(() => roundInText(homework.stored.peek().round ?? '', choice))
+  const [solo, setSolo] = useState(() => deserializeRound(homework.stored.peek().round ?? '', choice))
   const [hasPlayed, setPlayed] = useState(false)
-  const isOver = solo?.over.value === true
-  const saveRound = (playing: Solo): void => homework.save({ round: textOfRound(playing) })
+  const isOver = solo?.isOver.value === true
+  const saveRound = (playing: SoloGame): void => homework.save({ round: serializeRound(playing) })
   useEffect(() => {
     if (solo === null) return
     if (isOver) {
@@ -32,21 +32,22 @@ export function HomeworkPage({ homework }: { homework: Homework }) {
     return () => clearInterval(timer)
   }, [solo, isOver])
 
-  if (solo === null) return <Desk homework={homework} atSheets={hasPlayed} onPlay={() => setSolo(startSolo(choice))} />
-  const goOn = (): void => {
+  if (solo === null)
+    return <Workspace homework={homework} startsAtSheets={hasPlayed} onPlay={() => setSolo(startSolo(choice))} />
+  const leaveRound = (): void => {
     homework.save({ chosen: homework.saveAttempt(solo), round: null })
     setPlayed(true)
     setSolo(null)
   }
   return (
-    <Playing
+    <SoloRound
       solo={solo}
       onSave={saveRound}
-      isWhole
+      requiresFullRound
       offersSheets={false}
-      onAgain={again => setSolo(startSolo(again))}
-      ways={
-        <Button kind="primary" iconAfter="right" onClick={goOn}>
+      onAgain={nextChoice => setSolo(startSolo(nextChoice))}
+      navButtons={
+        <Button kind="primary" iconAfter="right" onClick={leaveRound}>
           {exercise.sheets.length === 0 ? texts.goOn.handIn : texts.goOn.sheets}
         </Button>
       }
@@ -55,7 +56,7 @@ export function HomeworkPage({ homework }: { homework: Homework }) {
 }
 
 /** Replaces the page when the exercise cannot be loaded. */
-export function Unopened({ reason }: { reason: string }) {
+export function ExerciseLoadError({ reason }: { reason: string }) {
   return (
     <FogPanel>
       <main class="play-refused">

@@ -6,15 +6,15 @@ import { extractMoves } from '#shared/lesson/homework/play.ts'
 import { fetchOwnPass } from '../../link/api/homework.ts'
 import type { ApiResult } from '../../link/api/http.ts'
 import { enrol } from '../../link/api/work.ts'
-import { keepsNothing } from '../../link/storage/attempt.ts'
+import { isStorageUnavailable } from '../../link/storage/attempt.ts'
 import { saveSeat } from '../../link/storage/seats.ts'
-import type { Solo } from '../../solo/solo-game.ts'
-import { writeStoredHomework, readStoredHomework, keyOf } from './kept.ts'
+import type { SoloGame } from '../../solo/solo-game.ts'
+import { writeStoredHomework, readStoredHomework, homeworkStorageKey } from './kept.ts'
 import type { StoredHomework } from './kept.ts'
-import type { Opened, OwnSeat } from './opening.ts'
+import type { LoadedExercise, OwnSeat } from './opening.ts'
 
 /** Maximum number of stored attempts. Beyond it, the lowest-scoring attempt that is not selected is dropped. */
-const TRIES_MAX = 6
+const ATTEMPTS_MAX = 6
 
 /** A finished attempt. `code` is its encoded form, which is both stored and submitted. */
 export interface Attempt {
@@ -23,35 +23,35 @@ export interface Attempt {
 }
 
 /** Page state for one student's homework. */
-export interface Homework extends Omit<Opened, 'seat'> {
+export interface Homework extends Omit<LoadedExercise, 'seat'> {
   readonly stored: ReadonlySignal<StoredHomework>
   /** False if browser storage is unavailable or the last write failed. */
   readonly isPersisted: ReadonlySignal<boolean>
   readonly seat: ReadonlySignal<OwnSeat | null>
   /** Oldest first. Omits attempts played with another version of the game. */
-  readonly tries: ReadonlySignal<readonly Attempt[]>
-  readonly chosen: ReadonlySignal<Attempt | null>
+  readonly attempts: ReadonlySignal<readonly Attempt[]>
+  readonly selectedAttempt: ReadonlySignal<Attempt | null>
   save(change: Partial<StoredHomework>): void
   /** Stores a finished round as an attempt and returns its code. */
-  saveAttempt(solo: Solo): string
+  saveAttempt(solo: SoloGame): string
   /**
    * Returns the student's seat, enrolling under the typed name if there is none. Never takes over another student's
    * seat, even one with the same name.
    */
-  takeSeat(): Promise<ApiResult<OwnSeat>>
+  ensureSeat(): Promise<ApiResult<OwnSeat>>
 }
 
-export function makeHomework(opened: Opened): Homework {
-  const { code, task } = opened
-  const key = keyOf(code, task.exercise.id)
+export function createHomework(loaded: LoadedExercise): Homework {
+  const { code, task } = loaded
+  const key = homeworkStorageKey(code, task.exercise.id)
   const stored = signal(readStoredHomework(key))
-  const isPersisted = signal(!keepsNothing())
-  const seat = signal(opened.seat)
-  const codes = computed(() => stored.value.tries)
-  const tries = computed(() =>
-    codes.value.flatMap(one => {
-      const read = decodeSolution(one, [task])
-      return read.ok ? [{ code: one, solution: read.solution }] : []
+  const isPersisted = signal(!isStorageUnavailable())
+  const seat = signal(loaded.seat)
+  const codes = computed(() => stored.value.attempts)
+  const attempts = computed(() =>
+    codes.value.flatMap(attempt => {
+      const result = decodeSolution(attempt, [task])
+      return result.ok ? [{ code: attempt, solution: result.solution }] : []
     }),
   )
   // Another tab may write the same key, so pick up its changes.
@@ -64,25 +64,25 @@ export function makeHomework(opened: Opened): Homework {
     isPersisted.value = writeStoredHomework(key, stored.peek())
   }
 
-  function saveAttempt(solo: Solo): string {
-    const claimed = reportedResultOf({ earned: solo.score().earned, digest: solo.link.sim.digest() })
-    const made = encodeAttempt(task, { moves: extractMoves(task.mission, solo.soFar()), reported: claimed })
-    const others = tries.peek().filter(one => one.code !== made)
-    const [poorest] = others
-      .filter(one => others.length >= TRIES_MAX && one.code !== stored.peek().chosen)
+  function saveAttempt(solo: SoloGame): string {
+    const reported = reportedResultOf({ earned: solo.score().earned, digest: solo.link.sim.digest() })
+    const attemptCode = encodeAttempt(task, { moves: extractMoves(task.mission, solo.partialRecording()), reported })
+    const others = attempts.peek().filter(attempt => attempt.code !== attemptCode)
+    const [worst] = others
+      .filter(attempt => others.length >= ATTEMPTS_MAX && attempt.code !== stored.peek().chosen)
       .toSorted((a, b) => a.solution.reported.earned - b.solution.reported.earned)
-    save({ tries: [...others.filter(one => one !== poorest).map(one => one.code), made] })
-    return made
+    save({ attempts: [...others.filter(attempt => attempt !== worst).map(attempt => attempt.code), attemptCode] })
+    return attemptCode
   }
 
   let token: string | null = null
-  let taking: Promise<ApiResult<OwnSeat>> | null = null
-  async function newSeat(): Promise<ApiResult<OwnSeat>> {
+  let pendingEnrolment: Promise<ApiResult<OwnSeat>> | null = null
+  async function enrolStudent(): Promise<ApiResult<OwnSeat>> {
     if (token === null) {
-      const given = await enrol(code, stored.peek().name)
-      if (!given.ok) return given
-      token = given.value.token
-      saveSeat(code, { name: given.value.student.name, token })
+      const enrolment = await enrol(code, stored.peek().name)
+      if (!enrolment.ok) return enrolment
+      token = enrolment.value.token
+      saveSeat(code, { name: enrolment.value.student.name, token })
     }
     const passResult = await fetchOwnPass({ code, key: token }, task.exercise.id)
     if (!passResult.ok) return passResult
@@ -91,18 +91,20 @@ export function makeHomework(opened: Opened): Homework {
   }
 
   return {
-    ...opened,
+    ...loaded,
     stored,
     isPersisted,
     seat,
-    tries,
-    chosen: computed(() => tries.value.find(one => one.code === stored.value.chosen) ?? tries.value.at(-1) ?? null),
+    attempts,
+    selectedAttempt: computed(
+      () => attempts.value.find(attempt => attempt.code === stored.value.chosen) ?? attempts.value.at(-1) ?? null,
+    ),
     save,
     saveAttempt,
-    takeSeat() {
-      const held = seat.peek()
-      if (held !== null) return Promise.resolve({ ok: true, value: held })
-      return (taking ??= newSeat().finally(() => (taking = null)))
+    ensureSeat() {
+      const currentSeat = seat.peek()
+      if (currentSeat !== null) return Promise.resolve({ ok: true, value: currentSeat })
+      return (pendingEnrolment ??= enrolStudent().finally(() => (pendingEnrolment = null)))
     },
   }
 }

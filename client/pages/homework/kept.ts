@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { attempt } from '../../link/storage/attempt.ts'
+import { tryOr } from '../../link/storage/attempt.ts'
 
 /** The state of one exercise in `localStorage`. */
 
@@ -9,24 +9,25 @@ const storedHomeworkSchema = z.object({
   /** The round in progress, serialised. */
   round: z.string().nullable(),
   /** Finished attempts, as codes without name or worksheets. `chosen` is the one to submit. */
-  tries: z.array(z.string()),
+  attempts: z.array(z.string()),
   chosen: z.string().nullable(),
   /** Worksheet answers, keyed by `formKey`. */
   answers: z.record(z.string(), z.string()),
 })
 export type StoredHomework = z.infer<typeof storedHomeworkSchema>
 
-const nothing: StoredHomework = { name: '', round: null, tries: [], chosen: null, answers: {} }
+const EMPTY_HOMEWORK: StoredHomework = { name: '', round: null, attempts: [], chosen: null, answers: {} }
 
-export const keyOf = (code: string, exercise: string): string => `netsplit-homework-${code}-${exercise}`
+export const homeworkStorageKey = (code: string, exerciseId: string): string =>
+  `netsplit-homework-${code}-${exerciseId}`
 
 /** Returns the stored state, or an empty one if it is missing or malformed. */
 export const readStoredHomework = (key: string): StoredHomework =>
-  attempt(() => storedHomeworkSchema.parse(JSON.parse(localStorage.getItem(key) ?? '')), nothing)
+  tryOr(() => storedHomeworkSchema.parse(JSON.parse(localStorage.getItem(key) ?? '')), EMPTY_HOMEWORK)
 
 /** Writes the state and returns whether that succeeded. */
 export const writeStoredHomework = (key: string, stored: StoredHomework): boolean =>
-  attempt(() => {
+  tryOr(() => {
     localStorage.setItem(key, JSON.stringify(stored))
     return true
   }, false)

@@ -5,11 +5,13 @@ import './homework.css'
 import { mount } from '../../components/mount.ts'
 import { loadTheme } from '../../link/storage/seats.ts'
 import { texts } from '../../texts/homework.ts'
-import { HomeworkPage, Unopened } from './homework-page.tsx'
-import { makeHomework } from './homework.ts'
-import { open } from './opening.ts'
+import { HomeworkPage, ExerciseLoadError } from './homework-page.tsx'
+import { createHomework } from './homework.ts'
+import { loadExercise } from './opening.ts'
 
 document.documentElement.dataset['theme'] = loadTheme()
 document.title = texts.pageTitle
-const opened = await open(location.search)
-mount(opened.ok ? <HomeworkPage homework={makeHomework(opened.value)} /> : <Unopened reason={opened.reason} />)
+const opened = await loadExercise(location.search)
+mount(
+  opened.ok ? <HomeworkPage homework={createHomework(opened.value)} /> : <ExerciseLoadError reason={opened.reason} />,
+)

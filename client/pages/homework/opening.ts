@@ -1,7 +1,7 @@
 import { parseClassCode } from '#shared/classroom/class-code.ts'
 import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
 import type { OwnPass } from '#shared/wire/homework.ts'
-import { fetchOwnPass, openExercise } from '../../link/api/homework.ts'
+import { fetchOwnPass, fetchExercise } from '../../link/api/homework.ts'
 import { loadSeat } from '../../link/storage/seats.ts'
 import { loadMission } from '../../localized/missions.ts'
 import { texts } from '../../texts/homework.ts'
@@ -12,7 +12,7 @@ import { texts } from '../../texts/homework.ts'
 export type OwnSeat = OwnPass & { token: string }
 
 /** `code` and `title` belong to the class. `seat` is the seat that this browser holds in it. */
-export interface Opened {
+export interface LoadedExercise {
   code: string
   title: string
   task: HomeworkTask
@@ -20,22 +20,24 @@ export interface Opened {
 }
 
 /** Loads the exercise named in the query string, or returns a displayable reason for the failure. */
-export async function open(search: string): Promise<{ ok: true; value: Opened } | { ok: false; reason: string }> {
+export async function loadExercise(
+  search: string,
+): Promise<{ ok: true; value: LoadedExercise } | { ok: false; reason: string }> {
   const params = new URLSearchParams(search)
   const code = parseClassCode(params.get('class') ?? '')
   const id = params.get('exercise') ?? ''
   if (code === null || !/^\w+$/.test(id)) return { ok: false, reason: texts.unopened.address }
   const token = loadSeat(code)?.token ?? ''
-  const [exerciseResult, own] = await Promise.all([
-    openExercise({ code, key: token }, id),
+  const [exerciseResult, passResult] = await Promise.all([
+    fetchExercise({ code, key: token }, id),
     token === '' ? null : fetchOwnPass({ code, key: token }, id),
   ])
   if (!exerciseResult.ok) return exerciseResult
   // Give up a seat only if the server rejected it. Enrolling again after a transient error would list the student
   // twice.
-  if (own?.ok === false && own.passing === true) return own
+  if (passResult?.ok === false && passResult.isTransient === true) return passResult
   const { title, exercise } = exerciseResult.value
-  const seat = own?.ok === true ? { ...own.value, token } : null
+  const seat = passResult?.ok === true ? { ...passResult.value, token } : null
   try {
     const mission = await loadMission(exercise.mission)
     if (mission === null) return { ok: false, reason: texts.unopened.mission }
@@ -44,7 +46,7 @@ export async function open(search: string): Promise<{ ok: true; value: Opened } 
       mission.counterfactual?.load(),
       // Browsers fetch a font only on first use, so preload them all. If web fonts are blocked, fallback fonts are
       // used.
-      Promise.allSettled(Array.from(document.fonts, face => face.load())),
+      Promise.allSettled(Array.from(document.fonts, font => font.load())),
     ])
     return { ok: true, value: { code, title, task: { exercise, mission }, seat } }
   } catch {

@@ -6,50 +6,58 @@ import { roundItemOf, sheetItemOf } from '#shared/wire/homework.ts'
 import { itemKey } from '#shared/wire/work.ts'
 import type { WorkItem, OwnPieceSummary } from '#shared/wire/work.ts'
 import { fetchOwnWork } from '../../link/api/own-work.ts'
-import { pieceWriter } from '../../link/api/work.ts'
+import { createPieceWriter } from '../../link/api/work.ts'
 import { texts } from '../../texts/homework.ts'
 import type { Homework, Attempt } from './homework.ts'
 
 /** This student's submissions, as last fetched from the server. */
-export interface OwnPieces {
-  pieceOf(item: WorkItem): OwnPieceSummary | undefined
+export interface OwnSubmissions {
+  find(item: WorkItem): OwnPieceSummary | undefined
   refresh(): Promise<void>
 }
 
-const among = (pieces: readonly OwnPieceSummary[], item: WorkItem): OwnPieceSummary | undefined =>
-  pieces.find(one => itemKey(one.item) === itemKey(item))
+const findSubmission = (submissions: readonly OwnPieceSummary[], item: WorkItem): OwnPieceSummary | undefined =>
+  submissions.find(submission => itemKey(submission.item) === itemKey(item))
 
-export function useOwnPieces({ code, seat }: Homework): OwnPieces {
-  const [pieces, setPieces] = useState<readonly OwnPieceSummary[]>([])
+export function useOwnSubmissions({ code, seat }: Homework): OwnSubmissions {
+  const [submissions, setSubmissions] = useState<readonly OwnPieceSummary[]>([])
   const refresh = async (): Promise<void> => {
     const key = seat.peek()?.token
     const result = key === undefined ? null : await fetchOwnWork({ code, key })
-    if (result?.ok === true) setPieces(result.value.pieces)
+    if (result?.ok === true) setSubmissions(result.value.pieces)
   }
   useEffect(() => void refresh(), [])
-  return { pieceOf: item => among(pieces, item), refresh }
+  return { find: item => findSubmission(submissions, item), refresh }
 }
 
 /**
  * Submits an attempt and all non-blank worksheets. Returns null once the server has persisted everything, otherwise an
  * error message. Safe to retry.
  */
-export async function send(homework: Homework, chosen: Attempt, sheets: readonly SheetWork[]): Promise<string | null> {
+export async function submitHomework(
+  homework: Homework,
+  attempt: Attempt,
+  sheets: readonly SheetWork[],
+): Promise<string | null> {
   const { exercise } = homework.task
-  const seat = await homework.takeSeat()
+  const seat = await homework.ensureSeat()
   if (!seat.ok) return seat.reason
   const access = { code: homework.code, key: seat.value.token }
-  const own = await fetchOwnWork(access)
-  if (!own.ok) return own.reason
-  const pieces: [WorkItem, Json][] = [
-    [roundItemOf(exercise), chosen.code],
+  const ownWork = await fetchOwnWork(access)
+  if (!ownWork.ok) return ownWork.reason
+  const submissions: [WorkItem, Json][] = [
+    [roundItemOf(exercise), attempt.code],
     // The worksheet schemas guarantee plain JSON.
     ...sheets
-      .filter(one => !isBlank(one))
-      .map((one): [WorkItem, Json] => [sheetItemOf(exercise, one.sheet), { ...one } as Json]),
+      .filter(sheet => !isBlank(sheet))
+      .map((sheet): [WorkItem, Json] => [sheetItemOf(exercise, sheet.sheet), { ...sheet } as Json]),
   ]
-  for (const [item, content] of pieces) {
-    const result = await pieceWriter(access, item, among(own.value.pieces, item)?.revision ?? 0).handIn(content)
+  for (const [item, content] of submissions) {
+    const result = await createPieceWriter(
+      access,
+      item,
+      findSubmission(ownWork.value.pieces, item)?.revision ?? 0,
+    ).submit(content)
     if (!result.ok) return result.reason
     if (result.value.outcome === 'newer') return texts.otherPage
   }

@@ -11,8 +11,8 @@ import type { Homework, Attempt } from './homework.ts'
  * Returns a key that identifies a worksheet's set of fields. Attempts whose worksheets have the same fields share their
  * answers; others have their own, so a new attempt never loses answers.
  */
-const formOf = ({ sheet, given }: SheetWork): string =>
-  `${sheet} ${checksumHex(JSON.stringify(sheetOf(sheet).blank(given)))}`
+const formKey = ({ sheet, given: sheetData }: SheetWork): string =>
+  `${sheet} ${checksumHex(JSON.stringify(sheetOf(sheet).blank(sheetData)))}`
 
 function* blankSteps({ task }: Homework, { solution }: Attempt): Generator<unknown, SheetWork[], void> {
   const played = yield* playSteps(task.mission, task.exercise, solution.moves)
@@ -25,12 +25,12 @@ function* blankSteps({ task }: Homework, { solution }: Attempt): Generator<unkno
  * or while it is being replayed.
  */
 export function useSheets(homework: Homework): { sheets: SheetWork[] | null; write: (work: SheetWork) => void } {
-  const chosen = homework.chosen.value
+  const selectedAttempt = homework.selectedAttempt.value
   const { answers } = homework.stored.value
-  const blanks = useSteps(() => chosen && blankSteps(homework, chosen), [chosen?.code])
+  const blanks = useSteps(() => selectedAttempt && blankSteps(homework, selectedAttempt), [selectedAttempt?.code])
   return {
-    sheets: blanks?.map(blank => withAnswers(blank, answers[formOf(blank)] ?? '') ?? blank) ?? null,
+    sheets: blanks?.map(blank => withAnswers(blank, answers[formKey(blank)] ?? '') ?? blank) ?? null,
     write: work =>
-      homework.save({ answers: { ...homework.stored.peek().answers, [formOf(work)]: serializeAnswers(work) } }),
+      homework.save({ answers: { ...homework.stored.peek().answers, [formKey(work)]: serializeAnswers(work) } }),
   }
 }

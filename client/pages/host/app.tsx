@@ -1,20 +1,20 @@
 import { signal } from '@preact/signals'
 import type { ComponentChildren } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
-import { Blocked, Button, LinkBadge, Notice, TopBar } from '../../components/index.ts'
+import { BlockedNotice, Button, ConnectionBadge, Notice, TopBar } from '../../components/index.ts'
 import { fetchClassRetention } from '../../link/api/retention.ts'
-import { dropClass, heldClass } from '../../link/storage/held-classes.ts'
+import { removeSavedClass, findSavedClass } from '../../link/storage/held-classes.ts'
 import type { LobbyView } from '../../link/room/connection.ts'
-import { stopOf } from '../../localized/course.ts'
+import { findCourseEntry } from '../../localized/course.ts'
 import { texts as common } from '../../texts/common.ts'
 import { texts } from '../../texts/host.ts'
-import { picked } from './lesson/ask/picked.ts'
+import { initialQuestion } from './lesson/ask/picked.ts'
 import { PollSheet } from './lesson/ask/ask-sheet.tsx'
 import { Debrief } from './class/debrief.tsx'
-import { MarksLink } from '../../components/class/marks-link.tsx'
-import { EndSheet, RetentionControls, titleOf } from './class/end.tsx'
+import { GradesLink } from '../../components/class/marks-link.tsx'
+import { CloseClassSheet, RetentionControls, classTitleOf } from './class/end.tsx'
 import { PeopleSheet } from './class/people.tsx'
-import { runbookNow } from './lesson/runbook-panel.tsx'
+import { currentRunbookState } from './lesson/runbook-panel.tsx'
 import { SessionFrame } from './session/frame.tsx'
 import { linkedSession, takeSessionLink } from './session/from-link.ts'
 import { useLoaded } from '../../components/hooks/use-loaded.ts'
@@ -22,16 +22,16 @@ import { ShareSheet } from './class/share.tsx'
 import './class/people.css'
 import { LobbyPage } from './class/lobby.tsx'
 import { NoSecret, OpenClass } from './class/open.tsx'
-import { Round } from './cockpit/round.tsx'
+import { RoundView } from './cockpit/round.tsx'
 import { PlayedRounds, RoundsSheet } from './class/rounds.tsx'
 import { openSession } from './state/session.ts'
-import type { InRound, Session } from './state/session.ts'
+import type { SessionProps, InstructorSession } from './state/session.ts'
 import { theme } from './state/theme.ts'
-import { takePlan } from './faults/plans.ts'
-import { takeAddress } from './state/class-key.ts'
+import { takePlanFromUrl } from './faults/plans.ts'
+import { takeClassFromUrl } from './state/class-key.ts'
 
 /** The class code and secret from the URL, or null if the URL names no class. */
-const address = signal(takeAddress())
+const address = signal(takeClassFromUrl())
 
 /** Blurs a button after a mouse click, so that the space bar pauses the round and does not press the button again. */
 function releaseFocus(event: MouseEvent): void {
@@ -44,36 +44,36 @@ function releaseFocus(event: MouseEvent): void {
  */
 export function App() {
   useEffect(() => {
-    const follow = (): void => {
-      void takePlan()
+    const syncWithUrl = (): void => {
+      void takePlanFromUrl()
       takeSessionLink()
-      address.value = takeAddress()
+      address.value = takeClassFromUrl()
     }
-    void takePlan()
+    void takePlanFromUrl()
     takeSessionLink()
-    addEventListener('hashchange', follow)
-    return () => removeEventListener('hashchange', follow)
+    addEventListener('hashchange', syncWithUrl)
+    return () => removeEventListener('hashchange', syncWithUrl)
   }, [])
   useEffect(() => {
     document.documentElement.dataset['theme'] = theme.value
   }, [theme.value])
-  const at = address.value
-  if (at === null) return <OpenClass />
-  if (at.secret === null) return <NoSecret code={at.code} />
-  return <InClass key={`${at.code}.${at.secret}`} code={at.code} secret={at.secret} />
+  const current = address.value
+  if (current === null) return <OpenClass />
+  if (current.secret === null) return <NoSecret code={current.code} />
+  return <InClass key={`${current.code}.${current.secret}`} code={current.code} secret={current.secret} />
 }
 
 /** Returns true while the mission that the class has selected is still being loaded. */
-const isLoadingMission = (session: Session, lobby: LobbyView): boolean =>
-  lobby.phase !== 'closed' && stopOf(lobby.missionId) !== undefined && session.mission() === null
+const isLoadingMission = (session: InstructorSession, lobby: LobbyView): boolean =>
+  lobby.phase !== 'closed' && findCourseEntry(lobby.missionId) !== undefined && session.mission() === null
 
 function InClass({ code, secret }: { code: string; secret: string }) {
-  const [session, setSession] = useState<Session | null>(null)
+  const [session, setSession] = useState<InstructorSession | null>(null)
   useEffect(() => {
-    const opened = openSession(code, secret)
-    if (linkedSession.peek() !== null) opened.sheet.value = 'session'
-    setSession(opened)
-    return () => opened.close()
+    const newSession = openSession(code, secret)
+    if (linkedSession.peek() !== null) newSession.sheet.value = 'session'
+    setSession(newSession)
+    return () => newSession.close()
   }, [])
   if (session === null) return null
   const { link } = session
@@ -83,10 +83,10 @@ function InClass({ code, secret }: { code: string; secret: string }) {
     return (
       <Waiting blocked={link.blocked.value}>
         {link.blocked.value ? (
-          <Blocked to="instructor" />
+          <BlockedNotice audience="instructor" />
         ) : (
           <p role="status">
-            {link.state.value === 'lost' ? (link.proxyFault.value ?? texts.link.lost) : texts.link.connecting}
+            {link.state.value === 'lost' ? (link.proxyError.value ?? texts.link.lost) : texts.link.connecting}
           </p>
         )}
       </Waiting>
@@ -96,7 +96,7 @@ function InClass({ code, secret }: { code: string; secret: string }) {
     <div class="host" onClick={releaseFocus}>
       <SessionFrame session={session} lobby={lobby}>
         {lobby.phase === 'round' ? (
-          <Round session={session} lobby={lobby} />
+          <RoundView session={session} lobby={lobby} />
         ) : lobby.phase === 'debrief' ? (
           <Debrief session={session} lobby={lobby} />
         ) : (
@@ -107,7 +107,7 @@ function InClass({ code, secret }: { code: string; secret: string }) {
       <div class="host-say">
         {link.state.value === 'lost' && (
           <Notice kind="error">
-            {link.blocked.value ? common.blocked.short(location.host) : (link.proxyFault.value ?? texts.link.lost)}
+            {link.blocked.value ? common.blocked.short(location.host) : (link.proxyError.value ?? texts.link.lost)}
           </Notice>
         )}
         {lobby.phase === 'round' && lobby.readback !== '' && (
@@ -120,67 +120,67 @@ function InClass({ code, secret }: { code: string; secret: string }) {
 }
 
 /** Renders the open modal sheet, in any phase. */
-function Sheets({ session, lobby }: { session: Session; lobby: LobbyView }) {
+function Sheets({ session, lobby }: { session: InstructorSession; lobby: LobbyView }) {
   switch (session.sheet.value) {
     case 'ask':
       return lobby.phase === 'round' ? (
-        <PollSheet session={session} ready={runbookNow(session, lobby).entry?.question ?? ''} inRound />
+        <PollSheet session={session} initialText={currentRunbookState(session, lobby).entry?.question ?? ''} inRound />
       ) : (
-        <PollSheet session={session} ready={picked.value} inRound={false} />
+        <PollSheet session={session} initialText={initialQuestion.value} inRound={false} />
       )
     case 'people':
       return <PeopleSheet session={session} lobby={lobby} />
     case 'session':
-      return <Plans session={session} lobby={lobby} />
+      return <LazyPlansSheet session={session} lobby={lobby} />
     case 'share':
       return <ShareSheet session={session} lobby={lobby} />
     case 'rounds':
       return <RoundsSheet session={session} />
     case 'end':
-      return lobby.phase === 'round' ? null : <EndSheet session={session} />
+      return lobby.phase === 'round' ? null : <CloseClassSheet session={session} />
     case null:
       return null
   }
 }
 
 /** Loads the session plans sheet on demand, to keep the plan parser and editor out of the initial bundle. */
-function Plans(props: InRound) {
-  const parts = useLoaded(() => import('./session/plans/plans-sheet.tsx'), [])
-  return parts && <parts.PlansSheet {...props} />
+function LazyPlansSheet(props: SessionProps) {
+  const module = useLoaded(() => import('./session/plans/plans-sheet.tsx'), [])
+  return module && <module.PlansSheet {...props} />
 }
 
-function Refused({ session }: { session: Session }) {
-  const by = session.link.refusedBy.value
-  const [canComeBack, setCanComeBack] = useState(false)
+function Refused({ session }: { session: InstructorSession }) {
+  const refusalCode = session.link.refusedBy.value
+  const [canRestore, setCanRestore] = useState(false)
   const [isGone, setIsGone] = useState(false)
   useEffect(() => {
     // The secret in the link was wrong, but this browser has stored a different one: try that.
     if (
-      (by === 'badSecret' || by === 'malformed') &&
-      (heldClass(session.code)?.secret ?? session.secret) !== session.secret
+      (refusalCode === 'badSecret' || refusalCode === 'malformed') &&
+      (findSavedClass(session.code)?.secret ?? session.secret) !== session.secret
     )
       location.replace(`#${session.code}`)
-    if (by === 'noClass')
+    if (refusalCode === 'noClass')
       void fetchClassRetention(session.code, session.secret).then(response => {
-        setIsGone(!response.ok && response.gone)
-        setCanComeBack(response.ok && response.value.restorableUntilMs !== null)
+        setIsGone(!response.ok && response.isNotFound)
+        setCanRestore(response.ok && response.value.restorableUntilMs !== null)
       })
-  }, [by])
-  if (canComeBack) return <DeletedByDate session={session} />
-  if (by === 'badSecret') return <NoSecret code={session.code} />
-  const elsewhere = by === 'replaced'
-  if (by === 'ended') return <Ended session={session} />
+  }, [refusalCode])
+  if (canRestore) return <ExpiredClass session={session} />
+  if (refusalCode === 'badSecret') return <NoSecret code={session.code} />
+  const isOpenElsewhere = refusalCode === 'replaced'
+  if (refusalCode === 'ended') return <Ended session={session} />
   return (
     <div class="host-wait">
       <TopBar />
       <main>
-        <h1>{elsewhere ? texts.link.elsewhere : texts.link.refused}</h1>
-        <p>{elsewhere ? texts.link.elsewhereDescription : session.link.refusal.value}</p>
+        <h1>{isOpenElsewhere ? texts.link.elsewhere : texts.link.refused}</h1>
+        <p>{isOpenElsewhere ? texts.link.elsewhereDescription : session.link.refusal.value}</p>
         <div class="host-row">
           <Button kind="primary" onClick={() => location.reload()}>
-            {elsewhere ? texts.link.bringBack : texts.link.again}
+            {isOpenElsewhere ? texts.link.bringBack : texts.link.again}
           </Button>
-          <OpenAnother forgets={isGone ? session.code : undefined} />
+          <OpenAnother codeToForget={isGone ? session.code : undefined} />
         </div>
       </main>
     </div>
@@ -188,13 +188,13 @@ function Refused({ session }: { session: Session }) {
 }
 
 /** Page for a class that was deleted when its retention period ended. Its primary instructor can restore it here. */
-function DeletedByDate({ session }: { session: Session }) {
+function ExpiredClass({ session }: { session: InstructorSession }) {
   return (
     <div class="host-wait">
       <TopBar />
       <main>
-        <h1>{titleOf(session)}</h1>
-        <RetentionControls session={session} onBack={() => location.reload()} />
+        <h1>{classTitleOf(session)}</h1>
+        <RetentionControls session={session} onRestored={() => location.reload()} />
         <OpenAnother />
       </main>
     </div>
@@ -205,9 +205,9 @@ function DeletedByDate({ session }: { session: Session }) {
  * Button that leaves this class. `codeToForget` names a deleted class to remove from browser storage. The current URL
  * stays in the history because it may hold the only copy of the secret.
  */
-function OpenAnother({ kind, forgets }: { kind?: 'primary'; forgets?: string | undefined }) {
+function OpenAnother({ kind, codeToForget }: { kind?: 'primary'; codeToForget?: string | undefined }) {
   const leave = (): void => {
-    if (forgets !== undefined) dropClass(forgets)
+    if (codeToForget !== undefined) removeSavedClass(codeToForget)
     history.pushState(null, '', location.pathname + location.search)
     address.value = null
   }
@@ -218,7 +218,7 @@ function OpenAnother({ kind, forgets }: { kind?: 'primary'; forgets?: string | u
   )
 }
 
-function Ended({ session }: { session: Session }) {
+function Ended({ session }: { session: InstructorSession }) {
   return (
     <div class="host-wait">
       <TopBar />
@@ -229,7 +229,7 @@ function Ended({ session }: { session: Session }) {
           <p class="quiet">{texts.link.noRounds}</p>
         </PlayedRounds>
         <p>
-          <MarksLink code={session.code} secret={session.secret} />: {texts.link.workGoesOn}
+          <GradesLink code={session.code} secret={session.secret} />: {texts.link.workGoesOn}
         </p>
         <RetentionControls session={session} />
         <OpenAnother kind="primary" />
@@ -241,7 +241,7 @@ function Ended({ session }: { session: Session }) {
 function Waiting({ blocked, children }: { blocked: boolean; children: ComponentChildren }) {
   return (
     <div class="host-wait">
-      <TopBar right={<LinkBadge state={blocked ? 'blocked' : 'slow'} />} />
+      <TopBar right={<ConnectionBadge state={blocked ? 'blocked' : 'slow'} />} />
       <main>{children}</main>
     </div>
   )

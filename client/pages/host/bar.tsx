@@ -1,21 +1,21 @@
 import { useEffect, useState } from 'preact/hooks'
 import { allowedSpeeds } from '#shared/wire/messages.ts'
-import { Button, Icon, QrCode, Segmented, Wordmark, spaced } from '../../components/index.ts'
-import { leftAt } from '../../link/room/connection.ts'
+import { Button, Icon, QrCode, Segmented, Wordmark, formatClassCode } from '../../components/index.ts'
+import { remainingMsAt } from '../../link/room/connection.ts'
 import { joinUrl } from '../../link/api/origins.ts'
 import { soundOn, toggleSound } from '../../sound/index.ts'
 import { texts as all } from '../../texts/cockpit.ts'
 import { texts as directTexts } from '../../texts/direct.ts'
-import { followTime, selectedCluster } from './state/session.ts'
-import type { InRound, Session } from './state/session.ts'
+import { subscribeToTicks, selectedCluster } from './state/session.ts'
+import type { SessionProps, InstructorSession } from './state/session.ts'
 import { formatDuration } from '#shared/i18n/format.ts'
 
 const texts = all.bar
 
 /** Top bar during a round: class code, attendance, time left, and the controls that apply to all clusters. */
-export function Bar({ session, lobby }: InRound) {
-  const bots = lobby.clusters.flatMap(cluster => cluster.seats).filter(seat => seat.playedBy !== 'student').length
-  const sound = soundOn.value ? texts.soundOff : texts.soundOn
+export function RoundBar({ session, lobby }: SessionProps) {
+  const botCount = lobby.clusters.flatMap(cluster => cluster.seats).filter(seat => seat.playedBy !== 'student').length
+  const soundLabel = soundOn.value ? texts.soundOff : texts.soundOn
   return (
     <header class="cockpit-bar">
       <Wordmark />
@@ -30,7 +30,7 @@ export function Bar({ session, lobby }: InRound) {
         <QrCode text={joinUrl(lobby.code)} sizePx={42} label={directTexts.share.button} />
         <span>
           <small>{texts.code}</small>
-          <b class="mono">{spaced(lobby.code)}</b>
+          <b class="mono">{formatClassCode(lobby.code)}</b>
         </span>
       </button>
       <button
@@ -43,21 +43,21 @@ export function Bar({ session, lobby }: InRound) {
         <span>
           <b>{directTexts.people.button(lobby.here)}</b>
         </span>
-        <span>{directTexts.people.bots(bots)}</span>
+        <span>{directTexts.people.bots(botCount)}</span>
       </button>
       <span class="bar-right">
         <button
           type="button"
           class="bar-sound"
           aria-pressed={soundOn.value}
-          aria-label={sound}
-          title={sound}
+          aria-label={soundLabel}
+          title={soundLabel}
           onClick={toggleSound}
         >
           <Icon name={soundOn.value ? 'sound' : 'mute'} />
         </button>
         <TimeLeft session={session} lobby={lobby} />
-        <Button kind="quiet" label={texts.extendLabel} title={texts.extendLabel} onClick={() => extend(session)}>
+        <Button kind="quiet" label={texts.extendLabel} title={texts.extendLabel} onClick={() => extendRound(session)}>
           {texts.extend}
         </Button>
         <Segmented
@@ -68,7 +68,11 @@ export function Bar({ session, lobby }: InRound) {
           }}
           options={allowedSpeeds(lobby.level).map(value => ({ value, label: `${value}x` }))}
         />
-        <Button icon="step" refusal={lobby.paused ? null : texts.stepRefused} onClick={() => step(session)}>
+        <Button
+          icon="step"
+          disabledReason={lobby.paused ? null : texts.stepRefused}
+          onClick={() => stepToNextEvent(session)}
+        >
           {texts.step}
         </Button>
         <Button
@@ -96,43 +100,43 @@ export function Bar({ session, lobby }: InRound) {
 }
 
 /** Advances all clusters to the time of the selected cluster's next event. */
-export function step(session: Session): void {
+export function stepToNextEvent(session: InstructorSession): void {
   void session.command({ kind: 'step', cluster: selectedCluster(session)?.cluster ?? null })
 }
 
 /** Extends the round by one minute. */
-export function extend(session: Session): void {
+export function extendRound(session: InstructorSession): void {
   void session.command({ kind: 'extend' })
 }
 
-function EndRound({ session }: { session: Session }) {
-  const [sure, setSure] = useState(false)
+function EndRound({ session }: { session: InstructorSession }) {
+  const [isConfirming, setIsConfirming] = useState(false)
   useEffect(() => {
-    if (!sure) return
-    const timer = setTimeout(() => setSure(false), 4_000)
+    if (!isConfirming) return
+    const timer = setTimeout(() => setIsConfirming(false), 4_000)
     return () => clearTimeout(timer)
-  }, [sure])
+  }, [isConfirming])
   return (
     <Button
       icon="flag"
       onClick={() => {
-        if (sure) void session.command({ kind: 'end' })
-        else setSure(true)
+        if (isConfirming) void session.command({ kind: 'end' })
+        else setIsConfirming(true)
       }}
     >
-      {sure ? texts.reallyEnd : texts.end}
+      {isConfirming ? texts.reallyEnd : texts.end}
     </Button>
   )
 }
 
-function TimeLeft({ session, lobby }: InRound) {
-  followTime(session)
+function TimeLeft({ session, lobby }: SessionProps) {
+  subscribeToTicks(session)
   const name = texts.round(session.mission()?.title ?? '', lobby.round)
   return (
     <span class="bar-lines bar-time">
       <span title={name}>{name}</span>
       <span>
-        <b>{formatDuration(leftAt(lobby, performance.now()))}</b> {texts.left}
+        <b>{formatDuration(remainingMsAt(lobby, performance.now()))}</b> {texts.left}
       </span>
     </span>
   )

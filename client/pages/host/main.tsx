@@ -5,8 +5,8 @@ import './cockpit/index.css'
 import { App } from './app.tsx'
 import { texts } from '../../texts/host.ts'
 import { mount } from '../../components/mount.ts'
-import { followOrigins } from '../../link/api/origins.ts'
+import { startPollingOrigins } from '../../link/api/origins.ts'
 
 document.title = texts.pageTitle
-followOrigins()
+startPollingOrigins()
 mount(<App />)

@@ -6,103 +6,103 @@ import { Wordmark } from '../../components/stage/brand.tsx'
 import { CodeBoxes } from '../../components/class/code-boxes.tsx'
 import { Button } from '../../components/controls.tsx'
 import { Icon } from '../../components/icon.tsx'
-import { glance } from '../../link/api/classes.ts'
-import { saveSeat, loadSeat, wayToPlay } from '../../link/storage/seats.ts'
+import { fetchClassSummary } from '../../link/api/classes.ts'
+import { saveSeat, loadSeat, playUrl } from '../../link/storage/seats.ts'
 import { LANGUAGES, chooseLanguage, language } from '../../texts/language.ts'
 import type { Language } from '../../texts/language.ts'
 import { texts as common } from '../../texts/common.ts'
 import { texts } from '../../texts/join.ts'
-import { Art } from './art.tsx'
-import { TeachForm } from './teach-form.tsx'
+import { Illustration } from './art.tsx'
+import { OpenClassForm } from './teach-form.tsx'
 import { translateServerText } from '../../texts/said.ts'
 import type { DroppedChars } from '#shared/classroom/class-code.ts'
 import { pathTo } from '../../link/page/paths.ts'
-import { showAddress } from '../../link/page/history-entry.ts'
+import { replaceUrl } from '../../link/page/history-entry.ts'
 import { setTabItem } from '../../link/storage/tab.ts'
 
 /** State of the lookup of the typed class code. */
-type Looked =
+type ClassLookup =
   | { state: 'nothing' | 'looking' | 'none' }
-  | { state: 'silent'; why: string }
-  | { state: 'found'; found: ClassSummary }
+  | { state: 'silent'; errorText: string }
+  | { state: 'found'; classInfo: ClassSummary }
 
-const lookAgainMs = 3_000
-const aName = (): string => suggestName(Math.floor(Math.random() * 1_000_000), language)
+const LOOKUP_RETRY_MS = 3_000
+const randomName = (): string => suggestName(Math.floor(Math.random() * 1_000_000), language)
 
 /** Looks up a class code once it is complete, and retries until the server responds. */
-function useLook(code: string): Looked {
-  const [looked, setLooked] = useState<Looked>({ state: 'nothing' })
+function useClassLookup(code: string): ClassLookup {
+  const [lookup, setLookup] = useState<ClassLookup>({ state: 'nothing' })
   useEffect(() => {
-    if (code.length < CODE_LENGTH) return setLooked({ state: 'nothing' })
-    let gone = false
+    if (code.length < CODE_LENGTH) return setLookup({ state: 'nothing' })
+    let isCancelled = false
     let timer: ReturnType<typeof setTimeout> | undefined
-    const look = (): void => {
-      glance(code).then(
-        found => {
-          if (!gone) setLooked(found === null ? { state: 'none' } : { state: 'found', found })
+    const fetchClass = (): void => {
+      fetchClassSummary(code).then(
+        classInfo => {
+          if (!isCancelled) setLookup(classInfo === null ? { state: 'none' } : { state: 'found', classInfo })
         },
         (error: Error) => {
-          if (gone) return
-          setLooked({ state: 'silent', why: error.message })
-          timer = setTimeout(look, lookAgainMs)
+          if (isCancelled) return
+          setLookup({ state: 'silent', errorText: error.message })
+          timer = setTimeout(fetchClass, LOOKUP_RETRY_MS)
         },
       )
     }
-    setLooked({ state: 'looking' })
-    look()
+    setLookup({ state: 'looking' })
+    fetchClass()
     return () => {
-      gone = true
+      isCancelled = true
       clearTimeout(timer)
     }
   }, [code])
-  return looked
+  return lookup
 }
 
-function LookedLine({ looked, lost }: { looked: Looked; lost: DroppedChars | null }) {
-  const open = looked.state === 'found' && looked.found.phase !== 'closed'
-  const held = looked.state === 'found' ? loadSeat(looked.found.code) : null
+function LookupStatus({ lookup, droppedInput }: { lookup: ClassLookup; droppedInput: DroppedChars | null }) {
+  const isOpen = lookup.state === 'found' && lookup.classInfo.phase !== 'closed'
+  const heldSeat = lookup.state === 'found' ? loadSeat(lookup.classInfo.code) : null
   return (
     <p class="join-found" id="join-found" role="status">
-      {open && (
+      {isOpen && (
         <>
           <Icon name="check" />
           <span>
-            <b>{looked.found.title}</b> <span>{texts.found(looked.found.connectedCount)}</span>
+            <b>{lookup.classInfo.title}</b> <span>{texts.classFound(lookup.classInfo.connectedCount)}</span>
           </span>
         </>
       )}
-      {looked.state === 'found' && !open && (
+      {lookup.state === 'found' && !isOpen && (
         <>
           <Icon name="cross" />
           <span>
             {texts.classOver}{' '}
-            {held !== null && held.token !== null && (
-              <a href={wayToPlay(looked.found.code, held.name, true)}>{texts.ownRounds}</a>
+            {heldSeat !== null && heldSeat.token !== null && (
+              <a href={playUrl(lookup.classInfo.code, heldSeat.name, true)}>{texts.ownRounds}</a>
             )}
           </span>
         </>
       )}
-      {looked.state === 'nothing' &&
-        (lost === null ? (
+      {lookup.state === 'nothing' &&
+        (droppedInput === null ? (
           <span>{texts.codeHint}</span>
         ) : (
           <>
             <Icon name="help" />
-            <span>{texts[lost.reason](lost.chars)}</span>
+            <span>{texts[droppedInput.reason](droppedInput.chars)}</span>
           </>
         ))}
-      {looked.state === 'looking' && <span>{texts.looking}</span>}
-      {looked.state === 'none' && (
+      {lookup.state === 'looking' && <span>{texts.looking}</span>}
+      {lookup.state === 'none' && (
         <>
           <Icon name="cross" />
           <span>{texts.noClass}</span>
         </>
       )}
-      {looked.state === 'silent' && (
+      {lookup.state === 'silent' && (
         <>
           <Icon name="plug" />
           <span>
-            {looked.why === common.link.noAnswerTry ? texts.noAnswer : looked.why}{' '}
+            {lookup.errorText === common.link.noAnswerTry ? texts.noAnswer : lookup.errorText}{' '}
             <a href={pathTo('/preflight')}>{common.blocked.test}</a>
           </span>
         </>
@@ -112,51 +112,51 @@ function LookedLine({ looked, lost }: { looked: Looked; lost: DroppedChars | nul
 }
 
 /** The student's join form. Offers a seat that this browser already holds in preference to a new one. */
-function StudentForm({ start }: { start: string }) {
-  const [code, setCode] = useState(start)
-  const [name, setName] = useState(aName)
+function StudentForm({ start: initialCode }: { start: string }) {
+  const [code, setCode] = useState(initialCode)
+  const [name, setName] = useState(randomName)
   const [error, setError] = useState<string | null>(null)
-  const [, drawAnew] = useState({})
+  const [, forceRender] = useState({})
   const [isSomebodyElse, setIsSomebodyElse] = useState(false)
-  const [lost, setLost] = useState<DroppedChars | null>(null)
+  const [droppedInput, setDroppedInput] = useState<DroppedChars | null>(null)
   const nameField = useRef<HTMLInputElement>(null)
   const form = useRef<HTMLFormElement>(null)
   /** True if Join was pressed before the lookup finished. */
-  const [isKeen, setIsKeen] = useState(false)
-  const looked = useLook(code)
-  const open = looked.state === 'found' && looked.found.phase !== 'closed'
-  const seat = open && !isSomebodyElse ? loadSeat(code) : null
-  const held = seat?.token === null || seat === null ? null : seat
+  const [isSubmitPending, setIsSubmitPending] = useState(false)
+  const lookup = useClassLookup(code)
+  const isOpen = lookup.state === 'found' && lookup.classInfo.phase !== 'closed'
+  const seat = isOpen && !isSomebodyElse ? loadSeat(code) : null
+  const heldSeat = seat?.token === null || seat === null ? null : seat
   // The back/forward cache may restore the page as it was before a seat was stored. Re-render, or joining again would
   // take a second seat.
   useEffect(() => {
-    const shown = (event: PageTransitionEvent): void => {
+    const onPageShow = (event: PageTransitionEvent): void => {
       if (!event.persisted) return
       setIsSomebodyElse(false)
-      drawAnew({})
+      forceRender({})
     }
-    addEventListener('pageshow', shown)
-    return () => removeEventListener('pageshow', shown)
+    addEventListener('pageshow', onPageShow)
+    return () => removeEventListener('pageshow', onPageShow)
   }, [])
 
   useEffect(() => {
-    if (open && isKeen) form.current?.requestSubmit()
-  }, [open, isKeen])
+    if (isOpen && isSubmitPending) form.current?.requestSubmit()
+  }, [isOpen, isSubmitPending])
 
   const submit = (event: Event): void => {
     event.preventDefault()
-    if (looked.state === 'none' || (looked.state === 'found' && !open)) {
+    if (lookup.state === 'none' || (lookup.state === 'found' && !isOpen)) {
       // The status below the code already explains the problem.
       if (event.currentTarget instanceof HTMLFormElement) event.currentTarget.querySelector('input')?.focus()
       return
     }
     // The code can be complete while its lookup is still pending.
-    const isTyped = code.length === CODE_LENGTH
-    setIsKeen(!open && isTyped)
-    if (!open) return setError(isTyped ? texts.soon : texts.needCode)
+    const isCodeComplete = code.length === CODE_LENGTH
+    setIsSubmitPending(!isOpen && isCodeComplete)
+    if (!isOpen) return setError(isCodeComplete ? texts.soon : texts.needCode)
     // Put the code in the URL, so that Back returns to this class and seat instead of an empty form.
-    showAddress(pathTo(`/?code=${code}`))
-    if (held !== null) return location.assign(wayToPlay(code, held.name, true))
+    replaceUrl(pathTo(`/?code=${code}`))
+    if (heldSeat !== null) return location.assign(playUrl(code, heldSeat.name, true))
     const clean = cleanName(name)
     if (!clean.ok) {
       setError(translateServerText(clean.reason))
@@ -164,31 +164,31 @@ function StudentForm({ start }: { start: string }) {
       return
     }
     // Do not overwrite the stored seat until the server has assigned a new one.
-    const isSecond = typeof loadSeat(code)?.token === 'string'
-    if (isSecond) setTabItem('somebody-else', clean.name)
-    location.assign(wayToPlay(code, clean.name, !isSecond && saveSeat(code, { name: clean.name, token: null })))
+    const hasOtherSeat = typeof loadSeat(code)?.token === 'string'
+    if (hasOtherSeat) setTabItem('somebody-else', clean.name)
+    location.assign(playUrl(code, clean.name, !hasOtherSeat && saveSeat(code, { name: clean.name, token: null })))
   }
 
   return (
     <form class="join-form" ref={form} onSubmit={submit} noValidate>
       <CodeBoxes
         value={code}
-        onChange={(next, left) => {
-          if (next !== code || left !== null) setLost(left)
+        onChange={(next, dropped) => {
+          if (next !== code || dropped !== null) setDroppedInput(dropped)
           setCode(next)
           setError(null)
-          setIsKeen(false)
+          setIsSubmitPending(false)
         }}
         onComplete={() => {
-          if (held === null) nameField.current?.focus()
+          if (heldSeat === null) nameField.current?.focus()
         }}
         label={texts.codeLabel}
-        autoFocus={start === ''}
-        invalid={looked.state === 'none'}
+        autoFocus={initialCode === ''}
+        invalid={lookup.state === 'none'}
         describedBy="join-found"
       />
-      <LookedLine looked={looked} lost={lost} />
-      {held === null ? (
+      <LookupStatus lookup={lookup} droppedInput={droppedInput} />
+      {heldSeat === null ? (
         <>
           <label class="join-label" for="join-name">
             {texts.nameLabel} <span>{texts.nameNote}</span>
@@ -204,7 +204,7 @@ function StudentForm({ start }: { start: string }) {
               onInput={event => {
                 setName(event.currentTarget.value)
                 setError(null)
-                setIsKeen(false)
+                setIsSubmitPending(false)
               }}
               onFocus={event => event.currentTarget.select()}
             />
@@ -213,7 +213,7 @@ function StudentForm({ start }: { start: string }) {
               class="key"
               aria-label={texts.anotherName}
               onClick={() => {
-                setName(aName())
+                setName(randomName())
                 setError(null)
               }}
             >
@@ -223,7 +223,7 @@ function StudentForm({ start }: { start: string }) {
         </>
       ) : (
         <p class="join-held">
-          {texts.backNote(held.name)}{' '}
+          {texts.backNote(heldSeat.name)}{' '}
           <button type="button" class="link" onClick={() => setIsSomebodyElse(true)}>
             {texts.somebodyElse}
           </button>
@@ -233,7 +233,7 @@ function StudentForm({ start }: { start: string }) {
         {error}
       </p>
       <Button kind="primary" type="submit" iconAfter="right">
-        {held === null ? texts.join : texts.back(held.name)}
+        {heldSeat === null ? texts.join : texts.back(heldSeat.name)}
       </Button>
     </form>
   )
@@ -241,17 +241,17 @@ function StudentForm({ start }: { start: string }) {
 
 /** `/`: a student joins a class, or an instructor opens one. `code` comes from the URL and may be empty. */
 export function JoinPage({ code }: { code: string }) {
-  const [teaches, setTeaches] = useState(false)
+  const [isInstructor, setIsInstructor] = useState(false)
   return (
     <div class="join">
       <main class="join-sheet">
         <Wordmark sizePx={44} />
         <h1>{texts.joinTitle}</h1>
         <p class="join-lead">{texts.joinLead}</p>
-        {teaches ? <TeachForm /> : <StudentForm start={code} />}
+        {isInstructor ? <OpenClassForm /> : <StudentForm start={code} />}
         <p class="join-foot">
-          <button type="button" class="link" onClick={() => setTeaches(!teaches)}>
-            {teaches ? texts.student : texts.teach}
+          <button type="button" class="link" onClick={() => setIsInstructor(!isInstructor)}>
+            {isInstructor ? texts.student : texts.teach}
           </button>{' '}
           <a class="link" href={pathTo('/solo#tutorial')}>
             {texts.practise}
@@ -266,15 +266,15 @@ export function JoinPage({ code }: { code: string }) {
             {texts.privacy}
           </a>
           {(Object.keys(LANGUAGES) as Language[])
-            .filter(one => one !== language)
-            .map(one => (
-              <button type="button" class="link" lang={one} onClick={() => chooseLanguage(one)}>
-                {LANGUAGES[one]}
+            .filter(lang => lang !== language)
+            .map(lang => (
+              <button type="button" class="link" lang={lang} onClick={() => chooseLanguage(lang)}>
+                {LANGUAGES[lang]}
               </button>
             ))}
         </p>
       </main>
-      <Art />
+      <Illustration />
     </div>
   )
 }

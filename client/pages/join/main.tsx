@@ -1,11 +1,11 @@
 import '../../style/index.css'
 import './join.css'
-import { codeInAddress, loadTheme } from '../../link/storage/seats.ts'
+import { parseCodeFromUrl, loadTheme } from '../../link/storage/seats.ts'
 import { JoinPage } from './join-page.tsx'
 import { texts } from '../../texts/join.ts'
 import { mount } from '../../components/mount.ts'
-import { ownPath } from '../../link/page/paths.ts'
+import { currentPath } from '../../link/page/paths.ts'
 
 document.documentElement.dataset['theme'] = loadTheme()
 document.title = texts.joinPageTitle
-mount(<JoinPage code={codeInAddress({ search: location.search, hash: location.hash, pathname: ownPath() })} />)
+mount(<JoinPage code={parseCodeFromUrl({ search: location.search, hash: location.hash, pathname: currentPath() })} />)

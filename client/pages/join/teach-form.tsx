@@ -1,9 +1,9 @@
 import { useState } from 'preact/hooks'
 import { TITLE_LENGTH_MAX } from '#shared/classroom/limits.ts'
 import { Button } from '../../components/controls.tsx'
-import { HeldList } from '../../components/class/held-list.tsx'
-import { openClass } from '../../link/api/classes.ts'
-import { holdClass } from '../../link/storage/held-classes.ts'
+import { SavedClassList } from '../../components/class/held-list.tsx'
+import { createClass } from '../../link/api/classes.ts'
+import { saveClass } from '../../link/storage/held-classes.ts'
 import { texts } from '../../texts/join.ts'
 import { pathTo } from '../../link/page/paths.ts'
 
@@ -11,7 +11,7 @@ import { pathTo } from '../../link/page/paths.ts'
  * Opens a new class and navigates to its instructor view. Also lists the classes opened earlier in this browser. The
  * secret goes in the URL fragment, so it does not appear in the page request or in access logs.
  */
-export function TeachForm() {
+export function OpenClassForm() {
   const [title, setTitle] = useState('')
   const [error, setError] = useState<string | null>(null)
   const [busy, setBusy] = useState(false)
@@ -21,10 +21,10 @@ export function TeachForm() {
     if (title.trim() === '') return setError(texts.teachNeedsTitle)
     setBusy(true)
     setError(null)
-    openClass(title.trim()).then(
+    createClass(title.trim()).then(
       ({ code, secret }) => {
         // The instructor view stores the secret itself, but does not know the title yet.
-        holdClass({ code, secret, title: title.trim() })
+        saveClass({ code, secret, title: title.trim() })
         location.assign(pathTo(`/host#${code}.${secret}`))
       },
       (reason: unknown) => {
@@ -35,7 +35,7 @@ export function TeachForm() {
   }
   return (
     <>
-      <HeldList page={pathTo('/host')} />
+      <SavedClassList page={pathTo('/host')} />
       <form class="join-form" onSubmit={submit} noValidate>
         <label class="join-label" for="teach-title">
           {texts.teachTitle}

@@ -3,10 +3,10 @@ export interface CurveProps {
   label: string
   points: readonly { x: number; y: number }[]
   /** The point for the current settings, and its label. */
-  mark: { x: number; y: number; text: string }
+  marker: { x: number; y: number; text: string }
   /** Formatters for the axis labels. */
-  xText: (value: number) => string
-  yText: (value: number) => string
+  formatX: (value: number) => string
+  formatY: (value: number) => string
 }
 
 const width = 480
@@ -19,52 +19,54 @@ const bottom = 30
 const GRID_LINES_MAX = 5
 
 /** Returns a few evenly spaced round numbers from 0 to at least `max`. */
-function ticksTo(max: number): number[] {
+function computeTicks(max: number): number[] {
   const rough = Math.max(max, 1e-6) / GRID_LINES_MAX
   const unit = 10 ** Math.floor(Math.log10(rough))
-  const step = [1, 2, 2.5, 5, 10].map(one => one * unit).find(one => one >= rough) ?? rough
-  return Array.from({ length: Math.ceil(max / step - 1e-9) + 1 }, (_, at) => at * step)
+  const step = [1, 2, 2.5, 5, 10].map(value => value * unit).find(value => value >= rough) ?? rough
+  return Array.from({ length: Math.ceil(max / step - 1e-9) + 1 }, (_, index) => index * step)
 }
 
 /** Line chart with axes and a marked point. */
-export function Curve({ label, points, mark, xText, yText }: CurveProps) {
+export function Curve({ label, points, marker, formatX, formatY }: CurveProps) {
   const from = points[0]?.x ?? 0
   const to = points.at(-1)?.x ?? 1
-  const rows = ticksTo(Math.max(1e-6, ...points.map(({ y }) => y)))
-  const yMax = rows.at(-1) ?? 1
+  const yTicks = computeTicks(Math.max(1e-6, ...points.map(({ y }) => y)))
+  const yMax = yTicks.at(-1) ?? 1
   const x = (value: number): number => left + ((value - from) / Math.max(1e-9, to - from)) * (width - left - right)
   const y = (value: number): number => height - bottom - (value / yMax) * (height - top - bottom)
-  const columns = ticksTo(to).filter(one => one >= from - 1e-9 && one <= to + 1e-9)
-  const shown = mark.x >= from && mark.x <= to
+  const xTicks = computeTicks(to).filter(value => value >= from - 1e-9 && value <= to + 1e-9)
+  const isMarkerVisible = marker.x >= from && marker.x <= to
   return (
     <svg class="curve" viewBox={`0 0 ${width} ${height}`} role="img" aria-label={label}>
-      {rows.map(one => (
-        <g key={one}>
-          <line class="curve-line" x1={left} x2={width - right} y1={y(one)} y2={y(one)} />
-          <text x={left - 8} y={y(one) + 4} text-anchor="end">
-            {yText(one)}
+      {yTicks.map(value => (
+        <g key={value}>
+          <line class="curve-line" x1={left} x2={width - right} y1={y(value)} y2={y(value)} />
+          <text x={left - 8} y={y(value) + 4} text-anchor="end">
+            {formatY(value)}
           </text>
         </g>
       ))}
-      {columns.map(one => (
-        <text key={one} x={x(one)} y={height - 8} text-anchor="middle">
-          {xText(one)}
+      {xTicks.map(value => (
+        <text key={value} x={x(value)} y={height - 8} text-anchor="middle">
+          {formatX(value)}
         </text>
       ))}
-      {shown && <line class="curve-mark" x1={x(mark.x)} x2={x(mark.x)} y1={top} y2={height - bottom} />}
+      {isMarkerVisible && <line class="curve-mark" x1={x(marker.x)} x2={x(marker.x)} y1={top} y2={height - bottom} />}
       <path
         class="curve-path"
-        d={points.map((one, at) => `${at === 0 ? 'M' : 'L'}${x(one.x).toFixed(1)} ${y(one.y).toFixed(1)}`).join('')}
+        d={points
+          .map((value, index) => `${index === 0 ? 'M' : 'L'}${x(value.x).toFixed(1)} ${y(value.y).toFixed(1)}`)
+          .join('')}
       />
-      {shown && <circle class="curve-dot" cx={x(mark.x)} cy={y(Math.min(yMax, mark.y))} r={6} />}
-      {shown && (
+      {isMarkerVisible && <circle class="curve-dot" cx={x(marker.x)} cy={y(Math.min(yMax, marker.y))} r={6} />}
+      {isMarkerVisible && (
         <text
           class="curve-words"
-          x={x(mark.x) + (mark.x > (from + to) / 2 ? -10 : 10)}
+          x={x(marker.x) + (marker.x > (from + to) / 2 ? -10 : 10)}
           y={top + 12}
-          text-anchor={mark.x > (from + to) / 2 ? 'end' : 'start'}
+          text-anchor={marker.x > (from + to) / 2 ? 'end' : 'start'}
         >
-          {mark.text}
+          {marker.text}
         </text>
       )}
     </svg>

@@ -9,19 +9,19 @@ export const RUN_S = 30
 /** Duration covered by the strip chart. */
 export const STRIP_S = 20
 /** Number of timeout intervals along a chart's x axis. */
-const STEPS = 40
+const TIMEOUT_STEPS = 40
 
-export interface Lab {
+export interface LabResults {
   settings: LabSettings
   curve: LabPoint[]
-  here: LabPoint
-  expected: number
+  current: LabPoint
+  expectedSuspectedShare: number
   strips: LabStrip[]
   runs: number
 }
 
 /** Computes everything the lab page displays. `timeoutS` may lie outside the charts' range. */
-export function labOf(settings: LabSettings, seed: Seed): Lab {
+export function runExperiment(settings: LabSettings, seed: Seed): LabResults {
   const {
     intervalS,
     slowShare,
@@ -29,24 +29,24 @@ export function labOf(settings: LabSettings, seed: Seed): Lab {
     timeoutS,
   } = settings
   const meanS = intervalS + (slowShare * (min + max)) / 2
-  const lessonS =
+  const lessonMeanS =
     LESSON_SETTINGS.intervalS +
     (LESSON_SETTINGS.slowShare * (LESSON_SETTINGS.extraS[0] + LESSON_SETTINGS.extraS[1])) / 2
   // Shorter intervals cost more per run, so scale the runs to simulate about as many heartbeats as the lesson's
   // settings do.
-  const runs = Math.max(RUNS_MIN, Math.min(RUNS_MAX, Math.round((RUNS_MAX * meanS) / lessonS)))
+  const runs = Math.max(RUNS_MIN, Math.min(RUNS_MAX, Math.round((RUNS_MAX * meanS) / lessonMeanS)))
   const from = intervalS * 1.5
   const to = Math.max(intervalS + max, intervalS * 2) + 0.1
   const timeouts = Array.from(
-    { length: STEPS + 1 },
-    (_, at) => Math.round((from + ((to - from) * at) / STEPS) * 1_000) / 1_000,
+    { length: TIMEOUT_STEPS + 1 },
+    (_, index) => Math.round((from + ((to - from) * index) / TIMEOUT_STEPS) * 1_000) / 1_000,
   )
   const points = measureTimeouts(settings, [...timeouts, timeoutS], runs, RUN_S, seed)
   return {
     settings,
     curve: points.slice(0, -1),
-    here: points.at(-1) as LabPoint,
-    expected: expectedSuspicionRate(settings),
+    current: points.at(-1) as LabPoint,
+    expectedSuspectedShare: expectedSuspicionRate(settings),
     strips: labStrips(settings, seed, STRIP_S),
     runs,
   }

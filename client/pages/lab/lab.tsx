@@ -3,7 +3,7 @@ import { LESSON_SETTINGS } from '#shared/lab/heartbeat.ts'
 import type { LabPoint, LabSettings } from '#shared/lab/heartbeat.ts'
 import { Wordmark } from '../../components/stage/brand.tsx'
 import { Button, Slider } from '../../components/controls.tsx'
-import { labOf, RUN_S, STRIP_S } from './experiment.ts'
+import { runExperiment, RUN_S, STRIP_S } from './experiment.ts'
 import { texts } from '../../texts/lab.ts'
 import { Curve } from './curve.tsx'
 import { Strips } from './strips.tsx'
@@ -17,19 +17,19 @@ const percentLabel = (share: number, decimals = 1): string => texts.percent(form
 export function LabPage() {
   const [settings, setSettings] = useState<LabSettings>(LESSON_SETTINGS)
   const [seed, setSeed] = useState(1)
-  const lab = useMemo(() => labOf(settings, seed), [settings, seed])
-  const { curve, here, expected, strips, runs } = lab
+  const results = useMemo(() => runExperiment(settings, seed), [settings, seed])
+  const { curve, current, expectedSuspectedShare, strips, runs } = results
   const change = (next: Partial<LabSettings>): void => setSettings({ ...settings, ...next })
   const [minExtraS, maxExtraS] = settings.extraS
-  const spoken = (template: typeof texts.shareSpoken, value: (point: LabPoint) => string): string => {
-    const [first, last] = [curve[0] ?? here, curve.at(-1) ?? here]
+  const describeChart = (template: typeof texts.shareSpoken, value: (point: LabPoint) => string): string => {
+    const [first, last] = [curve[0] ?? current, curve.at(-1) ?? current]
     return template(
       secondsLabel(first.timeoutS),
       value(first),
       secondsLabel(last.timeoutS),
       value(last),
-      secondsLabel(here.timeoutS),
-      value(here),
+      secondsLabel(current.timeoutS),
+      value(current),
     )
   }
   return (
@@ -106,15 +106,15 @@ export function LabPage() {
         <dl class="lab-figures">
           <div>
             <dd>
-              <b>{percentLabel(here.suspectedShare)}</b>
+              <b>{percentLabel(current.suspectedShare)}</b>
             </dd>
             <dt>
-              {texts.wrongly} <small>{texts.calculus(percentLabel(expected))}</small>
+              {texts.wrongly} <small>{texts.calculus(percentLabel(expectedSuspectedShare))}</small>
             </dt>
           </div>
           <div>
             <dd>
-              <b>{texts.seconds(here.detectionS.toFixed(2))}</b>
+              <b>{texts.seconds(current.detectionS.toFixed(2))}</b>
             </dd>
             <dt>{texts.noticed}</dt>
           </div>
@@ -125,11 +125,15 @@ export function LabPage() {
               {texts.shareTitle} <small>{texts.shareNote}</small>
             </h2>
             <Curve
-              label={spoken(texts.shareSpoken, point => percentLabel(point.suspectedShare))}
+              label={describeChart(texts.shareSpoken, point => percentLabel(point.suspectedShare))}
               points={curve.map(point => ({ x: point.timeoutS, y: point.suspectedShare * 100 }))}
-              mark={{ x: here.timeoutS, y: here.suspectedShare * 100, text: percentLabel(here.suspectedShare) }}
-              xText={secondsLabel}
-              yText={value => texts.percent(String(Math.round(value * 10) / 10))}
+              marker={{
+                x: current.timeoutS,
+                y: current.suspectedShare * 100,
+                text: percentLabel(current.suspectedShare),
+              }}
+              formatX={secondsLabel}
+              formatY={value => texts.percent(String(Math.round(value * 10) / 10))}
             />
           </section>
           <section>
@@ -137,11 +141,11 @@ export function LabPage() {
               {texts.delayTitle} <small>{texts.delayNote}</small>
             </h2>
             <Curve
-              label={spoken(texts.delaySpoken, point => secondsLabel(point.detectionS))}
+              label={describeChart(texts.delaySpoken, point => secondsLabel(point.detectionS))}
               points={curve.map(point => ({ x: point.timeoutS, y: point.detectionS }))}
-              mark={{ x: here.timeoutS, y: here.detectionS, text: secondsLabel(here.detectionS) }}
-              xText={secondsLabel}
-              yText={secondsLabel}
+              marker={{ x: current.timeoutS, y: current.detectionS, text: secondsLabel(current.detectionS) }}
+              formatX={secondsLabel}
+              formatY={secondsLabel}
             />
           </section>
         </div>

@@ -1,17 +1,17 @@
 import { useEffect, useState } from 'preact/hooks'
 import { parseClassCode } from '#shared/classroom/class-code.ts'
-import { HeldList } from '../../components/class/held-list.tsx'
-import { MarksLink } from '../../components/class/marks-link.tsx'
+import { SavedClassList } from '../../components/class/held-list.tsx'
+import { GradesLink } from '../../components/class/marks-link.tsx'
 import { useLoaded } from '../../components/hooks/use-loaded.ts'
 import { usePolled } from '../../components/hooks/use-polled.ts'
-import { Notice, Segmented, TopBar, spaced } from '../../components/index.ts'
-import type { Access } from '../../link/api/access.ts'
+import { Notice, Segmented, TopBar, formatClassCode } from '../../components/index.ts'
+import type { ClassAccess } from '../../link/api/access.ts'
 import { fetchClassWork } from '../../link/api/work.ts'
-import { showAddress } from '../../link/page/history-entry.ts'
+import { replaceUrl } from '../../link/page/history-entry.ts'
 import { pathTo } from '../../link/page/paths.ts'
-import { heldClass } from '../../link/storage/held-classes.ts'
+import { findSavedClass } from '../../link/storage/held-classes.ts'
 import { texts } from '../../texts/marks.ts'
-import { forgetPieceInAddress } from './piece-address.ts'
+import { clearPieceFromUrl } from './piece-address.ts'
 import type { Tab, TabProps } from './tab.ts'
 import { tabs } from './tabs.ts'
 
@@ -23,38 +23,38 @@ const tabIds = Object.keys(allTabs)
 /**
  * Returns the class in the URL with its stored secret. A browser without storage has the secret in the URL fragment.
  */
-function accessInAddress(): Access | null {
+function readAccessFromUrl(): ClassAccess | null {
   const code = parseClassCode(new URLSearchParams(location.search).get('class') ?? '')
-  const key = code === null ? '' : (heldClass(code)?.secret ?? location.hash.slice(1))
+  const key = code === null ? '' : (findSavedClass(code)?.secret ?? location.hash.slice(1))
   return code === null || key === '' ? null : { code, key }
 }
 
 /** Root of the grades page, where instructors review what a class has submitted. */
 export function App() {
-  const [access] = useState(accessInAddress)
-  if (access !== null) return <OfClass access={access} />
+  const [access] = useState(readAccessFromUrl)
+  if (access !== null) return <ClassGrades access={access} />
   return (
     <div class="marks">
       <TopBar left={<b>{texts.title}</b>} />
       <main class="marks-plain">
         <h1>{texts.noKey.title}</h1>
         <p>{texts.noKey.description}</p>
-        <HeldList page={pathTo('/host')} Beside={MarksLink} />
+        <SavedClassList page={pathTo('/host')} ExtraLink={GradesLink} />
       </main>
     </div>
   )
 }
 
-function OfClass({ access }: { access: Access }) {
-  const { value: work, trouble, refresh } = usePolled(fetchClassWork, access, POLL_INTERVAL_MS)
+function ClassGrades({ access }: { access: ClassAccess }) {
+  const { value: work, errorText, refresh } = usePolled(fetchClassWork, access, POLL_INTERVAL_MS)
   const [tabId, setTabId] = useState(() => {
     const requested = new URLSearchParams(location.search).get('tab')
     return tabIds.find(id => id === requested) ?? tabIds[0] ?? ''
   })
   useEffect(() => {
-    const address = new URL(location.href)
-    address.searchParams.set('tab', tabId)
-    showAddress(address)
+    const url = new URL(location.href)
+    url.searchParams.set('tab', tabId)
+    replaceUrl(url)
   }, [tabId])
   return (
     <div class="marks">
@@ -63,13 +63,13 @@ function OfClass({ access }: { access: Access }) {
           <>
             <a
               class="marks-back"
-              href={pathTo(`/host#${access.code}${heldClass(access.code) === undefined ? `.${access.key}` : ''}`)}
+              href={pathTo(`/host#${access.code}${findSavedClass(access.code) === undefined ? `.${access.key}` : ''}`)}
             >
               {texts.toClass}
             </a>
             <h1 class="marks-title">
               {texts.title} <span class="quiet">{work?.title}</span>{' '}
-              <span class="mono quiet">{spaced(access.code)}</span>
+              <span class="mono quiet">{formatClassCode(access.code)}</span>
             </h1>
           </>
         }
@@ -78,27 +78,27 @@ function OfClass({ access }: { access: Access }) {
             label={texts.tabs.label}
             value={tabId}
             onChange={id => {
-              forgetPieceInAddress()
+              clearPieceFromUrl()
               setTabId(id)
             }}
             options={Object.entries(allTabs).map(([value, { label }]) => ({ value, label }))}
           />
         }
       />
-      {trouble !== null && (
+      {errorText !== null && (
         <div class="marks-trouble" role="alert">
-          <Notice kind="error">{trouble}</Notice>
+          <Notice kind="error">{errorText}</Notice>
         </div>
       )}
-      <main class="marks-tab" aria-busy={work === null && trouble === null}>
-        {work !== null && <OpenTab key={tabId} id={tabId} access={access} work={work} refresh={refresh} />}
+      <main class="marks-tab" aria-busy={work === null && errorText === null}>
+        {work !== null && <LazyTab key={tabId} id={tabId} access={access} work={work} refresh={refresh} />}
       </main>
     </div>
   )
 }
 
-function OpenTab({ id, ...props }: TabProps & { id: string }) {
+function LazyTab({ id, ...props }: TabProps & { id: string }) {
   // Wrap the component in an object: a state setter would call a bare function.
-  const loaded = useLoaded(() => allTabs[id]?.load().then(Shown => ({ Shown })), [id])
-  return loaded === null ? null : <loaded.Shown {...props} />
+  const loaded = useLoaded(() => allTabs[id]?.load().then(Component => ({ Component })), [id])
+  return loaded === null ? null : <loaded.Component {...props} />
 }

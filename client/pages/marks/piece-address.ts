@@ -1,28 +1,28 @@
 import { itemKey } from '#shared/wire/work.ts'
 import type { SubmittedPiece } from '#shared/wire/work.ts'
-import { showAddress } from '../../link/page/history-entry.ts'
+import { replaceUrl } from '../../link/page/history-entry.ts'
 
 /** Identifies a piece of work in the page's URL, so that its tab opens at that piece. */
 
-type Named = Pick<SubmittedPiece, 'student' | 'item'>
+type PieceRef = Pick<SubmittedPiece, 'student' | 'item'>
 
-export function addressOf({ student, item }: Named): string {
-  const address = new URL(location.href)
-  address.searchParams.set('tab', item.kind === 'round' ? 'homework' : 'sheets')
-  address.searchParams.set('item', itemKey(item))
-  address.searchParams.set('student', student)
-  return address.href
+export function pieceUrl({ student, item }: PieceRef): string {
+  const url = new URL(location.href)
+  url.searchParams.set('tab', item.kind === 'round' ? 'homework' : 'sheets')
+  url.searchParams.set('item', itemKey(item))
+  url.searchParams.set('student', student)
+  return url.href
 }
 
 /** Returns the piece that the page's URL refers to, if any. */
-export function pieceInAddress<Piece extends Named>(pieces: readonly Piece[]): Piece | undefined {
+export function findPieceInUrl<Piece extends PieceRef>(pieces: readonly Piece[]): Piece | undefined {
   const params = new URLSearchParams(location.search)
   return pieces.find(({ student, item }) => student === params.get('student') && itemKey(item) === params.get('item'))
 }
 
 /** Removes the piece from the URL, so that returning to its tab does not open it again. */
-export function forgetPieceInAddress(): void {
-  const address = new URL(location.href)
-  for (const name of ['item', 'student']) address.searchParams.delete(name)
-  showAddress(address)
+export function clearPieceFromUrl(): void {
+  const url = new URL(location.href)
+  for (const name of ['item', 'student']) url.searchParams.delete(name)
+  replaceUrl(url)
 }

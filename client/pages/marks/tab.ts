@@ -1,10 +1,10 @@
 import type { ComponentType } from 'preact'
 import type { ClassWork } from '#shared/wire/work.ts'
-import type { Access } from '../../link/api/access.ts'
+import type { ClassAccess } from '../../link/api/access.ts'
 
 export interface TabProps {
   /** The class code and the instructor's secret. */
-  access: Access
+  access: ClassAccess
   /** Polled every few seconds. The object's identity changes only when its content does. */
   work: ClassWork
   /** Refetches `work` immediately. Call it after a change. */

@@ -1,39 +1,39 @@
 import { useMemo, useState } from 'preact/hooks'
 import { texts } from '../../texts/play.ts'
-import type { Seat } from '../../model/student/known.ts'
+import type { SeatState } from '../../model/student/known.ts'
 import { describeRefusal } from '../../localized/refusals.ts'
 import { GUESS_SHORTCUTS } from './asleep.tsx'
-import type { Game } from '../../model/student/game.ts'
+import type { StudentSession } from '../../model/student/game.ts'
 import { Icon } from '../../components/icon.tsx'
-import { KeyButton } from '../../components/controls.tsx'
+import { ShortcutButton } from '../../components/controls.tsx'
 import { useTick } from '../../components/hooks/use-tick.ts'
 import type { LobbyView } from '../../link/room/lobby-view.ts'
-import { STEADY_MS } from '../../model/student/selection.ts'
-import { elapsedAt } from '../../link/room/lobby-view.ts'
+import { SHORTCUT_GUARD_MS } from '../../model/student/selection.ts'
+import { elapsedMsAt } from '../../link/room/lobby-view.ts'
 import { formatSecondsWithUnit } from '#shared/i18n/format.ts'
-import { watchBets } from '../../model/student/bets.ts'
+import { createBetScheduler } from '../../model/student/bets.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 
-const LOOK_EVERY_MS = 500
+const POLL_INTERVAL_MS = 500
 
 /**
  * Offers a bet while the node has little to do. The answers use letter shortcuts because the digits belong to the
  * node's actions.
  */
-export function BetCard({ game, lobby, seat }: { game: Game; lobby: LobbyView; seat: Seat }) {
+export function BetCard({ game, lobby, seat }: { game: StudentSession; lobby: LobbyView; seat: SeatState }) {
   // Nothing else re-renders a node that receives no messages, which is exactly when a bet is due.
-  useTick(LOOK_EVERY_MS)
+  useTick(POLL_INTERVAL_MS)
   const { student } = game
-  const nowMs = Math.round(elapsedAt(lobby, game.now()))
-  const watch = useMemo(
-    () => watchBets(seat.mission, nowMs, () => (game.link.lobby.peek() ?? lobby).durationMs),
+  const nowMs = Math.round(elapsedMsAt(lobby, game.now()))
+  const watcher = useMemo(
+    () => createBetScheduler(seat.mission, nowMs, () => (game.link.lobby.peek() ?? lobby).durationMs),
     [game, seat.round, seat.self.id],
   )
   const [placed, setPlaced] = useState<{ promptedAtMs: SimMs; answer: string } | null>(null)
-  const runs = student.crash.value === null && !student.frozen.value && game.link.state.value === 'live'
-  watch.see(seat.level, runs ? { ...seat.self, clockMs: student.clockMs() } : null, nowMs)
-  const prompt = watch.currentPrompt()
-  const shownMs = useMemo(() => game.now(), [prompt?.promptedAtMs])
+  const isRunning = student.crash.value === null && !student.isPaused.value && game.link.state.value === 'live'
+  watcher.update(seat.level, isRunning ? { ...seat.self, clockMs: student.clockMs() } : null, nowMs)
+  const prompt = watcher.currentPrompt()
+  const displayedAtMs = useMemo(() => game.now(), [prompt?.promptedAtMs])
   const bet = seat.mission.bets?.[prompt?.bet ?? '']
   if (prompt === null || bet === undefined) return null
   if (placed?.promptedAtMs === prompt.promptedAtMs)
@@ -43,14 +43,14 @@ export function BetCard({ game, lobby, seat }: { game: Game; lobby: LobbyView; s
       </p>
     )
   const agoMs = Math.max(0, nowMs - prompt.aboutMs)
-  const place = async (answer: number): Promise<void> => {
+  const placeBet = async (answer: number): Promise<void> => {
     // Ignore a press that was probably meant for the previous question.
-    if (game.now() - shownMs < STEADY_MS) return
+    if (game.now() - displayedAtMs < SHORTCUT_GUARD_MS) return
     setPlaced({ promptedAtMs: prompt.promptedAtMs, answer: bet.answers[answer] ?? '' })
-    const given = await game.link.request('bet', { bet: prompt.bet, values: prompt.values, answer, agoMs })
-    if (given.ok) return
+    const result = await game.link.request('bet', { bet: prompt.bet, values: prompt.values, answer, agoMs })
+    if (result.ok) return
     setPlaced(null)
-    student.notify(describeRefusal(given.reason, null), 'warning')
+    student.notify(describeRefusal(result.reason, null), 'warning')
   }
   return (
     <section class="bet" aria-label={texts.bet.title}>
@@ -63,13 +63,13 @@ export function BetCard({ game, lobby, seat }: { game: Game; lobby: LobbyView; s
       </p>
       <h3>{bet.question(prompt.values)}</h3>
       <div class="bet-keys">
-        {bet.answers.map((answer, at) => (
-          <KeyButton
+        {bet.answers.map((answer, index) => (
+          <ShortcutButton
             key={answer}
-            number={GUESS_SHORTCUTS.charAt(at)}
+            shortcut={GUESS_SHORTCUTS.charAt(index)}
             label={answer}
             onPress={() => {
-              void place(at)
+              void placeBet(index)
             }}
           />
         ))}

@@ -1,16 +1,16 @@
-import { missionNow } from '../../localized/missions.ts'
+import { getMissionIfLoaded } from '../../localized/missions.ts'
 import type { LobbyView } from '../../link/room/connection.ts'
 import { NodeGlyph } from '../../components/stage/glyphs.tsx'
 import { texts } from '../../texts/play.ts'
-import type { Game } from '../../model/student/game.ts'
-import { Explained, Glossed, Meanings } from './round/glossed.tsx'
-import { usePictureEarly } from './lobby.tsx'
-import { Mates } from './mates.tsx'
+import type { StudentSession } from '../../model/student/game.ts'
+import { GlossaryRegion, GlossaryText, GlossaryTooltip } from './round/glossed.tsx'
+import { usePreloadStage } from './lobby.tsx'
+import { ClusterRoster } from './mates.tsx'
 import { HowTo, Rules } from './round/rule-card.tsx'
-import { LostBanner, Top } from './round/top.tsx'
+import { DisconnectedBanner, PlayTopBar } from './round/top.tsx'
 import { missionHasClients, nodeHasClients } from '../../model/cluster/has-clients.ts'
 import { inRole } from '#shared/missions/said-at.ts'
-import { ownChoices } from '../../model/cluster/own-choices.ts'
+import { missionChoices } from '../../model/cluster/own-choices.ts'
 import { initialTimings } from '#shared/sim/create.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { texts as common } from '../../texts/common.ts'
@@ -23,38 +23,38 @@ function Prices({ mission, lobby: { level, clusterSize, chosen } }: { mission: M
   const round = initialTimings(mission, level, clusterSize, chosen)
   return (
     <p class="quiet">
-      {ownChoices(mission).map(([name, { label }]) => `${label} ${round[name]}. `)}
+      {missionChoices(mission).map(([name, { label }]) => `${label} ${round[name]}. `)}
       {common.leaving(mission.pay.priceOf(null, round))}
     </p>
   )
 }
 
 /** The screen before a round: the mission's summary, its rules and how to use the controls. */
-export function Briefing({ game, lobby }: { game: Game; lobby: LobbyView }) {
-  usePictureEarly()
-  const place = game.place.value
+export function Briefing({ game, lobby }: { game: StudentSession; lobby: LobbyView }) {
+  usePreloadStage()
+  const place = game.seating.value
   const roles = Object.fromEntries(place?.seats.map(({ node, role = '' }) => [node, role]) ?? [])
-  const own = place?.node ?? ''
-  const whole = missionNow(lobby.missionId)
-  const mission = whole && inRole(whole, roles[own])
-  const position = findPosition(whole, lobby.position)
-  const role = mission?.lesson.roles?.[roles[own] ?? '']
+  const ownNode = place?.node ?? ''
+  const fullMission = getMissionIfLoaded(lobby.missionId)
+  const mission = fullMission && inRole(fullMission, roles[ownNode])
+  const position = findPosition(fullMission, lobby.position)
+  const role = mission?.lesson.roles?.[roles[ownNode] ?? '']
   return (
     <div class="play">
-      <Top game={game}>
+      <PlayTopBar game={game}>
         <b>{mission?.title}</b>
         <span>{texts.round(lobby.round + 1)}</span>
-      </Top>
+      </PlayTopBar>
       <main class="briefing">
         <section class="briefing-mission">
           <p class="quiet">{texts.briefing}</p>
           <h1>{(position ?? mission)?.title}</h1>
           {mission && (
-            <Explained label={texts.briefing}>
+            <GlossaryRegion label={texts.briefing}>
               <p class="briefing-text" key={lobby.position ?? mission.id} translate>
-                <Glossed text={(position ?? mission.lesson).brief} glossary={mission.lesson.glossary} />
+                <GlossaryText text={(position ?? mission.lesson).brief} glossary={mission.lesson.glossary} />
               </p>
-            </Explained>
+            </GlossaryRegion>
           )}
           {mission && (
             <p class="quiet">
@@ -64,7 +64,7 @@ export function Briefing({ game, lobby }: { game: Game; lobby: LobbyView }) {
           {mission && <Prices mission={mission} lobby={lobby} />}
           {place !== null && (
             <div class="briefing-you">
-              <NodeGlyph letter={place.node} own sizePx={96} />
+              <NodeGlyph letter={place.node} isOwn sizePx={96} />
               <p>
                 <b>{texts.youAre(place.node)}</b>
                 {role && <strong translate>{role.description}</strong>}
@@ -79,17 +79,17 @@ export function Briefing({ game, lobby }: { game: Game; lobby: LobbyView }) {
           <h2>{mission?.lesson.ruleCard.title}</h2>
           {mission && (
             <>
-              <Explained label={mission.lesson.ruleCard.title}>
+              <GlossaryRegion label={mission.lesson.ruleCard.title}>
                 <Rules mission={mission} level={lobby.level} />
-              </Explained>
-              <HowTo level={lobby.level} hasClients={nodeHasClients(mission, lobby.clusterSize, own, roles)} />
+              </GlossaryRegion>
+              <HowTo level={lobby.level} hasClients={nodeHasClients(mission, lobby.clusterSize, ownNode, roles)} />
             </>
           )}
         </section>
       </main>
-      <Mates game={game} note={texts.instructorStarts} />
-      <LostBanner game={game} />
-      <Meanings />
+      <ClusterRoster game={game} note={texts.instructorStarts} />
+      <DisconnectedBanner game={game} />
+      <GlossaryTooltip />
     </div>
   )
 }

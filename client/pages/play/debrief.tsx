@@ -1,21 +1,21 @@
 import { useEffect, useState } from 'preact/hooks'
-import { missionNow } from '../../localized/missions.ts'
-import { OWN_SEAT } from '../../link/api/recording-info.ts'
+import { getMissionIfLoaded } from '../../localized/missions.ts'
+import { OWN_SEAT_HASH } from '../../link/api/recording-info.ts'
 import type { LobbyView } from '../../link/room/connection.ts'
 import { NodeGlyph } from '../../components/stage/glyphs.tsx'
 import { Icon } from '../../components/icon.tsx'
 import { texts as common } from '../../texts/common.ts'
 import { texts } from '../../texts/play.ts'
 import { Decisions } from './decisions.tsx'
-import type { Game } from '../../model/student/game.ts'
-import { Explained, Glossed, Meanings } from './round/glossed.tsx'
-import { Mates } from './mates.tsx'
+import type { StudentSession } from '../../model/student/game.ts'
+import { GlossaryRegion, GlossaryText, GlossaryTooltip } from './round/glossed.tsx'
+import { ClusterRoster } from './mates.tsx'
 import { MissionMetrics } from './round/policy.tsx'
-import { QuestionAfter } from './round/question.tsx'
-import { ToSheets } from '../../components/sheets/to-sheets.tsx'
-import { OwnHomework, OwnRounds, OwnWorkKeys, useOwnWork } from './own-rounds.tsx'
+import { StandaloneQuestion } from './round/question.tsx'
+import { ClassSheetLinks } from '../../components/sheets/to-sheets.tsx'
+import { OwnHomework, OwnRounds, OwnWorkButtons, useOwnWork } from './own-rounds.tsx'
 import { Scores } from './round/scores.tsx'
-import { LostBanner, Top } from './round/top.tsx'
+import { DisconnectedBanner, PlayTopBar } from './round/top.tsx'
 import { missionHasClients } from '../../model/cluster/has-clients.ts'
 import { usePars } from '../../components/hooks/use-pars.ts'
 import { useCardLinks } from '../../components/cards/use-card-links.ts'
@@ -24,51 +24,52 @@ import type { SoloChoice } from '../../solo/solo-game.ts'
 import { getDebriefModule } from './reveal/load.ts'
 import { pathTo } from '../../link/page/paths.ts'
 
-const questionsShown = 3
+const QUESTIONS_MAX = 3
 
 /**
  * The screen after a round: the debrief summary, links to the cluster's replay and report, and discussion questions.
  */
-export function Debrief({ game, lobby }: { game: Game; lobby: LobbyView }) {
+export function Debrief({ game, lobby }: { game: StudentSession; lobby: LobbyView }) {
   const seat = game.student.seat.value
   const recording = game.student.recording.value
   // `lobby` names the next mission as soon as the instructor selects one.
-  const played = seat?.round === lobby.round ? seat.mission.id : (recording?.mission ?? lobby.missionId)
-  const mission = missionNow(played) ?? undefined
-  const place = game.place.value
+  const playedMissionId = seat?.round === lobby.round ? seat.mission.id : (recording?.mission ?? lobby.missionId)
+  const mission = getMissionIfLoaded(playedMissionId) ?? undefined
+  const place = game.seating.value
   const work = useOwnWork(game)
   const quality = game.student.quality.value
   const score = game.student.score.value
-  const parts = getDebriefModule()
+  const debriefModule = getDebriefModule()
   const cards = useCardLinks()
   const hasQuestion = game.student.question.value !== null
   // A page loaded after the round has no seat view, so it takes its node from the class state.
   const node = seat?.round === lobby.round ? seat.self.id : recording === null ? undefined : place?.node
   const [rematch, setRematch] = useState<SoloChoice | null>(null)
-  const [picture, setPicture] = useState<'coming' | 'shown' | 'failed'>('coming')
-  const isRevealed = parts !== null && node !== undefined && !hasQuestion && picture !== 'failed'
+  const [summaryState, setSummaryState] = useState<'coming' | 'shown' | 'failed'>('coming')
+  const hasSummary = debriefModule !== null && node !== undefined && !hasQuestion && summaryState !== 'failed'
   // Computing par occupies a core for seconds, so wait until the summary has rendered.
   const par =
-    usePars(recording === null || (isRevealed && picture === 'coming') ? [] : [recording.id]).get(
+    usePars(recording === null || (hasSummary && summaryState === 'coming') ? [] : [recording.id]).get(
       recording?.id ?? '',
     ) ?? null
   useEffect(() => setRematch(null), [hasQuestion])
-  if (isRevealed && rematch !== null) return <parts.Rematch choice={rematch} onBack={() => setRematch(null)} />
+  if (hasSummary && rematch !== null)
+    return <debriefModule.RetryWithBots choice={rematch} onBack={() => setRematch(null)} />
   return (
     <div class="play">
-      <Top game={game} keys={recording !== null && <OwnWorkKeys work={work} mission={played} />}>
+      <PlayTopBar game={game} buttons={recording !== null && <OwnWorkButtons work={work} mission={playedMissionId} />}>
         <b>{mission?.title}</b>
         <span>{texts.round(lobby.round)}</span>
         {place !== null && <span class="wide-only">{texts.youWere(place.node, place.cluster)}</span>}
-      </Top>
+      </PlayTopBar>
       <main class="after-round">
-        {isRevealed && (
-          <parts.ClassDebrief
+        {hasSummary && (
+          <debriefModule.ClassDebrief
             id={recording?.id ?? null}
             node={node}
             par={par}
             metrics={game.student.metrics.value}
-            onDone={setPicture}
+            onDone={setSummaryState}
             onAgain={setRematch}
           />
         )}
@@ -78,7 +79,7 @@ export function Debrief({ game, lobby }: { game: Game; lobby: LobbyView }) {
             <p class="debrief-lead">{texts.debriefLead}</p>
             {place !== null && (
               <div class="debrief-you">
-                <NodeGlyph letter={place.node} own sizePx={96} />
+                <NodeGlyph letter={place.node} isOwn sizePx={96} />
                 <b>{texts.youWere(place.node, place.cluster)}</b>
               </div>
             )}
@@ -90,7 +91,7 @@ export function Debrief({ game, lobby }: { game: Game; lobby: LobbyView }) {
                     par={par}
                     score={score}
                     hasClients={mission === undefined || missionHasClients(mission, lobby.clusterSize)}
-                    over
+                    isFinal
                   />
                 </p>
                 <AgainstPar score={score} par={par} />
@@ -111,15 +112,15 @@ export function Debrief({ game, lobby }: { game: Game; lobby: LobbyView }) {
                   <span>{texts.watch}</span>
                   <Icon name="right" />
                 </a>
-                <a href={pathTo(`/report/${recording.id}${OWN_SEAT}`)} target="_blank" rel="noopener">
+                <a href={pathTo(`/report/${recording.id}${OWN_SEAT_HASH}`)} target="_blank" rel="noopener">
                   {texts.report}
                 </a>
               </p>
             )}
-            {recording !== null && <ToSheets code={game.code} mission={played} />}
+            {recording !== null && <ClassSheetLinks code={game.code} mission={playedMissionId} />}
             {quality !== null && seat !== null && (
               <Decisions
-                quality={isRevealed ? { ...quality, mistakes: [] } : quality}
+                quality={hasSummary ? { ...quality, mistakes: [] } : quality}
                 mission={seat.mission}
                 level={seat.level}
                 selfAt={() => seat.self}
@@ -128,39 +129,39 @@ export function Debrief({ game, lobby }: { game: Game; lobby: LobbyView }) {
             <OwnHomework work={work} />
             {lobby.round > 1 && (
               <div class="debrief-earlier">
-                <OwnRounds game={game} before={lobby.round} />
+                <OwnRounds game={game} beforeRound={lobby.round} />
               </div>
             )}
           </section>
           {hasQuestion ? (
             <section class="debrief-asked">
-              <QuestionAfter game={game} />
+              <StandaloneQuestion game={game} />
             </section>
           ) : (
             <section>
               <h2>{texts.questions}</h2>
               {mission && (
-                <Explained label={texts.questions}>
+                <GlossaryRegion label={texts.questions}>
                   <ol class="debrief-questions">
-                    {mission.lesson.questions.slice(0, questionsShown).map(question => (
+                    {mission.lesson.questions.slice(0, QUESTIONS_MAX).map(question => (
                       <li>
-                        <Glossed text={question.question} glossary={mission.lesson.glossary} />
+                        <GlossaryText text={question.question} glossary={mission.lesson.glossary} />
                       </li>
                     ))}
                   </ol>
-                </Explained>
+                </GlossaryRegion>
               )}
-              {cards && <cards.MissionCards mission={played} />}
+              {cards && <cards.MissionCards mission={playedMissionId} />}
               {mission !== undefined && game.student.metrics.value !== null && (
-                <MissionMetrics mission={mission} values={game.student.metrics.value} over />
+                <MissionMetrics mission={mission} values={game.student.metrics.value} isFinal />
               )}
             </section>
           )}
         </div>
-        <Mates game={game} note={texts.seatReserved} rest={texts.nextRound} />
+        <ClusterRoster game={game} note={texts.seatReserved} detail={texts.nextRound} />
       </main>
-      <LostBanner game={game} />
-      <Meanings />
+      <DisconnectedBanner game={game} />
+      <GlossaryTooltip />
     </div>
   )
 }

@@ -6,16 +6,16 @@ import { texts } from '../../texts/play.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 
 /** Maximum number of questionable decisions listed, earliest first. */
-export const MISSED_SHOWN = 3
+export const MISSED_DECISIONS_MAX = 3
 
 /**
  * Describes briefly what prompted a decision. Timers are not named, because the chosen action identifies them better.
  */
 function describeTrigger(mission: Mission, about: string): string {
-  const [on = '', name = ''] = about.split(' ')
-  if (on === 'message') return mission.messages[name]?.name ?? name
-  if (on === 'alarm') return texts.decidedOn.timer
-  return on === 'request' ? texts.decidedOn.request : texts.decidedOn.start
+  const [triggerKind = '', name = ''] = about.split(' ')
+  if (triggerKind === 'message') return mission.messages[name]?.name ?? name
+  if (triggerKind === 'alarm') return texts.decidedOn.timer
+  return triggerKind === 'request' ? texts.decidedOn.request : texts.decidedOn.start
 }
 
 /**
@@ -23,7 +23,7 @@ function describeTrigger(mission: Mission, about: string): string {
  * returns the node's state at that time, or its last known state.
  */
 export function Decisions({
-  quality: { decisionCount: offered, soundCount: agreed, mistakes: missed },
+  quality: { decisionCount, soundCount, mistakes },
   mission,
   level,
   selfAt,
@@ -36,13 +36,15 @@ export function Decisions({
   return (
     <section class="decisions">
       <h2>{texts.decisions}</h2>
-      <p>{offered === 0 ? texts.noDecisions : texts.decisionsOf(agreed, offered)}</p>
-      {missed.length > 0 && (
+      <p>{decisionCount === 0 ? texts.noDecisions : texts.decisionsOf(soundCount, decisionCount)}</p>
+      {mistakes.length > 0 && (
         <>
           <h3>{texts.lookAgain}</h3>
           <ul>
-            {missed.slice(0, MISSED_SHOWN).map(({ atMs, fact, about, choice, applicableRules: would }) => {
-              const rule = would.map(id => mission.rules[id]?.sentence).find(sentence => sentence !== undefined)
+            {mistakes.slice(0, MISSED_DECISIONS_MAX).map(({ atMs, fact, about, choice, applicableRules }) => {
+              const rule = applicableRules
+                .map(id => mission.rules[id]?.sentence)
+                .find(sentence => sentence !== undefined)
               return (
                 <li key={fact}>
                   <b>{texts.decidedAt(formatClock(atMs, 'm:ss'))}</b>{' '}

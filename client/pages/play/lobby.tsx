@@ -1,39 +1,39 @@
 import { useEffect, useState } from 'preact/hooks'
-import { missionNow } from '../../localized/missions.ts'
+import { getMissionIfLoaded } from '../../localized/missions.ts'
 import type { LobbyView } from '../../link/room/connection.ts'
 import { FogPanel } from '../../components/stage/fog-panel.tsx'
-import { spaced } from '../../components/class/code-boxes.tsx'
+import { formatClassCode } from '../../components/class/code-boxes.tsx'
 import { Button } from '../../components/controls.tsx'
 import { NodeGlyph, PacketGlyph } from '../../components/stage/glyphs.tsx'
 import { Icon } from '../../components/icon.tsx'
-import { Rift } from '../../components/stage/rift.tsx'
+import { PartitionGlyph } from '../../components/stage/rift.tsx'
 import type { IconName } from '../../components/icon.tsx'
 import { texts as joinTexts } from '../../texts/join.ts'
 import { texts } from '../../texts/play.ts'
-import type { Game } from '../../model/student/game.ts'
-import { Mates } from './mates.tsx'
-import { ToSheets } from '../../components/sheets/to-sheets.tsx'
+import type { StudentSession } from '../../model/student/game.ts'
+import { ClusterRoster } from './mates.tsx'
+import { ClassSheetLinks } from '../../components/sheets/to-sheets.tsx'
 import { OwnHomework, OwnRounds, useOwnWork } from './own-rounds.tsx'
-import { LostBanner, Top } from './round/top.tsx'
+import { DisconnectedBanner, PlayTopBar } from './round/top.tsx'
 import type { Tutorial } from './tutorial.tsx'
 
-const pictureDelayMs = 1_500
+const STAGE_PRELOAD_DELAY_MS = 1_500
 
 /** Preloads the large stage bundle while the student reads. */
-export function usePictureEarly(): void {
+export function usePreloadStage(): void {
   useEffect(() => {
     // Ignore a failure: the stage retries when it is needed and reports its own errors.
     const timer = setTimeout(() => {
       import('../../stage/mount.ts').catch(() => undefined)
-    }, pictureDelayMs)
+    }, STAGE_PRELOAD_DELAY_MS)
     return () => clearTimeout(timer)
   }, [])
 }
 
-function Part({ name, icon, at }: { name: keyof typeof texts.parts; icon: IconName; at: string }) {
+function NodeCallout({ name, icon, corner }: { name: keyof typeof texts.parts; icon: IconName; corner: string }) {
   const [title = '', note = ''] = texts.parts[name]
   return (
-    <div class={`meet-part meet-${at}`}>
+    <div class={`meet-part meet-${corner}`}>
       <b>
         <Icon name={icon} /> {title}
       </b>
@@ -42,72 +42,72 @@ function Part({ name, icon, at }: { name: keyof typeof texts.parts; icon: IconNa
   )
 }
 
-const lostWay = [{ x: 0.2, y: 0.5, radius: 1.1 }]
-const closeBy = [{ x: 0.5, y: 0.45, radius: 0.75 }]
-const open = [{ x: 0.5, y: 0.5, radius: 2.4 }]
-const wide = [{ x: 0.5, y: 0.54, radius: 0.98 }]
+const lostMessageClearings = [{ x: 0.2, y: 0.5, radius: 1.1 }]
+const timeoutClearings = [{ x: 0.5, y: 0.45, radius: 0.75 }]
+const partitionClearings = [{ x: 0.5, y: 0.5, radius: 2.4 }]
+const ownNodeClearings = [{ x: 0.5, y: 0.54, radius: 0.98 }]
 
 const pictures = [
   () => (
-    <FogPanel clearings={lostWay}>
+    <FogPanel clearings={lostMessageClearings}>
       <div class="three-row">
-        <NodeGlyph letter="C" own sizePx={76} />
+        <NodeGlyph letter="C" isOwn sizePx={76} />
         <PacketGlyph family="ask" letter="R" sizePx={24} />
       </div>
     </FogPanel>
   ),
   () => (
-    <FogPanel clearings={closeBy}>
+    <FogPanel clearings={timeoutClearings}>
       <div class="three-row">
         <NodeGlyph letter="A" ring={{ fraction: 0.3 }} sizePx={92} />
       </div>
     </FogPanel>
   ),
   () => (
-    <FogPanel clearings={open}>
+    <FogPanel clearings={partitionClearings}>
       <div class="three-row">
-        <NodeGlyph letter="A" fill="full" pennant sizePx={76} />
-        <Rift heightPx={110} />
-        <NodeGlyph letter="D" fill="full" pennant sizePx={76} />
+        <NodeGlyph letter="A" fill="full" isLeader sizePx={76} />
+        <PartitionGlyph heightPx={110} />
+        <NodeGlyph letter="D" fill="full" isLeader sizePx={76} />
       </div>
     </FogPanel>
   ),
 ]
 
-export type TutorialPart = typeof Tutorial
+export type TutorialComponent = typeof Tutorial
 
-const playedKey = 'netsplit-practised'
-function hasPractised(): boolean {
+const TUTORIAL_DONE_KEY = 'netsplit-practised'
+function hasCompletedTutorial(): boolean {
   try {
-    return localStorage.getItem(playedKey) !== null
+    return localStorage.getItem(TUTORIAL_DONE_KEY) !== null
   } catch {
     return false
   }
 }
-export function notePractised(): void {
+export function recordTutorialCompleted(): void {
   try {
-    localStorage.setItem(playedKey, '1')
+    localStorage.setItem(TUTORIAL_DONE_KEY, '1')
   } catch {
     /* Without storage, the tutorial is simply offered again. */
   }
 }
 
 /** Button that lazily loads the tutorial. */
-export function Practise({ onPart }: { onPart: (part: TutorialPart) => void }) {
+export function TutorialButton({ onLoaded }: { onLoaded: (module: TutorialComponent) => void }) {
   const [failed, setFailed] = useState(false)
-  const again = hasPractised()
+  const isRepeat = hasCompletedTutorial()
   const load = (): void => {
     // Do not chain `then` directly: Vite would move it inside its preload wrapper, whose rejection would be unhandled.
     const loading = import('./tutorial.tsx')
     loading.then(
-      part => onPart(part.Tutorial),
+      module => onLoaded(module.Tutorial),
       () => setFailed(true),
     )
   }
   return (
     <div class="practise">
-      <Button kind={again ? 'plain' : 'primary'} icon="play" onClick={load}>
-        {again ? texts.practise.again : joinTexts.practise}
+      <Button kind={isRepeat ? 'plain' : 'primary'} icon="play" onClick={load}>
+        {isRepeat ? texts.practise.again : joinTexts.practise}
       </Button>
       <p role="status" class={failed ? undefined : 'practise-note'}>
         {failed ? texts.goneShort : texts.practise.note}
@@ -116,7 +116,7 @@ export function Practise({ onPart }: { onPart: (part: TutorialPart) => void }) {
   )
 }
 
-function ThreeThings() {
+function KeyIdeas() {
   return (
     <>
       <h2>{texts.threeTitle}</h2>
@@ -140,34 +140,34 @@ function ThreeThings() {
  * The waiting screen: the tutorial, an introduction to the student's node, and three key ideas or the rounds played so
  * far.
  */
-export function Lobby({ game, lobby }: { game: Game; lobby: LobbyView }) {
-  usePictureEarly()
-  const [practice, setPractice] = useState<{ Part: TutorialPart } | null>(null)
+export function Lobby({ game, lobby }: { game: StudentSession; lobby: LobbyView }) {
+  usePreloadStage()
+  const [tutorial, setTutorial] = useState<{ Tutorial: TutorialComponent } | null>(null)
   const work = useOwnWork(game)
-  if (practice !== null)
+  if (tutorial !== null)
     return (
-      <practice.Part
+      <tutorial.Tutorial
         name={game.name.value}
         onClose={done => {
-          if (done) notePractised()
-          setPractice(null)
+          if (done) recordTutorialCompleted()
+          setTutorial(null)
         }}
       />
     )
-  const place = game.place.value
-  const mission = missionNow(lobby.missionId)
+  const place = game.seating.value
+  const mission = getMissionIfLoaded(lobby.missionId)
   return (
     <div class="play">
-      <Top game={game}>
+      <PlayTopBar game={game}>
         <span>
-          {texts.classCode} <b class="mono">{spaced(lobby.code)}</b>
+          {texts.classCode} <b class="mono">{formatClassCode(lobby.code)}</b>
         </span>
         <span class="class-title">{lobby.title}</span>
         <b>{texts.here(lobby.here)}</b>
-      </Top>
+      </PlayTopBar>
       <main class="lobby">
         <section class="meet">
-          <FogPanel clearings={wide}>
+          <FogPanel clearings={ownNodeClearings}>
             <h1>
               <span>{texts.meet(game.name.value)}</span>
               {place === null ? texts.noSeat : texts.youAre(place.node)}
@@ -175,29 +175,29 @@ export function Lobby({ game, lobby }: { game: Game; lobby: LobbyView }) {
             <div class="meet-node">
               <NodeGlyph
                 letter={place?.node ?? '?'}
-                own
+                isOwn
                 ring={{ fraction: 0.75 }}
                 sizePx={300}
                 label={place === null ? texts.noSeat : texts.youAre(place.node)}
               />
             </div>
-            <Part name="memory" icon="memory" at="nw" />
-            <Part name="clock" icon="clock" at="ne" />
-            <Part name="disk" icon="disk" at="sw" />
-            <Part name="inbox" icon="eye" at="se" />
+            <NodeCallout name="memory" icon="memory" corner="nw" />
+            <NodeCallout name="clock" icon="clock" corner="ne" />
+            <NodeCallout name="disk" icon="disk" corner="sw" />
+            <NodeCallout name="inbox" icon="eye" corner="se" />
           </FogPanel>
         </section>
         <section class="three">
           <OwnHomework work={work} />
-          <Practise onPart={Part => setPractice({ Part })} />
+          <TutorialButton onLoaded={Tutorial => setTutorial({ Tutorial })} />
           {lobby.round === 0 ? (
-            <ThreeThings />
+            <KeyIdeas />
           ) : (
             <OwnRounds game={game}>
-              <ThreeThings />
+              <KeyIdeas />
             </OwnRounds>
           )}
-          {lobby.round > 0 && <ToSheets code={game.code} />}
+          {lobby.round > 0 && <ClassSheetLinks code={game.code} />}
           {mission && (
             <p class="three-mission">
               {texts.nextMission}: <b>{mission.title}</b>
@@ -205,8 +205,8 @@ export function Lobby({ game, lobby }: { game: Game; lobby: LobbyView }) {
           )}
         </section>
       </main>
-      <Mates game={game} note={place === null ? texts.formsClusters : texts.instructorStarts} />
-      <LostBanner game={game} />
+      <ClusterRoster game={game} note={place === null ? texts.formsClusters : texts.instructorStarts} />
+      <DisconnectedBanner game={game} />
     </div>
   )
 }

@@ -1,10 +1,18 @@
 import { NodeGlyph } from '../../components/stage/glyphs.tsx'
 import { texts } from '../../texts/play.ts'
-import type { Game } from '../../model/student/game.ts'
+import type { StudentSession } from '../../model/student/game.ts'
 
 /** Footer that lists the cluster's seats and what the class is waiting for. */
-export function Mates({ game, note, rest = texts.changeLaptopHint }: { game: Game; note: string; rest?: string }) {
-  const place = game.place.value
+export function ClusterRoster({
+  game,
+  note,
+  detail = texts.changeLaptopHint,
+}: {
+  game: StudentSession
+  note: string
+  detail?: string
+}) {
+  const place = game.seating.value
   return (
     <footer class="mates">
       {place !== null && (
@@ -12,21 +20,21 @@ export function Mates({ game, note, rest = texts.changeLaptopHint }: { game: Gam
           <b class="mates-cluster">{place.cluster}</b>
           <ul>
             {place.seats.map(seat => {
-              const own = seat.node === place.node
-              const free = seat.student === ''
+              const isOwn = seat.node === place.node
+              const isFree = seat.student === ''
               return (
                 <li>
                   <NodeGlyph
                     letter={seat.node}
-                    own={own}
+                    isOwn={isOwn}
                     shape={seat.playedBy === 'bot' ? 'square' : 'circle'}
-                    state={free ? 'silent' : 'ok'}
+                    state={isFree ? 'silent' : 'ok'}
                     sizePx={62}
                   />
                   <span>
-                    <b>{free ? texts.freeSeat : seat.name}</b>
+                    <b>{isFree ? texts.freeSeat : seat.name}</b>
                     <small>
-                      {own ? texts.you : free ? texts.freeSeatNote : seat.here ? texts.present : texts.away}
+                      {isOwn ? texts.you : isFree ? texts.freeSeatNote : seat.here ? texts.present : texts.away}
                     </small>
                   </span>
                 </li>
@@ -37,7 +45,7 @@ export function Mates({ game, note, rest = texts.changeLaptopHint }: { game: Gam
       )}
       <p class="mates-note" role="status">
         <b>{note}</b>
-        <span>{rest}</span>
+        <span>{detail}</span>
       </p>
     </footer>
   )

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'preact/hooks'
-import { Blocked } from '../../components/class/blocked.tsx'
+import { BlockedNotice } from '../../components/class/blocked.tsx'
 import { FogPanel } from '../../components/stage/fog-panel.tsx'
 import { Button } from '../../components/controls.tsx'
 import { Wordmark } from '../../components/stage/brand.tsx'
@@ -8,40 +8,40 @@ import { texts as joinTexts } from '../../texts/join.ts'
 import { texts } from '../../texts/play.ts'
 import { Briefing } from './briefing.tsx'
 import { Debrief } from './debrief.tsx'
-import type { Game } from '../../model/student/game.ts'
+import type { StudentSession } from '../../model/student/game.ts'
 import { Lobby } from './lobby.tsx'
-import { Over } from './own-rounds.tsx'
+import { ClassEnded } from './own-rounds.tsx'
 import { useLoaded } from '../../components/hooks/use-loaded.ts'
-import { QuestionAfter } from './round/question.tsx'
-import { Round } from './round/round.tsx'
-import { Alone, Seatless } from './seatless.tsx'
-import { LostBanner, Top } from './round/top.tsx'
+import { StandaloneQuestion } from './round/question.tsx'
+import { RoundScreen } from './round/round.tsx'
+import { SoloLink, NoSeatScreen } from './seatless.tsx'
+import { DisconnectedBanner, PlayTopBar } from './round/top.tsx'
 import { usePreloadDebrief } from './reveal/load.ts'
 import { pathTo } from '../../link/page/paths.ts'
-import { wayToPlay } from '../../link/storage/seats.ts'
+import { playUrl } from '../../link/storage/seats.ts'
 
 /** Explains why the page will not reconnect automatically, and what the student can do. */
-function Refused({ game }: { game: Game }) {
-  const by = game.link.refusedBy.value
-  if (by === 'ended') return <Over game={game} />
+function JoinRefused({ game }: { game: StudentSession }) {
+  const reason = game.link.refusedBy.value
+  if (reason === 'ended') return <ClassEnded game={game} />
   return (
     <FogPanel>
       <main class="play-refused">
         <Wordmark sizePx={40} />
         <h1>{game.link.refusal.value}</h1>
-        {by === 'replaced' ? (
+        {reason === 'replaced' ? (
           <Button kind="primary" onClick={() => location.reload()}>
             {texts.playHere}
           </Button>
-        ) : by === 'seated' ? (
+        ) : reason === 'seated' ? (
           <>
             <p>{texts.secondSeat.advice}</p>
-            <Button kind="primary" onClick={() => location.assign(wayToPlay(game.code, '', true))}>
+            <Button kind="primary" onClick={() => location.assign(playUrl(game.code, '', true))}>
               {texts.secondSeat.back}
             </Button>
             <Button onClick={() => location.reload()}>{texts.secondSeat.again}</Button>
           </>
-        ) : by === 'removed' || by === 'badToken' || by === 'malformed' || by === 'full' ? (
+        ) : reason === 'removed' || reason === 'badToken' || reason === 'malformed' || reason === 'full' ? (
           <Button kind="primary" onClick={() => location.assign(pathTo(`/?code=${game.code}`))}>
             {texts.joinAgain}
           </Button>
@@ -50,12 +50,12 @@ function Refused({ game }: { game: Game }) {
             {texts.toStart}
           </Button>
         )}
-        {by === 'full' && (
+        {reason === 'full' && (
           <>
             <a class="link" href={pathTo('/solo#tutorial')} target="_blank" rel="noopener">
               {joinTexts.practise}
             </a>
-            <Alone />
+            <SoloLink />
           </>
         )}
       </main>
@@ -66,56 +66,56 @@ function Refused({ game }: { game: Game }) {
 const noClearings = [] as const
 
 /** Placeholder screen, fully fogged, until the first facts arrive. */
-function Waiting({ game, text }: { game: Game; text: string }) {
+function Waiting({ game, text }: { game: StudentSession; text: string }) {
   const blocked = game.link.blocked.value
   return (
     <div class="play">
-      <Top game={game} />
+      <PlayTopBar game={game} />
       <FogPanel key={game.theme.value} clearings={noClearings}>
-        <main class="play-refused">{blocked ? <Blocked to="student" /> : <h1>{text}</h1>}</main>
+        <main class="play-refused">{blocked ? <BlockedNotice audience="student" /> : <h1>{text}</h1>}</main>
       </FogPanel>
-      {!blocked && <LostBanner game={game} />}
+      {!blocked && <DisconnectedBanner game={game} />}
     </div>
   )
 }
 
 /** `/play`: the screen for the class's current phase. Between rounds, the pre- or post-course survey may cover it. */
-export function PlayPage({ game }: { game: Game }) {
+export function PlayPage({ game }: { game: StudentSession }) {
   const survey = game.student.survey.value
-  const part = useLoaded(() => (survey === null ? undefined : import('./survey/survey.tsx')), [survey === null])
+  const surveyModule = useLoaded(() => (survey === null ? undefined : import('./survey/survey.tsx')), [survey === null])
   const phase = game.link.lobby.value?.phase
-  const isFree = phase !== 'round' && game.link.state.value !== 'refused' && game.student.question.value === null
+  const canShowSurvey = phase !== 'round' && game.link.state.value !== 'refused' && game.student.question.value === null
   return (
     <>
-      {survey !== null && part !== null && isFree && <part.Survey game={game} survey={survey} />}
-      <InPhase game={game} />
+      {survey !== null && surveyModule !== null && canShowSurvey && <surveyModule.Survey game={game} survey={survey} />}
+      <PhaseScreen game={game} />
     </>
   )
 }
 
 /** Selects the student's screen for the current phase. */
-function InPhase({ game }: { game: Game }) {
+function PhaseScreen({ game }: { game: StudentSession }) {
   const lobby = game.link.lobby.value
   const seat = game.student.seat.value
   // A student who joins mid-round has not seen the briefing.
-  const briefed = useRef(false)
-  const plays = lobby?.phase === 'round' && seat?.round === lobby.round
-  if (lobby?.phase === 'briefing') briefed.current = true
+  const sawBriefing = useRef(false)
+  const isPlaying = lobby?.phase === 'round' && seat?.round === lobby.round
+  if (lobby?.phase === 'briefing') sawBriefing.current = true
   useEffect(() => {
-    if (plays && !briefed.current) game.student.notify(texts.cameLate, 'info')
-  }, [plays])
-  usePreloadDebrief(plays ? seat.mission : null)
-  if (game.link.state.value === 'refused') return <Refused game={game} />
+    if (isPlaying && !sawBriefing.current) game.student.notify(texts.joinedLate, 'info')
+  }, [isPlaying])
+  usePreloadDebrief(isPlaying ? seat.mission : null)
+  if (game.link.state.value === 'refused') return <JoinRefused game={game} />
   if (lobby === null) return <Waiting game={game} text={texts.connecting} />
   if ((lobby.phase === 'lobby' || lobby.phase === 'briefing') && game.student.question.value !== null)
     return (
       <div class="play">
-        <Top game={game} />
+        <PlayTopBar game={game} />
         <main class="question-page">
           <h1 class="sr-only">{lobby.title}</h1>
-          <QuestionAfter game={game} />
+          <StandaloneQuestion game={game} />
         </main>
-        <LostBanner game={game} />
+        <DisconnectedBanner game={game} />
       </div>
     )
   switch (lobby.phase) {
@@ -126,16 +126,16 @@ function InPhase({ game }: { game: Game }) {
       return <Briefing game={game} lobby={lobby} />
     case 'round':
       if (lobby.readback !== '') return <Waiting game={game} text={common.readback[lobby.readback]} />
-      return seat !== null && plays ? (
-        <Round game={game} lobby={lobby} seat={seat} />
-      ) : game.place.value === null && game.student.studentId.value !== null ? (
-        <Seatless game={game} />
+      return seat !== null && isPlaying ? (
+        <RoundScreen game={game} lobby={lobby} seat={seat} />
+      ) : game.seating.value === null && game.student.studentId.value !== null ? (
+        <NoSeatScreen game={game} />
       ) : (
         <Waiting game={game} text={texts.connecting} />
       )
     case 'debrief':
       return <Debrief game={game} lobby={lobby} />
     case 'closed':
-      return <Over game={game} />
+      return <ClassEnded game={game} />
   }
 }

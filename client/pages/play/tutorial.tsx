@@ -3,14 +3,14 @@ import { nodeIds } from '#shared/sim/create.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Settings } from '#shared/sim/model/types.ts'
 import { Button } from '../../components/controls.tsx'
-import { BEGIN, STEPS, advance } from '../../solo/coach.ts'
-import type { Cue, Progress } from '../../solo/coach.ts'
-import { localGame } from '../../solo/local-game.ts'
+import { INITIAL_PROGRESS, TUTORIAL_STEPS, advanceTutorial } from '../../solo/coach.ts'
+import type { TutorialCue, TutorialProgress } from '../../solo/coach.ts'
+import { createLocalGame } from '../../solo/local-game.ts'
 import type { LocalGame } from '../../solo/local-game.ts'
 import { tutorialMission } from '../../solo/tutorial-mission.ts'
 import type { HelloSelf } from '../../solo/tutorial-mission.ts'
 import { texts } from '../../texts/solo.ts'
-import { Round } from './round/round.tsx'
+import { RoundScreen } from './round/round.tsx'
 import './tutorial.css'
 
 const t = texts.tutorial
@@ -20,9 +20,9 @@ const NODES = 3
 const DURATION_MS = 20 * 60_000
 /** A pause lasts at most 45 s, so the slow node's pause is renewed before it ends. */
 const PAUSE_MS = 45_000
-const PAUSE_AGAIN_MS = 40_000
+const PAUSE_RENEWAL_MS = 40_000
 
-function begin(name: string): LocalGame {
+function createTutorialGame(name: string): LocalGame {
   const settings: Settings = {
     nodes: NODES,
     level: 'L0',
@@ -34,24 +34,24 @@ function begin(name: string): LocalGame {
     durationMs: DURATION_MS,
     playedBy: nodeIds(NODES).map((_, seat) => (seat === 0 ? 'student' : 'bot')),
   }
-  return localGame({ mission: mission, seed: SEED, settings, steps: [], seat: 0, name, cluster: texts.cluster })
+  return createLocalGame({ mission: mission, seed: SEED, settings, steps: [], seat: 0, name, cluster: texts.cluster })
 }
 
 /** The 90-second tutorial, with three nodes played by hand. `onClose` receives whether the student completed it. */
 export function Tutorial({ name, onClose }: { name: string; onClose: (done: boolean) => void }) {
-  const { game, link } = useMemo(() => begin(name), [])
-  const [progress, setProgress] = useState<Progress>(BEGIN)
-  const at = useRef(BEGIN)
+  const { game, link } = useMemo(() => createTutorialGame(name), [])
+  const [progress, setProgress] = useState<TutorialProgress>(INITIAL_PROGRESS)
+  const progressRef = useRef(INITIAL_PROGRESS)
   const paused = useRef<{ node: string; atMs: number; n: number } | null>(null)
   useEffect(() => () => game.close(), [])
 
-  const stop = (node: string): void => {
+  const pauseNode = (node: string): void => {
     const n = (paused.current?.n ?? 0) + 1
     paused.current = { node, atMs: link.sim.world.nowMs, n }
     link.submit({ kind: 'fault', id: `slow${n}`, type: 'pause', params: { nodes: [node] }, durationMs: PAUSE_MS })
   }
-  const play = (cue: Cue): void => {
-    if (cue?.do === 'pause') stop(cue.node)
+  const applyCue = (cue: TutorialCue): void => {
+    if (cue?.do === 'pause') pauseNode(cue.node)
     if (cue?.do === 'wake') {
       paused.current = null
       link.submit({ kind: 'halt' })
@@ -61,34 +61,37 @@ export function Tutorial({ name, onClose }: { name: string; onClose: (done: bool
   }
   const seat = game.student.seat.value
   useEffect(() => {
-    const look = setInterval(() => {
+    const pollTimer = setInterval(() => {
       const self = game.student.seat.peek()?.self
       if (self === undefined) return
-      const { now, cue } = advance(at.current, { ...self, clockMs: game.student.clockMs() } as HelloSelf)
-      if (now !== at.current) {
-        at.current = now
-        setProgress(now)
-        play(cue)
+      const { progress, cue } = advanceTutorial(progressRef.current, {
+        ...self,
+        clockMs: game.student.clockMs(),
+      } as HelloSelf)
+      if (progress !== progressRef.current) {
+        progressRef.current = progress
+        setProgress(progress)
+        applyCue(cue)
       }
-      const slow = paused.current
-      if (slow !== null && link.sim.world.nowMs - slow.atMs > PAUSE_AGAIN_MS) stop(slow.node)
+      const pausedNode = paused.current
+      if (pausedNode !== null && link.sim.world.nowMs - pausedNode.atMs > PAUSE_RENEWAL_MS) pauseNode(pausedNode.node)
     }, 200)
-    return () => clearInterval(look)
+    return () => clearInterval(pollTimer)
   }, [])
 
   if (seat === null) return null
   const [title = '', note = ''] = t.steps[progress.step]
-  const n = STEPS.indexOf(progress.step) + 1
+  const n = TUTORIAL_STEPS.indexOf(progress.step) + 1
   const done = progress.step === 'done'
   return (
-    <Round
+    <RoundScreen
       game={game}
       lobby={link.lobby.value}
       seat={seat}
       coach={
         <section class={done ? 'coach coach-done' : 'coach'} aria-label={t.mission.title}>
           <div role="status">
-            <small>{t.stepOf(n, STEPS.length)}</small>
+            <small>{t.stepOf(n, TUTORIAL_STEPS.length)}</small>
             <b>{done ? t.doneTitle : title}</b>
             <span>{done ? t.done : note}</span>
           </div>

@@ -5,28 +5,28 @@ import { texts } from '../../texts/play.ts'
 
 interface Props {
   /** The seat in the URL. Its name is untrusted, since it is chosen by the URL's author. */
-  carried: SavedSeat
+  urlSeat: SavedSeat
   /** The seat that this browser holds in the same class. */
-  own: SavedSeat | null
+  ownSeat: SavedSeat | null
   onTake: () => void
-  onLeave: () => void
+  onDecline: () => void
 }
 
 /**
  * Asks before taking a seat from a URL that this browser does not hold, since the URL may have been shared in a chat.
  */
-export function WhoseSeat({ carried, own, onTake, onLeave }: Props) {
+export function ConfirmSeat({ urlSeat, ownSeat, onTake, onDecline }: Props) {
   const t = texts.whoseSeat
   return (
     <FogPanel>
       <main class="play-refused">
         <Wordmark sizePx={40} />
-        <h1>{own === null ? t.title(carried.name) : t.notYours}</h1>
-        <p>{own === null ? t.putsOut : t.givesUp(own.name)}</p>
-        <Button kind="primary" onClick={onLeave}>
-          {own === null ? t.ownName : joinTexts.back(own.name)}
+        <h1>{ownSeat === null ? t.title(urlSeat.name) : t.notYours}</h1>
+        <p>{ownSeat === null ? t.putsOut : t.givesUp(ownSeat.name)}</p>
+        <Button kind="primary" onClick={onDecline}>
+          {ownSeat === null ? t.ownName : joinTexts.back(ownSeat.name)}
         </Button>
-        <Button onClick={onTake}>{own === null ? t.take(carried.name) : t.change}</Button>
+        <Button onClick={onTake}>{ownSeat === null ? t.take(urlSeat.name) : t.change}</Button>
       </main>
     </FogPanel>
   )

@@ -1,40 +1,40 @@
 import { texts as common } from '../../texts/common.ts'
 import { dial, DialError, ProxyError } from '../../link/room/join-room.ts'
-import type { Wire } from '../../link/room/join-room.ts'
+import type { RoomSocket } from '../../link/room/join-room.ts'
 import { missionRegistry } from '#shared/missions/registry.ts'
-import type { JoinSeen } from './findings.ts'
+import type { JoinMeasurement } from './findings.ts'
 import { PREFLIGHT_RESERVATION } from '#shared/wire/preflight.ts'
 import { cleanName, suggestName } from '#shared/classroom/names.ts'
-import { keepsNothing } from '../../link/storage/attempt.ts'
-import { lacking } from '../../boot/lacking.ts'
+import { isStorageUnavailable } from '../../link/storage/attempt.ts'
+import { findMissingFeatures } from '../../boot/lacking.ts'
 import { language } from '../../texts/language.ts'
 import { loadMission } from '../../localized/missions.ts'
-import { lobbyView } from '../../link/room/lobby-view.ts'
+import { toLobbyView } from '../../link/room/lobby-view.ts'
 
-const joinMsMax = 20_000
+const JOIN_TIMEOUT_MS = 20_000
 
 /** Joins a test room and loads a mission with the same functions as a student's page. Rejects with their errors. */
-async function join(givenUp: AbortSignal): Promise<void> {
-  const named = cleanName(suggestName(0, language))
-  if (!named.ok) throw new Error(named.reason)
-  let wire: Promise<Wire> | undefined
-  await new Promise<void>((heard, failed) => {
-    const closed = (code: number | null): void => failed(new DialError(common.link.noAnswer, code, true))
-    givenUp.addEventListener('abort', () => closed(null))
+async function join(signal: AbortSignal): Promise<void> {
+  const cleanedName = cleanName(suggestName(0, language))
+  if (!cleanedName.ok) throw new Error(cleanedName.reason)
+  let wire: Promise<RoomSocket> | undefined
+  await new Promise<void>((resolve, reject) => {
+    const closed = (code: number | null): void => reject(new DialError(common.link.noAnswer, code, true))
+    signal.addEventListener('abort', () => closed(null))
     // The room's message follows its state, so a browser that cannot decode the state has thrown by then.
     let hasLobby = false
     wire = dial(
       PREFLIGHT_RESERVATION.roomId,
-      { role: 'student', name: named.name },
+      { role: 'student', name: cleanedName.name },
       {
-        lobby: state => (hasLobby = lobbyView(state, 0, null).phase === 'lobby'),
-        message: () => (hasLobby ? heard() : failed(new Error(common.link.refused))),
+        lobby: state => (hasLobby = toLobbyView(state, 0, null).phase === 'lobby'),
+        message: () => (hasLobby ? resolve() : reject(new Error(common.link.refused))),
         closed,
-        lineWaits: () => undefined,
+        socketStalled: () => undefined,
       },
-      givenUp,
+      signal,
     )
-    wire.catch(failed)
+    wire.catch(reject)
   }).finally(
     () =>
       void wire?.then(
@@ -46,22 +46,27 @@ async function join(givenUp: AbortSignal): Promise<void> {
 }
 
 /** Starts a test join. Returns a getter for the result so far, and a function that stops the test. */
-export function tryJoin(): { seen(): JoinSeen; stop(): void } {
-  const mine = new AbortController()
-  const late = setTimeout(() => mine.abort(), joinMsMax)
-  let seen: JoinSeen = { state: 'joining', why: '', lacks: lacking(), keepsNothing: keepsNothing() }
-  join(mine.signal).then(
-    () => (seen = { ...seen, state: 'joined' }),
+export function probeJoin(): { measurement(): JoinMeasurement; stop(): void } {
+  const controller = new AbortController()
+  const timeoutTimer = setTimeout(() => controller.abort(), JOIN_TIMEOUT_MS)
+  let measurement: JoinMeasurement = {
+    state: 'joining',
+    errorText: '',
+    missingFeatures: findMissingFeatures(),
+    isStorageBlocked: isStorageUnavailable(),
+  }
+  join(controller.signal).then(
+    () => (measurement = { ...measurement, state: 'joined' }),
     (error: Error) => {
       const state = error instanceof ProxyError ? 'proxy' : error instanceof DialError ? 'unreached' : 'failed'
-      seen = { ...seen, state, why: error.message }
+      measurement = { ...measurement, state, errorText: error.message }
     },
   )
   return {
-    seen: () => seen,
+    measurement: () => measurement,
     stop() {
-      clearTimeout(late)
-      mine.abort()
+      clearTimeout(timeoutTimer)
+      controller.abort()
     },
   }
 }

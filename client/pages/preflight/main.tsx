@@ -10,4 +10,4 @@ const seconds = Math.min(60, Math.max(10, Number(new URLSearchParams(location.se
 
 document.documentElement.dataset['theme'] = loadTheme()
 document.title = texts.pageTitle
-mount(<PreflightPage lengthMs={seconds * 1_000} />)
+mount(<PreflightPage durationMs={seconds * 1_000} />)

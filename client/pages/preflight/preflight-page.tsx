@@ -3,34 +3,34 @@ import { Wordmark } from '../../components/stage/brand.tsx'
 import { Button } from '../../components/controls.tsx'
 import { CopyText } from '../../components/class/copy-link.tsx'
 import { Icon } from '../../components/icon.tsx'
-import { LampGlyph } from '../../components/panels.tsx'
-import { tryLine } from './probe.ts'
+import { InvariantStatusIcon } from '../../components/panels.tsx'
+import { probeConnection } from './probe.ts'
 import { loadTheme } from '../../link/storage/seats.ts'
-import { findingsOf, lineNeedsMs, NOTHING_SEEN, overallOf, reportOf } from './findings.ts'
-import type { Finding, Seen } from './findings.ts'
+import { assessAll, remainingWatchMs, INITIAL_MEASUREMENTS, overallVerdict, formatPreflightReport } from './findings.ts'
+import type { Finding, Measurements } from './findings.ts'
 import { texts } from '../../texts/preflight.ts'
-import { watchClock, watchPicture } from './watch.ts'
+import { probeClock, probeRendering } from './watch.ts'
 import { formatSeconds } from '#shared/i18n/format.ts'
 import { pathTo } from '../../link/page/paths.ts'
-import { tryJoin } from './join.ts'
+import { probeJoin } from './join.ts'
 
-const lookMs = 250
+const POLL_INTERVAL_MS = 250
 /** Time needed by the rendering and clock checks. The test ends after it if no connection opens. */
 const DURATION_MS_MIN = 12_000
 
-function Part({ title, finding: { verdict, says, details, advice } }: { title: string; finding: Finding }) {
+function FindingItem({ title, finding: { verdict, summary, details, advice } }: { title: string; finding: Finding }) {
   return (
     <li class={`preflight-part is-${verdict}`}>
       {verdict === 'fair' ? (
         <Icon name="help" sizePx={28} />
       ) : (
-        <LampGlyph state={verdict === 'good' ? 'kept' : verdict === 'bad' ? 'broken' : 'due'} sizePx={28} />
+        <InvariantStatusIcon state={verdict === 'good' ? 'kept' : verdict === 'bad' ? 'broken' : 'due'} sizePx={28} />
       )}
       <div>
         <h2>
           {title} <span>{texts.verdicts[verdict]}</span>
         </h2>
-        <p>{says}</p>
+        <p>{summary}</p>
         {advice !== null && <p class="preflight-ask">{advice}</p>}
         {details !== null && <p class="quiet">{details}</p>}
       </div>
@@ -39,16 +39,16 @@ function Part({ title, finding: { verdict, says, details, advice } }: { title: s
 }
 
 /** Runs the test once and shows its findings. */
-function Trial({ lengthMs, onAgain }: { lengthMs: number; onAgain: () => void }) {
+function PreflightRun({ durationMs, onRestart }: { durationMs: number; onRestart: () => void }) {
   const stage = useRef<HTMLDivElement>(null)
-  const [seen, setSeen] = useState<Seen>(NOTHING_SEEN)
-  const [leftMs, setLeftMs] = useState(lengthMs)
+  const [measurements, setMeasurements] = useState<Measurements>(INITIAL_MEASUREMENTS)
+  const [remainingMs, setRemainingMs] = useState(durationMs)
   useEffect(() => {
     if (stage.current === null) return
-    const line = tryLine()
-    const join = tryJoin()
-    const clock = watchClock()
-    const picture = watchPicture(stage.current, loadTheme())
+    const line = probeConnection()
+    const join = probeJoin()
+    const clock = probeClock()
+    const picture = probeRendering(stage.current, loadTheme())
     const startMs = performance.now()
     const stop = (): void => {
       clearInterval(timer)
@@ -58,22 +58,27 @@ function Trial({ lengthMs, onAgain }: { lengthMs: number; onAgain: () => void })
       picture.stop()
     }
     const timer = setInterval(() => {
-      const now = { line: line.seen(), join: join.seen(), clock: clock.seen(), picture: picture.seen() }
-      const isOpen = now.line.state === 'open' || now.line.state === 'opening'
-      const left = Math.max(
+      const latest = {
+        line: line.measurement(),
+        join: join.measurement(),
+        clock: clock.measurement(),
+        picture: picture.measurement(),
+      }
+      const isOpen = latest.line.state === 'open' || latest.line.state === 'opening'
+      const nextRemainingMs = Math.max(
         0,
-        lineNeedsMs(now.line),
-        startMs + (isOpen ? lengthMs : Math.min(lengthMs, DURATION_MS_MIN)) - performance.now(),
+        remainingWatchMs(latest.line),
+        startMs + (isOpen ? durationMs : Math.min(durationMs, DURATION_MS_MIN)) - performance.now(),
       )
-      setSeen(now)
-      setLeftMs(left)
-      if (left === 0) stop()
-    }, lookMs)
+      setMeasurements(latest)
+      setRemainingMs(nextRemainingMs)
+      if (nextRemainingMs === 0) stop()
+    }, POLL_INTERVAL_MS)
     return stop
   }, [])
-  const done = leftMs === 0
-  const findings = findingsOf(seen, location.host, done)
-  const overall = overallOf(findings)
+  const done = remainingMs === 0
+  const findings = assessAll(measurements, location.host, done)
+  const overall = overallVerdict(findings)
   return (
     <main class="preflight-main">
       <div class="preflight-head">
@@ -83,7 +88,7 @@ function Trial({ lengthMs, onAgain }: { lengthMs: number; onAgain: () => void })
         </p>
         {done ? (
           <div class="preflight-keys">
-            <Button icon="again" onClick={onAgain}>
+            <Button icon="again" onClick={onRestart}>
               {texts.again}
             </Button>
             <a class="button" href={pathTo('/')}>
@@ -94,23 +99,23 @@ function Trial({ lengthMs, onAgain }: { lengthMs: number; onAgain: () => void })
           <>
             <p>{texts.lead}</p>
             <div class="preflight-time">
-              <progress max={lengthMs} value={lengthMs - leftMs} aria-label={texts.title} />
-              <span class="mono">{texts.left(formatSeconds(leftMs, 'left'))}</span>
+              <progress max={durationMs} value={durationMs - remainingMs} aria-label={texts.title} />
+              <span class="mono">{texts.left(formatSeconds(remainingMs, 'left'))}</span>
             </div>
           </>
         )}
       </div>
       <ul class="preflight-parts">
-        <Part title={texts.parts.line} finding={findings.line} />
-        <Part title={texts.parts.join} finding={findings.join} />
-        <Part title={texts.parts.picture} finding={findings.picture} />
-        <Part title={texts.parts.clock} finding={findings.clock} />
+        <FindingItem title={texts.parts.line} finding={findings.line} />
+        <FindingItem title={texts.parts.join} finding={findings.join} />
+        <FindingItem title={texts.parts.picture} finding={findings.picture} />
+        <FindingItem title={texts.parts.clock} finding={findings.clock} />
       </ul>
       {done ? (
         <CopyText
           label={texts.report}
-          copy={texts.copy}
-          text={reportOf(findings, location.host, navigator.userAgent, new Date())}
+          buttonLabel={texts.copy}
+          text={formatPreflightReport(findings, location.host, navigator.userAgent, new Date())}
         />
       ) : (
         <figure class="preflight-sample">
@@ -125,8 +130,8 @@ function Trial({ lengthMs, onAgain }: { lengthMs: number; onAgain: () => void })
 /**
  * The `/preflight` page. Tests whether the game works on this computer and network and, if not, says who can fix what.
  */
-export function PreflightPage({ lengthMs }: { lengthMs: number }) {
-  const [trial, setTrial] = useState(1)
+export function PreflightPage({ durationMs }: { durationMs: number }) {
+  const [runNumber, setRunNumber] = useState(1)
   return (
     <div class="preflight">
       <header class="topbar">
@@ -134,7 +139,7 @@ export function PreflightPage({ lengthMs }: { lengthMs: number }) {
           <Wordmark sizePx={28} />
         </a>
       </header>
-      <Trial key={trial} lengthMs={lengthMs} onAgain={() => setTrial(trial + 1)} />
+      <PreflightRun key={runNumber} durationMs={durationMs} onRestart={() => setRunNumber(runNumber + 1)} />
     </div>
   )
 }

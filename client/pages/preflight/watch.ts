@@ -1,55 +1,58 @@
-import { serverClock } from './probe.ts'
-import type { ClockSeen, PictureSeen } from './findings.ts'
-import { aboveScene } from '../../stage/sample.ts'
+import { fetchServerClock } from './probe.ts'
+import type { ClockMeasurement, RenderingMeasurement } from './findings.ts'
+import { globalScene } from '../../stage/sample.ts'
 import type { StageHandle, StageScene } from '../../stage/scene.ts'
 
-const tickMs = 100
+const TICK_MS = 100
 /** Frames in this initial period are not counted, because the stage is still choosing its renderer. */
-const settleMs = 4_000
+const SETTLE_MS = 4_000
 
 /** Measures clock offset, clock jumps and timer stalls until stopped. */
-export function watchClock(): { seen(): ClockSeen; stop(): void } {
+export function probeClock(): { measurement(): ClockMeasurement; stop(): void } {
   const difference = (): number => Date.now() - performance.now()
-  const first = difference()
-  let aheadMs: number | null = null
+  const initialDifference = difference()
+  let clockOffsetMs: number | null = null
   let jumpedMs = 0
-  let heldUpMs = 0
-  let wasAway = document.hidden
+  let longestStallMs = 0
+  let wasHidden = document.hidden
   let lastMs = performance.now()
-  void serverClock().then(answer => {
-    aheadMs = answer?.aheadMs ?? null
+  void fetchServerClock().then(answer => {
+    clockOffsetMs = answer?.clockOffsetMs ?? null
   })
-  const leave = (): void => {
-    wasAway ||= document.hidden
+  const onVisibilityChange = (): void => {
+    wasHidden ||= document.hidden
   }
-  document.addEventListener('visibilitychange', leave)
+  document.addEventListener('visibilitychange', onVisibilityChange)
   const timer = setInterval(() => {
-    heldUpMs = Math.max(heldUpMs, performance.now() - lastMs - tickMs)
-    jumpedMs = Math.max(jumpedMs, Math.abs(difference() - first))
+    longestStallMs = Math.max(longestStallMs, performance.now() - lastMs - TICK_MS)
+    jumpedMs = Math.max(jumpedMs, Math.abs(difference() - initialDifference))
     lastMs = performance.now()
-  }, tickMs)
+  }, TICK_MS)
   return {
-    seen: () => ({ aheadMs, jumpedMs, heldUpMs, wasAway }),
+    measurement: () => ({ clockOffsetMs, jumpedMs, longestStallMs, wasHidden }),
     stop: () => {
       clearInterval(timer)
-      document.removeEventListener('visibilitychange', leave)
+      document.removeEventListener('visibilitychange', onVisibilityChange)
     },
   }
 }
 
 /** Returns a sample scene without faults, so that the user does not mistake them for test results. */
-function calmScene(): StageScene {
-  const scene = aboveScene()
+function faultFreeScene(): StageScene {
+  const scene = globalScene()
   return {
     ...scene,
     nodes: scene.nodes.map(node => ({ ...node, state: 'ok' as const, selected: false })),
-    cuts: [],
+    partitions: [],
     packets: scene.packets.filter(({ fate }) => fate === 'delivered'),
   }
 }
 
 /** Draws the game's stage into `container` and measures its frame rate while the page is visible. */
-export function watchPicture(container: HTMLElement, theme: 'dark' | 'light'): { seen(): PictureSeen; stop(): void } {
+export function probeRendering(
+  container: HTMLElement,
+  theme: 'dark' | 'light',
+): { measurement(): RenderingMeasurement; stop(): void } {
   let stage: StageHandle | null = null
   let failed = false
   let stopped = false
@@ -60,21 +63,21 @@ export function watchPicture(container: HTMLElement, theme: 'dark' | 'light'): {
   let frameRequest = 0
   const frame = (nowMs: number): void => {
     // Time during which the page was hidden is not counted.
-    if (lastMs !== null && nowMs - startMs > settleMs) {
+    if (lastMs !== null && nowMs - startMs > SETTLE_MS) {
       frames += 1
       countedMs += nowMs - lastMs
     }
     lastMs = document.hidden ? null : nowMs
     frameRequest = requestAnimationFrame(frame)
   }
-  const hide = (): void => {
+  const onVisibilityChange = (): void => {
     lastMs = null
   }
-  document.addEventListener('visibilitychange', hide)
+  document.addEventListener('visibilitychange', onVisibilityChange)
   import('../../stage/mount.ts')
     .then(({ mountStage }) => {
       if (stopped) return
-      stage = mountStage(container, { scene: calmScene, theme })
+      stage = mountStage(container, { scene: faultFreeScene, theme })
       startMs = performance.now()
       frameRequest = requestAnimationFrame(frame)
     })
@@ -82,7 +85,7 @@ export function watchPicture(container: HTMLElement, theme: 'dark' | 'light'): {
       failed = true
     })
   return {
-    seen: () => ({
+    measurement: () => ({
       renderer: stage?.rendererName() ?? null,
       framesPerSecond: countedMs < 1_000 ? null : frames / (countedMs / 1_000),
       failed,
@@ -90,7 +93,7 @@ export function watchPicture(container: HTMLElement, theme: 'dark' | 'light'): {
     stop: () => {
       stopped = true
       cancelAnimationFrame(frameRequest)
-      document.removeEventListener('visibilitychange', hide)
+      document.removeEventListener('visibilitychange', onVisibilityChange)
       stage?.destroy()
       stage = null
     },

@@ -2,10 +2,10 @@ import { useEffect, useState } from 'preact/hooks'
 
 // Imported through the index: a module shared only by this page and the start page would become an extra chunk for the
 // start page to load.
-import { spaced, Wordmark } from '../../components/index.ts'
+import { formatClassCode, Wordmark } from '../../components/index.ts'
 import { ClassRetention } from '../../components/class/class-keeping.tsx'
 import { fetchRetentionPolicy } from '../../link/api/retention.ts'
-import { dropClass, heldClasses } from '../../link/storage/held-classes.ts'
+import { removeSavedClass, loadSavedClasses } from '../../link/storage/held-classes.ts'
 import { chooseLanguage, language, LANGUAGES } from '../../texts/language.ts'
 import type { Language } from '../../texts/language.ts'
 import { texts as common } from '../../texts/common.ts'
@@ -21,10 +21,10 @@ const { server, until, who, browser } = texts
  * here.
  */
 export function PrivacyPage() {
-  const [keeps, setKeeps] = useState<RetentionPolicy | null>(null)
+  const [retention, setRetention] = useState<RetentionPolicy | null>(null)
   useEffect(() => {
     void fetchRetentionPolicy().then(response => {
-      if (response.ok) setKeeps(response.value)
+      if (response.ok) setRetention(response.value)
     })
   }, [])
   return (
@@ -35,10 +35,10 @@ export function PrivacyPage() {
         </a>
         <div class="topbar-right">
           {(Object.keys(LANGUAGES) as Language[])
-            .filter(one => one !== language)
-            .map(one => (
-              <button key={one} type="button" class="link" lang={one} onClick={() => chooseLanguage(one)}>
-                {LANGUAGES[one]}
+            .filter(locale => locale !== language)
+            .map(locale => (
+              <button key={locale} type="button" class="link" lang={locale} onClick={() => chooseLanguage(locale)}>
+                {LANGUAGES[locale]}
               </button>
             ))}
         </div>
@@ -50,9 +50,9 @@ export function PrivacyPage() {
           <section>
             <h2>{server.title}</h2>
             <dl>
-              {[server.name, server.rounds, server.work, server.survey, server.address].map(([what, text]) => (
-                <div key={what}>
-                  <dt>{what}</dt>
+              {[server.name, server.rounds, server.work, server.survey, server.address].map(([term, text]) => (
+                <div key={term}>
+                  <dt>{term}</dt>
                   <dd>{text}</dd>
                 </div>
               ))}
@@ -61,15 +61,15 @@ export function PrivacyPage() {
           <section>
             <h2>{until.title}</h2>
             <p>
-              <b>{until.description(keeps === null ? texts.unknownDays : texts.days(keeps.retentionDays))}</b>
+              <b>{until.description(retention === null ? texts.unknownDays : texts.days(retention.retentionDays))}</b>
             </p>
-            {keeps !== null && keeps.workRetentionDays > keeps.retentionDays && (
-              <p>{until.withWork(texts.days(keeps.workRetentionDays))}</p>
+            {retention !== null && retention.workRetentionDays > retention.retentionDays && (
+              <p>{until.withWork(texts.days(retention.workRetentionDays))}</p>
             )}
             <p>{until.back}</p>
             <p>{until.instructor}</p>
             <p>{until.earlyDeletion}</p>
-            <p>{until.copies}</p>
+            <p>{until.backups}</p>
           </section>
           <section>
             <h2>{who.title}</h2>
@@ -90,20 +90,20 @@ export function PrivacyPage() {
             <p>{browser.forget}</p>
           </section>
         </div>
-        <Classes />
+        <SavedClasses />
       </main>
     </div>
   )
 }
 
 /** Lists the classes whose secrets this browser holds, expanding the one named in the URL fragment. */
-function Classes() {
-  const [classes, setClasses] = useState(heldClasses)
-  const [open, setOpen] = useState(() => (isClassCode(location.hash.slice(1)) ? location.hash.slice(1) : ''))
+function SavedClasses() {
+  const [classes, setClasses] = useState(loadSavedClasses)
+  const [openCode, setOpenCode] = useState(() => (isClassCode(location.hash.slice(1)) ? location.hash.slice(1) : ''))
   const [statusText, setStatusText] = useState('')
   // Scroll to the class in the fragment. The browser cannot, because the element has only just been rendered.
   useEffect(() => {
-    if (open !== '') document.getElementById(open)?.scrollIntoView()
+    if (openCode !== '') document.getElementById(openCode)?.scrollIntoView()
   }, [])
   if (classes.length === 0 && statusText === '') return null
   return (
@@ -115,22 +115,22 @@ function Classes() {
         <details
           key={code}
           id={code}
-          open={open === code}
+          open={openCode === code}
           onToggle={event => {
-            if (event.currentTarget.open) setOpen(code)
-            else if (open === code) setOpen('')
+            if (event.currentTarget.open) setOpenCode(code)
+            else if (openCode === code) setOpenCode('')
           }}
         >
           <summary>
-            {title !== code && <b>{title}</b>} <span class="mono">{spaced(code)}</span>
+            {title !== code && <b>{title}</b>} <span class="mono">{formatClassCode(code)}</span>
           </summary>
-          {open === code && (
+          {openCode === code && (
             <ClassRetention
               code={code}
               secret={secret}
               onDeleted={() => {
-                dropClass(code)
-                setClasses(heldClasses())
+                removeSavedClass(code)
+                setClasses(loadSavedClasses())
                 setStatusText(texts.classes.gone(title))
               }}
             >

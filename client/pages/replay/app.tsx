@@ -2,54 +2,56 @@ import { useEffect, useRef, useState } from 'preact/hooks'
 import { Button, FogPanel, Notice, TopBar } from '../../components/index.ts'
 import { useFileDrop } from '../../components/hooks/use-file-drop.ts'
 import { texts } from '../../texts/replay.ts'
-import { HANDED_OVER, handedOver } from '../../link/storage/hand-over.ts'
-import { idOf, loadFile, loadId, loadText } from './load.ts'
-import type { Loading } from './load.ts'
-import { Open } from './open.tsx'
+import { HAND_OVER_QUERY, loadHandedOverRecording } from '../../link/storage/hand-over.ts'
+import { recordingIdOf, loadRecordingFile, loadRecordingById, loadRecordingText } from './load.ts'
+import type { LoadState } from './load.ts'
+import { OpenFilePage } from './open.tsx'
 import { RoundPage } from './round/round.tsx'
-import { ownPath } from '../../link/page/paths.ts'
+import { currentPath } from '../../link/page/paths.ts'
 
 /** Progress text appears only after this delay, so that fast loads do not flash it. */
 const PROGRESS_DELAY_MS = 400
 
 /** The replay page. Loads a recording from the server by its URL, or from a local file. */
 export function App() {
-  const id = idOf(ownPath())
-  const [loading, setLoading] = useState<Loading>({ state: 'idle' })
+  const id = recordingIdOf(currentPath())
+  const [loading, setLoading] = useState<LoadState>({ state: 'idle' })
   const running = useRef<AbortController | null>(null)
-  const begin = (load: (onState: (now: Loading) => void, signal: AbortSignal) => Promise<void>): void => {
+  const startLoading = (load: (onState: (next: LoadState) => void, signal: AbortSignal) => Promise<void>): void => {
     running.current?.abort()
-    const mine = new AbortController()
-    running.current = mine
-    void load(now => {
-      if (running.current === mine) setLoading(now)
-    }, mine.signal)
+    const controller = new AbortController()
+    running.current = controller
+    void load(next => {
+      if (running.current === controller) setLoading(next)
+    }, controller.signal)
   }
   const openId = (): void => {
-    if (id !== null) begin((onState, signal) => loadId(id, onState, signal))
+    if (id !== null) startLoading((onState, signal) => loadRecordingById(id, onState, signal))
   }
-  const openFile = (file: File): void => begin((onState, signal) => loadFile(file, onState, signal))
+  const openFile = (file: File): void => startLoading((onState, signal) => loadRecordingFile(file, onState, signal))
 
   useEffect(() => {
-    const handed = id === null && location.search.startsWith(HANDED_OVER) ? handedOver() : null
-    if (handed === null) openId()
-    else begin((onState, signal) => loadText(handed, 'netsplit.jsonl', onState, signal))
+    const handoffText = id === null && location.search.startsWith(HAND_OVER_QUERY) ? loadHandedOverRecording() : null
+    if (handoffText === null) openId()
+    else startLoading((onState, signal) => loadRecordingText(handoffText, 'netsplit.jsonl', onState, signal))
     return () => running.current?.abort()
   }, [])
   useFileDrop(openFile)
 
   switch (loading.state) {
     case 'idle':
-      return <Open onFile={openFile} />
+      return <OpenFilePage onFile={openFile} />
     case 'fetching':
     case 'replaying':
-      return <Waiting text={loading.statusText} />
+      return <LoadingPage text={loading.statusText} />
     case 'failed':
-      return <FailedPage text={loading.statusText} onFile={openFile} {...(loading.retry ? { onRetry: openId } : {})} />
+      return (
+        <FailedPage text={loading.statusText} onFile={openFile} {...(loading.canRetry ? { onRetry: openId } : {})} />
+      )
     case 'ready':
       return (
         <RoundPage
-          key={loading.opened}
+          key={loading.loadCount}
           round={loading.round}
           id={loading.id}
           text={loading.text}
@@ -60,10 +62,10 @@ export function App() {
   }
 }
 
-function Waiting({ text }: { text: string }) {
-  const [late, setLate] = useState(false)
+function LoadingPage({ text }: { text: string }) {
+  const [showsProgress, setShowsProgress] = useState(false)
   useEffect(() => {
-    const timer = setTimeout(() => setLate(true), PROGRESS_DELAY_MS)
+    const timer = setTimeout(() => setShowsProgress(true), PROGRESS_DELAY_MS)
     return () => clearTimeout(timer)
   }, [])
   return (
@@ -71,7 +73,7 @@ function Waiting({ text }: { text: string }) {
       <TopBar left={<b>{texts.title}</b>} />
       <FogPanel>
         <main class="replay-card" aria-busy="true">
-          {late && <Notice>{text}</Notice>}
+          {showsProgress && <Notice>{text}</Notice>}
         </main>
       </FogPanel>
     </div>
@@ -80,7 +82,7 @@ function Waiting({ text }: { text: string }) {
 
 function FailedPage({ text, onFile, onRetry }: { text: string; onFile: (file: File) => void; onRetry?: () => void }) {
   return (
-    <Open
+    <OpenFilePage
       onFile={onFile}
       failure={
         <Notice

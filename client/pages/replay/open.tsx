@@ -1,9 +1,9 @@
 import type { ComponentChildren } from 'preact'
-import { FilePick, FogPanel, TopBar } from '../../components/index.ts'
+import { FilePicker, FogPanel, TopBar } from '../../components/index.ts'
 import { texts } from '../../texts/replay.ts'
 
 /** Offers to open a local recording. */
-export function Open({ onFile, failure }: { onFile: (file: File) => void; failure?: ComponentChildren }) {
+export function OpenFilePage({ onFile, failure }: { onFile: (file: File) => void; failure?: ComponentChildren }) {
   return (
     <div class="replay-plain">
       <TopBar left={<b>{texts.title}</b>} />
@@ -16,7 +16,7 @@ export function Open({ onFile, failure }: { onFile: (file: File) => void; failur
           )}
           <h1>{texts.open.title}</h1>
           <p class="quiet">{texts.open.description}</p>
-          <FilePick label={texts.open.button} kind="button button-primary" onFile={onFile} />
+          <FilePicker label={texts.open.button} kind="button button-primary" onFile={onFile} />
           <p class="quiet">{texts.open.drop}</p>
         </main>
       </FogPanel>

@@ -5,17 +5,17 @@ import { fetchRecordingInfo } from '../../link/api/recording-info.ts'
 /**
  * Fetches the server's information about a recording. Returns null for a local file, and until the response arrives.
  */
-export function useAbout(id: string | null): RecordingInfo | null {
-  const [about, setAbout] = useState<RecordingInfo | null>(null)
+export function useRecordingInfo(id: string | null): RecordingInfo | null {
+  const [info, setInfo] = useState<RecordingInfo | null>(null)
   useEffect(() => {
-    let gone = false
+    let isCancelled = false
     if (id !== null)
       void fetchRecordingInfo(id).then(response => {
-        if (!gone) setAbout(response)
+        if (!isCancelled) setInfo(response)
       })
     return () => {
-      gone = true
+      isCancelled = true
     }
   }, [id])
-  return about
+  return info
 }

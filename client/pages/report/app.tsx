@@ -1,55 +1,55 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { Button, FilePick, Notice, TopBar } from '../../components/index.ts'
+import { Button, FilePicker, Notice, TopBar } from '../../components/index.ts'
 import { useFileDrop } from '../../components/hooks/use-file-drop.ts'
 import { texts } from '../../texts/report.ts'
-import { idOf } from '../replay/load.ts'
-import { Document } from './document.tsx'
+import { recordingIdOf } from '../replay/load.ts'
+import { ReportDocument } from './document.tsx'
 import { loadReport } from './load-report.ts'
-import type { Making } from './load-report.ts'
-import { ownPath } from '../../link/page/paths.ts'
+import type { ReportLoadState } from './load-report.ts'
+import { currentPath } from '../../link/page/paths.ts'
 
 /** The report page. Loads a recording from the server by its URL, or from a local file. */
 export function App() {
-  const id = idOf(ownPath())
-  const [making, setMaking] = useState<Making | null>(null)
+  const id = recordingIdOf(currentPath())
+  const [loadState, setLoadState] = useState<ReportLoadState | null>(null)
   const running = useRef<AbortController | null>(null)
-  const begin = (source: string | File): void => {
+  const startLoading = (source: string | File): void => {
     running.current?.abort()
-    const mine = new AbortController()
-    running.current = mine
+    const controller = new AbortController()
+    running.current = controller
     void loadReport(
       source,
-      now => {
-        if (running.current === mine) setMaking(now)
+      next => {
+        if (running.current === controller) setLoadState(next)
       },
-      mine.signal,
+      controller.signal,
       true,
     )
   }
   useEffect(() => {
-    if (id !== null) begin(id)
+    if (id !== null) startLoading(id)
     return () => running.current?.abort()
   }, [])
-  useFileDrop(begin)
-  if (making?.state === 'ready') return <Document key={making.loaded.stem} loaded={making.loaded} />
-  const failed = making?.state === 'failed' ? making : null
-  const waiting = (id !== null && failed === null) || making?.state === 'waiting'
+  useFileDrop(startLoading)
+  if (loadState?.state === 'ready') return <ReportDocument key={loadState.loaded.stem} loaded={loadState.loaded} />
+  const failed = loadState?.state === 'failed' ? loadState : null
+  const isLoading = (id !== null && failed === null) || loadState?.state === 'waiting'
   return (
     <div class="report">
       <TopBar left={<b>{texts.title}</b>} />
-      <main class="report-paper report-open" aria-busy={waiting}>
-        {waiting ? (
-          <Notice>{making?.state === 'waiting' ? making.statusText : ''}</Notice>
+      <main class="report-paper report-open" aria-busy={isLoading}>
+        {isLoading ? (
+          <Notice>{loadState?.state === 'waiting' ? loadState.statusText : ''}</Notice>
         ) : (
           <>
             {failed !== null && (
               <div role="alert" class="report-failure">
                 <Notice
                   kind="info"
-                  {...(failed.retry && id !== null
+                  {...(failed.canRetry && id !== null
                     ? {
                         action: (
-                          <Button icon="again" onClick={() => begin(id)}>
+                          <Button icon="again" onClick={() => startLoading(id)}>
                             {texts.again}
                           </Button>
                         ),
@@ -62,7 +62,7 @@ export function App() {
             )}
             <h1>{texts.open.title}</h1>
             <p class="quiet">{texts.open.description}</p>
-            <FilePick label={texts.open.button} kind="button button-primary" onFile={begin} />
+            <FilePicker label={texts.open.button} kind="button button-primary" onFile={startLoading} />
             <p class="quiet">{texts.open.drop}</p>
           </>
         )}

@@ -5,10 +5,10 @@ import type { Report } from '#shared/report/report.ts'
 import { Notice } from '../../components/index.ts'
 import { reportText } from '../../localized/report-words.ts'
 import { texts as all } from '../../texts/report.ts'
-import { Glance, Heading } from './cluster.tsx'
+import { KeyMetrics, Heading } from './cluster.tsx'
 import { MetricCards } from './figures.tsx'
 import { ERROR_CAUSES } from '#shared/analysis/load.ts'
-import type { Loaded } from './load-report.ts'
+import type { LoadedReport } from './load-report.ts'
 import { SeatTable } from './seats.tsx'
 import { LatencyStrip } from './strip.tsx'
 import { pathTo } from '../../link/page/paths.ts'
@@ -27,7 +27,7 @@ const columns = [
   'breaches',
 ] as const
 /** Short column headings. */
-const short: { readonly [key: string]: string } = {
+const COLUMN_LABELS: { readonly [key: string]: string } = {
   inTime: all.inTime,
   p50: 'p50',
   p95: 'p95',
@@ -41,19 +41,21 @@ const short: { readonly [key: string]: string } = {
 }
 
 /** Returns one row's formatted values in column order, with null for a missing one. */
-function rowOf(reports: readonly Report[]): (string | null)[] {
-  const lines = new Map(
-    metricGroups(reports, reportText).flatMap(group => group.lines.map(line => [line.key, line] as const)),
+function classRowValues(reports: readonly Report[]): (string | null)[] {
+  const metricRows = new Map(
+    metricGroups(reports, reportText).flatMap(group =>
+      group.lines.map(metricRow => [metricRow.key, metricRow] as const),
+    ),
   )
-  const together = (keys: readonly string[]): string | null =>
-    keys.every(key => lines.get(key)?.value === null)
+  const sumOf = (keys: readonly string[]): string | null =>
+    keys.every(key => metricRows.get(key)?.value === null)
       ? null
-      : String(keys.reduce((sum, key) => sum + (lines.get(key)?.value ?? 0), 0))
+      : String(keys.reduce((sum, key) => sum + (metricRows.get(key)?.value ?? 0), 0))
   return columns.map(key => {
-    if (key === 'errors') return together(ERROR_CAUSES)
-    if (key === 'breaches') return together(['severe', 'liveness', 'minor'])
-    const line = lines.get(key)
-    return line === undefined ? null : formatMetricValue(line)
+    if (key === 'errors') return sumOf(ERROR_CAUSES)
+    if (key === 'breaches') return sumOf(['severe', 'liveness', 'minor'])
+    const metricRow = metricRows.get(key)
+    return metricRow === undefined ? null : formatMetricValue(metricRow)
   })
 }
 
@@ -63,32 +65,32 @@ export function ClassView({
   progress,
   failed,
 }: {
-  loaded: readonly Loaded[]
+  loaded: readonly LoadedReport[]
   progress: string | null
   failed: readonly string[]
 }) {
   const reports = loaded.map(({ report }) => report)
   const [first] = loaded
-  const sums = rowOf(reports)
-  const isColumnVisible = columns.map((_, at) => sums[at] !== null)
+  const sums = classRowValues(reports)
+  const isColumnVisible = columns.map((_, index) => sums[index] !== null)
   const row = (values: readonly (string | null)[]) =>
     values.map(
-      (value, at) =>
-        isColumnVisible[at] && <td key={columns[at]}>{value ?? <span class="quiet">{all.nothing}</span>}</td>,
+      (value, index) =>
+        isColumnVisible[index] && <td key={columns[index]}>{value ?? <span class="quiet">{all.nothing}</span>}</td>,
     )
-  const students = loaded.flatMap(one =>
-    visibleSeats(one)
+  const students = loaded.flatMap(item =>
+    visibleSeats(item)
       .filter(({ seat }) => seat.playedBy !== 'bot')
-      .map(seat => ({ ...seat, report: one.report })),
+      .map(seat => ({ ...seat, report: item.report })),
   )
   if (first === undefined) return null
-  const together = aggregateMetrics(reports).clients
+  const clientMetrics = aggregateMetrics(reports).clients
   return (
     <>
       <Heading
         title={first.mission.title}
-        head={texts.heading(first.report.round)}
-        facts={texts.facts(loaded.length)}
+        heading={texts.heading(first.report.round)}
+        details={texts.facts(loaded.length)}
       />
       {progress !== null && <Notice>{progress}</Notice>}
       {failed.map(errorText => (
@@ -96,8 +98,8 @@ export function ClassView({
           <p>{errorText}</p>
         </div>
       ))}
-      <Glance reports={reports} />
-      {together !== null && <LatencyStrip clients={together} />}
+      <KeyMetrics reports={reports} />
+      {clientMetrics !== null && <LatencyStrip clients={clientMetrics} />}
       <section>
         <h2>{texts.byCluster}</h2>
         <table class="report-table report-class">
@@ -105,10 +107,10 @@ export function ClassView({
             <tr>
               <th scope="col">{texts.cluster}</th>
               {columns.map(
-                (key, at) =>
-                  isColumnVisible[at] && (
+                (key, index) =>
+                  isColumnVisible[index] && (
                     <th scope="col" key={key}>
-                      {short[key]}
+                      {COLUMN_LABELS[key]}
                     </th>
                   ),
               )}
@@ -120,7 +122,7 @@ export function ClassView({
                 <th scope="row">
                   <a href={pathTo(`/report/${id}`)}>{report.cluster}</a>
                 </th>
-                {row(rowOf([report]))}
+                {row(classRowValues([report]))}
               </tr>
             ))}
           </tbody>
@@ -135,7 +137,7 @@ export function ClassView({
       </section>
       <section>
         <h2>{texts.students}</h2>
-        {students.length === 0 ? <p class="quiet">{texts.noStudents}</p> : <SeatTable rows={students} clusters />}
+        {students.length === 0 ? <p class="quiet">{texts.noStudents}</p> : <SeatTable rows={students} showsCluster />}
       </section>
       <section>
         <h2>{all.metrics}</h2>

@@ -5,13 +5,13 @@ import type { Par } from '#shared/report/par.ts'
 import type { ReportedViolation, Report } from '#shared/report/report.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
-import { ViolationItem, Lamp, Plate } from '../../components/index.ts'
-import { safetyText, standingText } from '../../model/cluster/standing-words.ts'
+import { ViolationItem, InvariantStatus, StatePanel } from '../../components/index.ts'
+import { formatSafety, formatInvariantStatus } from '../../model/cluster/standing-words.ts'
 import { describeVersions } from '../../model/replay/replay-words.ts'
 import { reportText } from '../../localized/report-words.ts'
 import { texts } from '../../texts/report.ts'
 import { MetricCards, MissionMetrics } from './figures.tsx'
-import type { Loaded } from './load-report.ts'
+import type { LoadedReport } from './load-report.ts'
 import { SeatTable } from './seats.tsx'
 import { LatencyStrip } from './strip.tsx'
 import { formatClock } from '#shared/i18n/format.ts'
@@ -22,7 +22,7 @@ import { pathTo } from '../../link/page/paths.ts'
 const VIOLATIONS_MAX = 60
 
 /** The report for one cluster. */
-export function ClusterView({ loaded, onSeat }: { loaded: Loaded; onSeat: (node: NodeId) => void }) {
+export function ClusterView({ loaded, onSeat }: { loaded: LoadedReport; onSeat: (node: NodeId) => void }) {
   const { report, id, mission, par } = loaded
   const { nodes, level, seed, endMs } = report
   const seats = visibleSeats(loaded)
@@ -30,8 +30,8 @@ export function ClusterView({ loaded, onSeat }: { loaded: Loaded; onSeat: (node:
     <>
       <Heading
         title={mission.title}
-        head={texts.heading(report.cluster, report.round)}
-        facts={texts.facts(nodes.length, String(Math.round(endMs / 6_000) / 10), level, seed)}
+        heading={texts.heading(report.cluster, report.round)}
+        details={texts.facts(nodes.length, String(Math.round(endMs / 6_000) / 10), level, seed)}
       >
         {id !== null && (
           <a class="no-print" href={pathTo(`/replay/${id}`)} target="_blank" rel="noreferrer">
@@ -40,7 +40,7 @@ export function ClusterView({ loaded, onSeat }: { loaded: Loaded; onSeat: (node:
         )}
       </Heading>
       <Warnings report={report} />
-      <Glance reports={[report]} par={par} />
+      <KeyMetrics reports={[report]} par={par} />
       <HowEarned report={report} mission={mission} withPar={par !== null} />
       {report.metrics.clients !== null && <LatencyStrip clients={report.metrics.clients} />}
       <section>
@@ -52,14 +52,19 @@ export function ClusterView({ loaded, onSeat }: { loaded: Loaded; onSeat: (node:
           {texts.violations} <span class="quiet">{report.violations.length === 0 ? '' : report.violations.length}</span>
         </h2>
         <div class="report-lamps">
-          {report.invariants.map(({ invariant, ...standing }) => (
-            <Lamp key={invariant} state={standing.state} invariant={invariant} note={standingText(standing, endMs)} />
+          {report.invariants.map(({ invariant, ...status }) => (
+            <InvariantStatus
+              key={invariant}
+              state={status.state}
+              invariant={invariant}
+              note={formatInvariantStatus(status, endMs)}
+            />
           ))}
         </div>
         <ViolationList
           violations={report.violations}
           id={id}
-          empty={report.metrics.score.safety === null ? texts.untried : texts.noViolation}
+          emptyText={report.metrics.score.safety === null ? texts.untried : texts.noViolation}
         />
       </section>
       <section>
@@ -77,21 +82,21 @@ export function ClusterView({ loaded, onSeat }: { loaded: Loaded; onSeat: (node:
 
 export function Heading({
   title,
-  head,
-  facts,
+  heading,
+  details,
   children,
 }: {
   title: string
-  head: string
-  facts: string
+  heading: string
+  details: string
   children?: ComponentChildren
 }) {
   return (
     <header class="report-head">
       <p>{title}</p>
-      <h1>{head}</h1>
+      <h1>{heading}</h1>
       <p class="quiet">
-        {facts} {children}
+        {details} {children}
       </p>
     </header>
   )
@@ -103,11 +108,11 @@ export function Warnings({ report }: { report: Report }) {
     report.damage !== null ? texts.damaged(report.damage) : !report.isVerified ? texts.untrusted : null,
     report.factsOnly ? texts.factsOnly(...describeVersions(report.versions)) : null,
     report.closed ? null : texts.unfinished,
-  ].filter(one => one !== null)
+  ].filter(entry => entry !== null)
   return warnings.length === 0 ? null : (
     <div class="report-warnings" role="note">
-      {warnings.map(one => (
-        <p key={one}>{one}</p>
+      {warnings.map(entry => (
+        <p key={entry}>{entry}</p>
       ))}
     </div>
   )
@@ -128,9 +133,11 @@ function HowEarned({ report, mission, withPar }: { report: Report; mission: Miss
 }
 
 /** Shows the most important metrics. */
-export function Glance({ reports, par = null }: { reports: readonly Report[]; par?: Par | null }) {
-  const lines = new Map(
-    metricGroups(reports, reportText).flatMap(group => group.lines.map(line => [line.key, line] as const)),
+export function KeyMetrics({ reports, par = null }: { reports: readonly Report[]; par?: Par | null }) {
+  const metricRows = new Map(
+    metricGroups(reports, reportText).flatMap(group =>
+      group.lines.map(metricRow => [metricRow.key, metricRow] as const),
+    ),
   )
   const quality = totalQuality(reports)
   const [only] = reports
@@ -139,12 +146,12 @@ export function Glance({ reports, par = null }: { reports: readonly Report[]; pa
     key: string,
     note: string | null = null,
   ): { label: string; value: string; note: string | null } | null => {
-    const line = lines.get(key)
-    const value = line === undefined ? null : formatMetricValue(line)
+    const metricRow = metricRows.get(key)
+    const value = metricRow === undefined ? null : formatMetricValue(metricRow)
     return value === null ? null : { label, value, note }
   }
-  const count = (key: string): number => lines.get(key)?.value ?? 0
-  const violations = reports.reduce((sum, one) => sum + one.violations.length, 0)
+  const count = (key: string): number => metricRows.get(key)?.value ?? 0
+  const violations = reports.reduce((sum, entry) => sum + entry.violations.length, 0)
   const items = [
     item(texts.earned, 'earned', par === null ? null : texts.par(par.total, par.low, par.high)),
     item(texts.inTime, 'inTime', texts.of(count('answered'), count('asked') - count('open') - count('excused'))),
@@ -152,17 +159,17 @@ export function Glance({ reports, par = null }: { reports: readonly Report[]; pa
     item(
       texts.leaderless,
       'leaderless',
-      formatMetricValue({ value: lines.get('leaderlessShare')?.value ?? null, unit: 'percent' }),
+      formatMetricValue({ value: metricRows.get('leaderlessShare')?.value ?? null, unit: 'percent' }),
     ),
     { label: texts.broke, value: String(violations), note: null },
     item(texts.quality, 'quality', quality === null ? null : texts.of(quality.soundCount, quality.decisionCount)),
     only !== undefined && reports.length === 1
-      ? { label: texts.safety, value: safetyText(only.metrics.score.safety), note: null }
+      ? { label: texts.safety, value: formatSafety(only.metrics.score.safety), note: null }
       : null,
-  ].filter(one => one !== null)
+  ].filter(entry => entry !== null)
   return (
     <section class="report-glance" aria-label={texts.glance}>
-      <Plate items={items} />
+      <StatePanel items={items} />
     </section>
   )
 }
@@ -171,39 +178,39 @@ export function Glance({ reports, par = null }: { reports: readonly Report[]; pa
 export function ViolationList({
   violations,
   id,
-  empty,
+  emptyText,
   limit = VIOLATIONS_MAX,
 }: {
   violations: readonly ReportedViolation[]
   id: string | null
-  empty: string
+  emptyText: string
   /** Most violations to list. */
   limit?: number
 }) {
   return (
     <div class="report-breaches">
-      {violations.length === 0 && <p class="quiet">{empty}</p>}
-      {violations.slice(0, limit).map((one, at) => (
-        <div key={one.fact} class="report-breach">
+      {violations.length === 0 && <p class="quiet">{emptyText}</p>}
+      {violations.slice(0, limit).map((entry, index) => (
+        <div key={entry.fact} class="report-breach">
           <ViolationItem
-            invariant={one.invariant}
-            severity={reportText.severities[one.severity]}
-            time={formatClock(one.atMs)}
-            sentence={one.sentence}
+            invariant={entry.invariant}
+            severity={reportText.severities[entry.severity]}
+            time={formatClock(entry.atMs)}
+            sentence={entry.sentence}
           />
           <p class="quiet">
-            {violations.findIndex(({ invariant }) => invariant === one.invariant) === at && (
+            {violations.findIndex(({ invariant }) => invariant === entry.invariant) === index && (
               <>
-                {texts.prevention} {one.prevention}{' '}
+                {texts.prevention} {entry.prevention}{' '}
               </>
             )}
             {id !== null && (
               <a
                 class="no-print"
-                href={pathTo(`/replay/${id}#breach=${one.fact}`)}
+                href={pathTo(`/replay/${id}#breach=${entry.fact}`)}
                 target="_blank"
                 rel="noreferrer"
-                aria-label={texts.watchViolation(one.invariant, formatClock(one.atMs))}
+                aria-label={texts.watchViolation(entry.invariant, formatClock(entry.atMs))}
               >
                 {texts.watchIt}
               </a>

@@ -1,7 +1,7 @@
 import { useRef, useState } from 'preact/hooks'
 import { classReportJson, visibleSeats, reportJson } from '#shared/report/names.ts'
 import type { NamedSeat } from '#shared/report/names.ts'
-import { OWN_SEAT } from '../../link/api/recording-info.ts'
+import { OWN_SEAT_HASH } from '../../link/api/recording-info.ts'
 import { REPORT_TABLES, reportCsv } from '#shared/report/csv.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { Button, Segmented, TopBar } from '../../components/index.ts'
@@ -9,42 +9,42 @@ import { saveFile } from '../../link/storage/save-file.ts'
 import { reportText } from '../../localized/report-words.ts'
 import { texts } from '../../texts/report.ts'
 import { ClusterView } from './cluster.tsx'
-import { useClass } from './class-load.ts'
+import { useClassReports } from './class-load.ts'
 import { ClassView } from './class.tsx'
-import type { Loaded } from './load-report.ts'
-import { SeatView } from './seat.tsx'
+import type { LoadedReport } from './load-report.ts'
+import { SeatReportView } from './seat.tsx'
 import { pathTo } from '../../link/page/paths.ts'
-import { SaveTables } from '../../components/tables/save-tables.tsx'
+import { SaveTablesDialog } from '../../components/tables/save-tables.tsx'
 
 /** The report to show: the cluster, the class, or one node. */
-export type View = 'cluster' | 'class' | { node: NodeId }
+export type ReportView = 'cluster' | 'class' | { node: NodeId }
 
 /** Returns the student's own seat if the URL's hash asks for it, otherwise the cluster. */
-export function firstView(hash: string, seats: readonly NamedSeat[]): View {
-  const own = hash === OWN_SEAT ? seats.find(seat => seat.isOwn) : undefined
+export function initialView(hash: string, seats: readonly NamedSeat[]): ReportView {
+  const own = hash === OWN_SEAT_HASH ? seats.find(seat => seat.isOwn) : undefined
   return own === undefined ? 'cluster' : { node: own.seat.node }
 }
 
 /** A report with its navigation, print and download controls. */
-export function Document({ loaded }: { loaded: Loaded }) {
-  const { recordingInfo: about, id } = loaded
+export function ReportDocument({ loaded }: { loaded: LoadedReport }) {
+  const { recordingInfo, id } = loaded
   const seats = visibleSeats(loaded)
-  const [view, setView] = useState<View>(() => firstView(location.hash, seats))
-  const [each, setEach] = useState(false)
+  const [view, setView] = useState<ReportView>(() => initialView(location.hash, seats))
+  const [printsEachSeat, setPrintsEachSeat] = useState(false)
   const [saving, setSaving] = useState(false)
   // Only instructors may view the whole class.
-  const clusters = about?.clusters ?? []
-  const teaches = about?.viewer === 'instructor'
-  const whole = useClass(loaded, teaches && view === 'class')
-  const shown = view === 'class' ? whole.loaded : [loaded]
+  const clusters = recordingInfo?.clusters ?? []
+  const isInstructor = recordingInfo?.viewer === 'instructor'
+  const classReports = useClassReports(loaded, isInstructor && view === 'class')
+  const visibleReports = view === 'class' ? classReports.loaded : [loaded]
   const stem = view === 'class' ? `${loaded.stem}-class` : loaded.stem
-  const students = shown.flatMap(one =>
-    visibleSeats(one)
+  const students = visibleReports.flatMap(item =>
+    visibleSeats(item)
       .filter(({ seat }) => seat.playedBy !== 'bot')
-      .map(seat => ({ one, seat })),
+      .map(seat => ({ item, seat })),
   )
   const paper = useRef<HTMLElement>(null)
-  const show = (next: View): void => {
+  const show = (next: ReportView): void => {
     setView(next)
     scrollTo(0, 0)
   }
@@ -53,8 +53,8 @@ export function Document({ loaded }: { loaded: Loaded }) {
     show({ node })
     paper.current?.focus({ preventScroll: true })
   }
-  const at = typeof view === 'object' ? view.node : view
-  const own = seats.find(({ seat }) => seat.node === at)
+  const viewKey = typeof view === 'object' ? view.node : view
+  const selectedSeat = seats.find(({ seat }) => seat.node === viewKey)
   return (
     <div class="report">
       <TopBar
@@ -63,7 +63,11 @@ export function Document({ loaded }: { loaded: Loaded }) {
           <>
             {students.length > 0 && typeof view === 'string' && (
               <label class="report-each">
-                <input type="checkbox" checked={each} onChange={event => setEach(event.currentTarget.checked)} />
+                <input
+                  type="checkbox"
+                  checked={printsEachSeat}
+                  onChange={event => setPrintsEachSeat(event.currentTarget.checked)}
+                />
                 <span>{texts.each}</span>
               </label>
             )}
@@ -76,7 +80,7 @@ export function Document({ loaded }: { loaded: Loaded }) {
               onClick={() =>
                 saveFile(
                   `${stem}-report.json`,
-                  [view === 'class' ? classReportJson(shown) : reportJson(loaded)],
+                  [view === 'class' ? classReportJson(visibleReports) : reportJson(loaded)],
                   'application/json',
                 )
               }
@@ -87,52 +91,54 @@ export function Document({ loaded }: { loaded: Loaded }) {
         }
       />
       {saving && (
-        <SaveTables
+        <SaveTablesDialog
           onClose={() => setSaving(false)}
           tables={REPORT_TABLES.map(table => ({
             title: reportText.tables[table],
             file: `${stem}-${table}`,
-            refusal: view === 'class' ? whole.progress : null,
-            csv: dialect => reportCsv(table, shown, loaded.mission.title, reportText, dialect),
+            disabledReason: view === 'class' ? classReports.progress : null,
+            csv: dialect => reportCsv(table, visibleReports, loaded.mission.title, reportText, dialect),
           }))}
         />
       )}
       <div class="report-ways">
         {clusters.length > 1 && (
           <nav aria-label={texts.clusters}>
-            {clusters.map(one => (
-              <a key={one.id} href={pathTo(`/report/${one.id}`)} aria-current={one.id === id ? 'page' : undefined}>
-                {one.name}
+            {clusters.map(item => (
+              <a key={item.id} href={pathTo(`/report/${item.id}`)} aria-current={item.id === id ? 'page' : undefined}>
+                {item.name}
               </a>
             ))}
           </nav>
         )}
         <Segmented
           label={texts.views}
-          value={at}
+          value={viewKey}
           onChange={next => show(next === 'cluster' || next === 'class' ? next : { node: next })}
           options={[
             { value: 'cluster', label: texts.cluster },
-            ...(teaches && clusters.length > 0 ? [{ value: 'class', label: texts.wholeClass.open }] : []),
+            ...(isInstructor && clusters.length > 0 ? [{ value: 'class', label: texts.wholeClass.open }] : []),
             ...seats.map(({ seat: { node } }) => ({ value: node, label: node })),
           ]}
         />
-        {about?.classCode !== undefined && <a href={pathTo(`/privacy#${about.classCode}`)}>{texts.retention}</a>}
+        {recordingInfo?.classCode !== undefined && (
+          <a href={pathTo(`/privacy#${recordingInfo.classCode}`)}>{texts.retention}</a>
+        )}
       </div>
       <main class="report-paper" ref={paper} tabIndex={-1}>
         {view === 'class' ? (
-          <ClassView loaded={whole.loaded} progress={whole.progress} failed={whole.failed} />
-        ) : own === undefined ? (
+          <ClassView loaded={classReports.loaded} progress={classReports.progress} failed={classReports.failed} />
+        ) : selectedSeat === undefined ? (
           <ClusterView loaded={loaded} onSeat={open} />
         ) : (
-          <SeatView loaded={loaded} own={own} />
+          <SeatReportView loaded={loaded} own={selectedSeat} />
         )}
       </main>
-      {each && typeof view === 'string' && (
+      {printsEachSeat && typeof view === 'string' && (
         <div class="report-each-pages">
-          {students.map(({ one, seat }) => (
-            <div class="report-paper" key={`${one.report.cluster} ${seat.seat.node}`}>
-              <SeatView loaded={one} own={seat} />
+          {students.map(({ item, seat }) => (
+            <div class="report-paper" key={`${item.report.cluster} ${seat.seat.node}`}>
+              <SeatReportView loaded={item} own={seat} />
             </div>
           ))}
         </div>

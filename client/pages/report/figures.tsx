@@ -3,18 +3,18 @@ import type { MetricRow } from '#shared/report/lines.ts'
 import type { MissionMetric, Report } from '#shared/report/report.ts'
 import { capitalize } from '#shared/i18n/format.ts'
 import { Verdict } from '../../components/verdict.tsx'
-import { formatMetric, objectiveText } from '../../model/cluster/figure-words.ts'
+import { formatMetric, formatObjective } from '../../model/cluster/figure-words.ts'
 import { reportText } from '../../localized/report-words.ts'
 import { texts } from '../../texts/report.ts'
 
 /** Lists metrics with their values, or the reason why a value is missing. */
-export function Lines({ lines }: { lines: readonly MetricRow[] }) {
+export function MetricList({ rows }: { rows: readonly MetricRow[] }) {
   return (
     <dl class="report-lines">
-      {lines.map(line => (
-        <div key={line.key}>
-          <dt>{line.label}</dt>
-          <dd>{line.value === null ? <i class="quiet">{line.missingReason}</i> : <b>{formatMetricValue(line)}</b>}</dd>
+      {rows.map(row => (
+        <div key={row.key}>
+          <dt>{row.label}</dt>
+          <dd>{row.value === null ? <i class="quiet">{row.missingReason}</i> : <b>{formatMetricValue(row)}</b>}</dd>
         </div>
       ))}
     </dl>
@@ -25,14 +25,14 @@ export function Lines({ lines }: { lines: readonly MetricRow[] }) {
 export function MetricCards({ reports }: { reports: readonly Report[] }) {
   return (
     <div class="report-cards">
-      {metricGroups(reports, reportText).map(({ key, title, lines }) => {
+      {metricGroups(reports, reportText).map(({ key, title, lines: rows }) => {
         // If all values are missing for the same reason, show it once.
-        const [why] = lines.map(line => line.missingReason)
-        const same = why !== null && why !== undefined && lines.every(line => line.missingReason === why)
+        const [why] = rows.map(row => row.missingReason)
+        const hasSameReason = why !== null && why !== undefined && rows.every(row => row.missingReason === why)
         return (
           <section key={key} class="report-card">
             <h3>{title}</h3>
-            {same ? <p class="quiet">{capitalize(why)}.</p> : <Lines lines={lines} />}
+            {hasSameReason ? <p class="quiet">{capitalize(why)}.</p> : <MetricList rows={rows} />}
           </section>
         )
       })}
@@ -58,7 +58,7 @@ export function MissionMetrics({ metrics }: { metrics: readonly MissionMetric[] 
           <tr key={metric.id}>
             <th scope="row">{metric.title}</th>
             <td>{metric.value === null ? <i class="quiet">{texts.none}</i> : <b>{formatMetric(metric, '')}</b>}</td>
-            <td>{objectiveText(metric) ?? <span class="quiet">{texts.noObjective}</span>}</td>
+            <td>{formatObjective(metric) ?? <span class="quiet">{texts.noObjective}</span>}</td>
             <td>
               <Verdict objective={metric.objective} value={metric.value} showText />
             </td>

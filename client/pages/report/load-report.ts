@@ -7,16 +7,16 @@ import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { NodeId, Self, SimMs } from '#shared/sim/model/types.ts'
 import { describeViolation } from '../../localized/fact-words.ts'
 import { fetchRecordingInfo } from '../../link/api/recording-info.ts'
-import { inSlices } from '../../model/what-if/in-slices.ts'
-import type { Round } from '../../model/replay/replay.ts'
+import { runInSlices } from '../../model/what-if/in-slices.ts'
+import type { ReplayRound } from '../../model/replay/replay.ts'
 import { texts as replayTexts } from '../../texts/replay.ts'
 import { texts } from '../../texts/report.ts'
-import { MISSED_SHOWN } from '../play/decisions.tsx'
-import { loadFile, loadId } from '../replay/load.ts'
-import type { Loading } from '../replay/load.ts'
+import { MISSED_DECISIONS_MAX } from '../play/decisions.tsx'
+import { loadRecordingFile, loadRecordingById } from '../replay/load.ts'
+import type { LoadState } from '../replay/load.ts'
 
 /** A report ready to be shown. It does not hold on to the round, because a class has many. */
-export interface Loaded extends NamedReport {
+export interface LoadedReport extends NamedReport {
   /** The recording's id on the server; null for a local file. */
   id: string | null
   mission: Mission
@@ -29,10 +29,10 @@ export interface Loaded extends NamedReport {
 }
 
 /** The state of loading a report. */
-export type Making =
+export type ReportLoadState =
   | { state: 'waiting'; statusText: string }
-  | { state: 'failed'; statusText: string; retry: boolean }
-  | { state: 'ready'; loaded: Loaded }
+  | { state: 'failed'; statusText: string; canRetry: boolean }
+  | { state: 'ready'; loaded: LoadedReport }
 
 /**
  * Loads a recording by id or from a file, replays it and builds its report. Reports each state to `onState` and never
@@ -40,25 +40,28 @@ export type Making =
  */
 export async function loadReport(
   source: string | File,
-  onState: (now: Making) => void,
+  onState: (state: ReportLoadState) => void,
   signal: AbortSignal,
   withPar = false,
 ): Promise<void> {
   const id = typeof source === 'string' ? source : null
   const about = id === null ? Promise.resolve(null) : fetchRecordingInfo(id)
-  const come: { ready: Extract<Loading, { state: 'ready' }> | null } = { ready: null }
-  const hear = (now: Loading): void => {
-    if (now.state === 'ready') come.ready = now
-    else if (now.state === 'failed') onState({ state: 'failed', statusText: now.statusText, retry: now.retry })
-    else if (now.state !== 'idle') onState({ state: 'waiting', statusText: now.statusText })
+  const result: { ready: Extract<LoadState, { state: 'ready' }> | null } = { ready: null }
+  const handleLoadState = (state: LoadState): void => {
+    if (state.state === 'ready') result.ready = state
+    else if (state.state === 'failed')
+      onState({ state: 'failed', statusText: state.statusText, canRetry: state.canRetry })
+    else if (state.state !== 'idle') onState({ state: 'waiting', statusText: state.statusText })
   }
-  await (typeof source === 'string' ? loadId(source, hear, signal) : loadFile(source, hear, signal))
-  const { ready } = come
+  await (typeof source === 'string'
+    ? loadRecordingById(source, handleLoadState, signal)
+    : loadRecordingFile(source, handleLoadState, signal))
+  const { ready } = result
   if (ready === null) return
   try {
-    onState({ state: 'waiting', statusText: texts.reckoning })
+    onState({ state: 'waiting', statusText: texts.computing })
     const { round, name } = ready
-    const report = await inSlices(
+    const report = await runInSlices(
       reportSteps(round.replayed, round.mission, { describeViolation }),
       signal,
       () => undefined,
@@ -66,12 +69,12 @@ export async function loadReport(
     const { replayed, mission } = round
     const par =
       withPar && !replayed.fromCache
-        ? await inSlices(parSteps(forkOriginOf(mission, replayed, 0)), signal, () => undefined)
+        ? await runInSlices(parSteps(forkOriginOf(mission, replayed, 0)), signal, () => undefined)
         : null
-    const selfAt = selvesOf(
+    const selfAt = snapshotNodeStates(
       round,
       report.seats.flatMap(({ seat, node, quality }) =>
-        (quality?.mistakes ?? []).slice(0, MISSED_SHOWN).map(({ atMs }) => ({ seat, node, atMs })),
+        (quality?.mistakes ?? []).slice(0, MISSED_DECISIONS_MAX).map(({ atMs }) => ({ seat, node, atMs })),
       ),
     )
     onState({
@@ -89,14 +92,17 @@ export async function loadReport(
   } catch (error) {
     if (signal.aborted) return
     console.error(error)
-    onState({ state: 'failed', statusText: replayTexts.failed.broken, retry: false })
+    onState({ state: 'failed', statusText: replayTexts.failed.broken, canRetry: false })
   }
 }
 
 /** Captures node states at the given times. Visits them in time order, so that nothing is replayed twice. */
-function selvesOf(round: Round, wanted: readonly { seat: number; node: NodeId; atMs: SimMs }[]): Loaded['selfAt'] {
+function snapshotNodeStates(
+  round: ReplayRound,
+  requests: readonly { seat: number; node: NodeId; atMs: SimMs }[],
+): LoadedReport['selfAt'] {
   const selves = new Map<string, Self>()
-  for (const { seat, node, atMs } of wanted.toSorted((a, b) => a.atMs - b.atMs)) {
+  for (const { seat, node, atMs } of requests.toSorted((a, b) => a.atMs - b.atMs)) {
     const self = round.cursor.at(atMs).selves[seat]
     if (self !== undefined) selves.set(`${node} ${atMs}`, structuredClone(self))
   }

@@ -5,21 +5,21 @@ import { reportText } from '../../localized/report-words.ts'
 import { texts } from '../../texts/report.ts'
 import { Decisions } from '../play/decisions.tsx'
 import { ViolationList, Warnings } from './cluster.tsx'
-import { Lines } from './figures.tsx'
-import type { Loaded } from './load-report.ts'
+import { MetricList } from './figures.tsx'
+import type { LoadedReport } from './load-report.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 
 /** As many as fit on a printed page. */
 const VIOLATIONS_MAX = 8
 
 /** The report for one seat, to hand to its student. */
-export function SeatView({ loaded, own: { seat, name } }: { loaded: Loaded; own: NamedSeat }) {
+export function SeatReportView({ loaded, own: { seat, name } }: { loaded: LoadedReport; own: NamedSeat }) {
   const { report, id, mission, selfAt, par } = loaded
   const { node, quality, spans } = seat
   const earned = report.metrics.earned.seats[seat.seat]
   const parHere = par?.seats[seat.seat]
-  const violations = report.violations.filter(({ fact }) => seat.violations.some(one => one.fact === fact))
-  const who = (playedBy: 'student' | 'bot'): string => reportText.playedBy[playedBy]
+  const violations = report.violations.filter(({ fact }) => seat.violations.some(item => item.fact === fact))
+  const playerLabel = (playedBy: 'student' | 'bot'): string => reportText.playedBy[playedBy]
   return (
     <article class="report-seat">
       <header class="report-head">
@@ -31,10 +31,10 @@ export function SeatView({ loaded, own: { seat, name } }: { loaded: Loaded; own:
           {name !== null && `${node}, `}
           {texts.heading(report.cluster, report.round)}. {texts.played}{' '}
           {spans.length === 1 && spans[0] !== undefined
-            ? texts.whole(who(spans[0].playedBy))
+            ? texts.whole(playerLabel(spans[0].playedBy))
             : spans
                 .map(({ playedBy, fromMs, toMs }) =>
-                  texts.from(who(playedBy), formatClock(fromMs, 'm:ss'), formatClock(toMs, 'm:ss')),
+                  texts.from(playerLabel(playedBy), formatClock(fromMs, 'm:ss'), formatClock(toMs, 'm:ss')),
                 )
                 .join(', ')}
           .
@@ -65,12 +65,12 @@ export function SeatView({ loaded, own: { seat, name } }: { loaded: Loaded; own:
           )}
           <section>
             <h2>{texts.part}</h2>
-            <ViolationList violations={violations} id={id} empty={texts.noPart} limit={VIOLATIONS_MAX} />
+            <ViolationList violations={violations} id={id} emptyText={texts.noPart} limit={VIOLATIONS_MAX} />
           </section>
         </div>
         <section>
           <h2>{texts.nodeMetrics}</h2>
-          <Lines lines={seatMetricRows(seat, report, reportText)} />
+          <MetricList rows={seatMetricRows(seat, report, reportText)} />
         </section>
       </div>
     </article>

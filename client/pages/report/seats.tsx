@@ -11,19 +11,19 @@ const columns = texts.seatColumns
 /** A table of seats, with names if the reader may see them. */
 export function SeatTable({
   rows,
-  clusters = false,
+  showsCluster = false,
   onSeat,
 }: {
   rows: readonly (NamedSeat & { report: Report })[]
-  clusters?: boolean
+  showsCluster?: boolean
   onSeat?: (node: NodeId) => void
 }) {
-  const names = rows.some(({ name }) => name !== null)
+  const hasNames = rows.some(({ name }) => name !== null)
   const hasClients = rows.some(({ report }) => report.metrics.clients !== null)
-  const heads = [
-    ...(clusters ? [texts.wholeClass.cluster] : []),
+  const headings = [
+    ...(showsCluster ? [texts.wholeClass.cluster] : []),
     columns.node,
-    ...(names ? [columns.name] : []),
+    ...(hasNames ? [columns.name] : []),
     columns.by,
     columns.decided,
     columns.quality,
@@ -37,7 +37,7 @@ export function SeatTable({
       <table class="report-table report-seats">
         <thead>
           <tr>
-            {heads.map(title => (
+            {headings.map(title => (
               <th scope="col" key={title}>
                 {title}
               </th>
@@ -50,16 +50,16 @@ export function SeatTable({
           </tr>
         </thead>
         <tbody>
-          {rows.map(({ seat, name, isOwn: own, report }) => (
-            <tr key={`${report.cluster} ${seat.node}`} class={own ? 'is-own' : ''}>
-              {clusters && <td>{report.cluster}</td>}
+          {rows.map(({ seat, name, isOwn, report }) => (
+            <tr key={`${report.cluster} ${seat.node}`} class={isOwn ? 'is-own' : ''}>
+              {showsCluster && <td>{report.cluster}</td>}
               <th scope="row">
                 <span class="report-node">
-                  <NodeGlyph letter={seat.node} state="ok" sizePx={30} own={own} />
-                  {own && <small>{texts.own}</small>}
+                  <NodeGlyph letter={seat.node} state="ok" sizePx={30} isOwn={isOwn} />
+                  {isOwn && <small>{texts.own}</small>}
                 </span>
               </th>
-              {names && <td class="report-name">{name ?? ''}</td>}
+              {hasNames && <td class="report-name">{name ?? ''}</td>}
               <td>{reportText.playedBy[seat.playedBy]}</td>
               <td>{seat.manualActions}</td>
               <td>
@@ -84,7 +84,7 @@ export function SeatTable({
               {onSeat !== undefined && (
                 <td class="no-print">
                   <button type="button" class="link" onClick={() => onSeat(seat.node)}>
-                    {own ? texts.mine : texts.reportOf(seat.node)}
+                    {isOwn ? texts.mine : texts.reportOf(seat.node)}
                   </button>
                 </td>
               )}
@@ -92,7 +92,7 @@ export function SeatTable({
           ))}
         </tbody>
       </table>
-      {!names && <p class="quiet no-print">{texts.noSeats}</p>}
+      {!hasNames && <p class="quiet no-print">{texts.noSeats}</p>}
     </>
   )
 }

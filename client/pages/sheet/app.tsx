@@ -2,35 +2,35 @@ import { useEffect, useState } from 'preact/hooks'
 import { Button } from '../../components/controls.tsx'
 import { useLoaded } from '../../components/hooks/use-loaded.ts'
 import { Notice } from '../../components/slips.tsx'
-import { showAddress } from '../../link/page/history-entry.ts'
+import { replaceUrl } from '../../link/page/history-entry.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { sheetPath } from '../../link/page/sheet-address.ts'
 import { texts } from '../../texts/sheet.ts'
-import type { ReadAddress } from './address.ts'
+import type { ParsedSheetAddress } from './address.ts'
 import { Frame } from './frame.tsx'
 import { SheetList } from './list.tsx'
-import { findSitter, openSheet } from './open.ts'
-import type { OpenSheet, Sitter, Unanswered } from './open.ts'
+import { identifyUser, openSheet } from './open.ts'
+import type { OpenSheet, SheetUser, NoResponse } from './open.ts'
 import { SheetPage } from './sheet-page.tsx'
 
 const RETRY_DELAY_MS = 5_000
 
-async function open(
-  address: ReadAddress,
-): Promise<{ is: 'ready'; sitter: Sitter; sheet: OpenSheet | null } | Unanswered> {
-  const sitter = await findSitter(address.code)
-  if (sitter.is === 'unanswered') return sitter
-  const sheet = address.sheet === undefined ? null : await openSheet(address.sheet, address, sitter)
-  if (sheet?.is === 'unanswered') return sheet
+async function loadPage(
+  address: ParsedSheetAddress,
+): Promise<{ kind: 'ready'; user: SheetUser; sheet: OpenSheet | null } | NoResponse> {
+  const user = await identifyUser(address.code)
+  if (user.kind === 'unanswered') return user
+  const sheet = address.sheet === undefined ? null : await openSheet(address.sheet, address, user)
+  if (sheet?.kind === 'unanswered') return sheet
   // Pin the occasion in the URL, so that a reload opens the same submission even after further rounds.
-  if (sheet?.occasion) showAddress(sheetPath({ ...address, occasion: sheet.occasion }) + location.hash)
-  return { is: 'ready', sitter, sheet }
+  if (sheet?.occasion) replaceUrl(sheetPath({ ...address, occasion: sheet.occasion }) + location.hash)
+  return { kind: 'ready', user, sheet }
 }
 
 /** Explains why work cannot be submitted although the URL names a class. */
-function WhyAlone({ sitter, code = '' }: { sitter: Sitter; code: string | undefined }) {
-  if (sitter.is === 'student' || sitter.why === 'no-class') return null
-  return sitter.why === 'gone' ? (
+function NotInClassNotice({ user, code = '' }: { user: SheetUser; code: string | undefined }) {
+  if (user.kind === 'student' || user.reason === 'no-class') return null
+  return user.reason === 'gone' ? (
     <Notice kind="error">{texts.alone.gone}</Notice>
   ) : (
     <Notice kind="error" action={<a href={pathTo(`/?code=${code}`)}>{texts.alone.join}</a>}>
@@ -40,37 +40,38 @@ function WhyAlone({ sitter, code = '' }: { sitter: Sitter; code: string | undefi
 }
 
 /** `/sheet`: one worksheet, or the list of all worksheets. */
-export function App({ address }: { address: ReadAddress }) {
-  const [tries, setTries] = useState(0)
-  const opened = useLoaded(() => open(address), [tries])
-  const again = <Button onClick={() => setTries(tries + 1)}>{texts.again}</Button>
+export function App({ address }: { address: ParsedSheetAddress }) {
+  const [retryCount, setRetryCount] = useState(0)
+  const loaded = useLoaded(() => loadPage(address), [retryCount])
+  const retryButton = <Button onClick={() => setRetryCount(retryCount + 1)}>{texts.again}</Button>
   useEffect(() => {
-    const timer = opened?.is === 'unanswered' ? setTimeout(() => setTries(tries + 1), RETRY_DELAY_MS) : undefined
+    const timer =
+      loaded?.kind === 'unanswered' ? setTimeout(() => setRetryCount(retryCount + 1), RETRY_DELAY_MS) : undefined
     return () => clearTimeout(timer)
-  }, [opened])
-  if (opened?.is !== 'ready')
+  }, [loaded])
+  if (loaded?.kind !== 'ready')
     return (
       <Frame left={<b>{texts.sheet}</b>}>
         <div class="sheet-list">
           <h1>{texts.sheet}</h1>
-          <Notice kind={opened === null ? 'info' : 'error'} action={opened !== null && again}>
-            {opened?.reason ?? texts.loading}
+          <Notice kind={loaded === null ? 'info' : 'error'} action={loaded !== null && retryButton}>
+            {loaded?.reason ?? texts.loading}
           </Notice>
         </div>
       </Frame>
     )
-  const { sitter, sheet } = opened
-  const why = <WhyAlone sitter={sitter} code={address.code} />
+  const { user, sheet } = loaded
+  const notice = <NotInClassNotice user={user} code={address.code} />
   return sheet === null ? (
-    <SheetList sitter={sitter} address={address}>
-      {address.unknown !== undefined && <Notice kind="error">{texts.unknown(address.unknown)}</Notice>}
-      {why}
+    <SheetList user={user} address={address}>
+      {address.unknownSheet !== undefined && <Notice kind="error">{texts.unknown(address.unknownSheet)}</Notice>}
+      {notice}
     </SheetList>
   ) : (
-    <SheetPage sheet={sheet} address={address} name={sitter.is === 'student' ? sitter.own.student.name : ''}>
-      {why}
-      {sheet.isRoundLost && sheet.keeper.work.value.from === null && (
-        <Notice kind="error" action={again}>
+    <SheetPage sheet={sheet} address={address} name={user.kind === 'student' ? user.own.student.name : ''}>
+      {notice}
+      {sheet.isRoundUnavailable && sheet.store.work.value.from === null && (
+        <Notice kind="error" action={retryButton}>
           {texts.roundLost}
         </Notice>
       )}

@@ -5,10 +5,10 @@ import { mount } from '../../components/mount.ts'
 import { loadTheme } from '../../link/storage/seats.ts'
 import { language } from '../../texts/language.ts'
 import { texts } from '../../texts/sheet.ts'
-import { addressIn } from './address.ts'
+import { parseSheetAddress } from './address.ts'
 import { App } from './app.tsx'
 
-const address = addressIn(location.search)
+const address = parseSheetAddress(location.search)
 document.documentElement.dataset['theme'] = loadTheme()
 document.title = `${address.sheet === undefined ? texts.sheets : sheetTitle(address.sheet, language)}, Netsplit`
 mount(<App address={address} />)

@@ -6,84 +6,99 @@ import { itemKey, formatOccasion } from '#shared/wire/work.ts'
 import type { WorkItem, Occasion, OwnWork } from '#shared/wire/work.ts'
 import { fetchRounds } from '../../link/api/rounds.ts'
 import { fetchOwnWork } from '../../link/api/own-work.ts'
-import { fetchOwnPiece, pieceWriter } from '../../link/api/work.ts'
-import type { Access } from '../../link/api/access.ts'
+import { fetchOwnPiece, createPieceWriter } from '../../link/api/work.ts'
+import type { ClassAccess } from '../../link/api/access.ts'
 import type { SheetAddress } from '../../link/page/sheet-address.ts'
-import { draftSlot, forgetDrafts } from '../../link/storage/drafts.ts'
-import { handedOver } from '../../link/storage/hand-over.ts'
-import { loadSeat, seatInAddress } from '../../link/storage/seats.ts'
-import { SheetKeeper } from '../../model/sheets/keeper.ts'
-import type { Remote } from '../../model/sheets/keeper.ts'
-import { roundMeant } from '../../model/sheets/occasion.ts'
-import { beginAlone, beginInClass } from './own-round.ts'
+import { draftSlot, deleteDrafts } from '../../link/storage/drafts.ts'
+import { loadHandedOverRecording } from '../../link/storage/hand-over.ts'
+import { loadSeat, parseSeatHash } from '../../link/storage/seats.ts'
+import { SheetSync } from '../../model/sheets/keeper.ts'
+import type { RemoteSheet } from '../../model/sheets/keeper.ts'
+import { defaultSheetRound } from '../../model/sheets/occasion.ts'
+import { createSheetFromSoloRound, createSheetFromClassRound } from './own-round.ts'
 
 /** The user of the page: a student in a class, or someone working alone, with the reason. */
-export type Sitter =
-  | { is: 'student'; access: Access; own: OwnWork }
-  | { is: 'alone'; why: 'no-class' | 'no-seat' | 'gone' }
+export type SheetUser =
+  | { kind: 'student'; access: ClassAccess; own: OwnWork }
+  | { kind: 'alone'; reason: 'no-class' | 'no-seat' | 'gone' }
 
 /** The server did not respond, so the request can be retried. */
-export interface Unanswered {
-  is: 'unanswered'
+export interface NoResponse {
+  kind: 'unanswered'
   reason: string
 }
 
-export async function findSitter(code: string | undefined): Promise<Sitter | Unanswered> {
-  if (code === undefined) return { is: 'alone', why: 'no-class' }
+export async function identifyUser(code: string | undefined): Promise<SheetUser | NoResponse> {
+  if (code === undefined) return { kind: 'alone', reason: 'no-class' }
   // Without browser storage, the seat token is in the URL.
-  const key = seatInAddress(location.hash)?.token ?? loadSeat(code)?.token ?? null
-  if (key === null) return { is: 'alone', why: 'no-seat' }
+  const key = parseSeatHash(location.hash)?.token ?? loadSeat(code)?.token ?? null
+  if (key === null) return { kind: 'alone', reason: 'no-seat' }
   const result = await fetchOwnWork({ code, key })
-  if (result.ok) return { is: 'student', access: { code, key }, own: result.value }
-  if (result.passing === true) return { is: 'unanswered', reason: result.reason }
-  if (result.gone) forgetDrafts(code)
-  return { is: 'alone', why: result.gone ? 'gone' : 'no-seat' }
+  if (result.ok) return { kind: 'student', access: { code, key }, own: result.value }
+  if (result.isTransient === true) return { kind: 'unanswered', reason: result.reason }
+  if (result.isNotFound) deleteDrafts(code)
+  return { kind: 'alone', reason: result.isNotFound ? 'gone' : 'no-seat' }
 }
 
 export interface OpenSheet {
-  is: 'open'
-  keeper: SheetKeeper
+  kind: 'open'
+  store: SheetSync
   /** The sheet's initial state if it were started now. */
-  fresh: SheetWork
+  blankWork: SheetWork
   /** True if the student's round could not be fetched. */
-  isRoundLost: boolean
+  isRoundUnavailable: boolean
   /** Null without a class. */
   occasion: Occasion | null
 }
 
-function freshOf(sheet: SheetId, begun: SheetWork | null, question?: number): Pick<OpenSheet, 'fresh' | 'isRoundLost'> {
-  const work = begun ?? createSheetWork(sheet)
-  return { fresh: { ...work, answers: sheetOf(sheet).blank(work.given, question) }, isRoundLost: begun === null }
+function createBlankWork(
+  sheet: SheetId,
+  initialWork: SheetWork | null,
+  question?: number,
+): Pick<OpenSheet, 'blankWork' | 'isRoundUnavailable'> {
+  const work = initialWork ?? createSheetWork(sheet)
+  return {
+    blankWork: { ...work, answers: sheetOf(sheet).blank(work.given, question) },
+    isRoundUnavailable: initialWork === null,
+  }
 }
 
 /** Opens a sheet with its saved work, or else blank and based on the student's round. Never rejects. */
 export async function openSheet(
   sheet: SheetId,
   address: SheetAddress,
-  sitter: Sitter,
-): Promise<OpenSheet | Unanswered> {
-  const handed = address.isHanded === true ? handedOver() : null
-  if (sitter.is === 'alone') {
-    const begun = freshOf(
+  user: SheetUser,
+): Promise<OpenSheet | NoResponse> {
+  const soloRecording = address.isHandedOver === true ? loadHandedOverRecording() : null
+  if (user.kind === 'alone') {
+    const blank = createBlankWork(
       sheet,
-      handed === null ? createSheetWork(sheet) : await beginAlone(sheet, handed),
+      soloRecording === null ? createSheetWork(sheet) : await createSheetFromSoloRound(sheet, soloRecording),
       address.question,
     )
-    return { is: 'open', ...begun, keeper: new SheetKeeper(begun.fresh, draftSlot('', sheet), null), occasion: null }
+    return { kind: 'open', ...blank, store: new SheetSync(blank.blankWork, draftSlot('', sheet), null), occasion: null }
   }
-  const { access, own } = sitter
+  const { access, own } = user
   const rounds = await fetchRounds(access.code, access.key)
   const played = typeof rounds === 'string' ? null : rounds
-  const occasion = address.occasion ?? { round: roundMeant(sheet, own, played ?? []) }
+  const occasion = address.occasion ?? { round: defaultSheetRound(sheet, own, played ?? []) }
   const item: WorkItem = { kind: 'sheet', name: sheet, occasion: formatOccasion(occasion) }
-  const work = handed === null ? played && (await beginInClass(sheet, access, played)) : await beginAlone(sheet, handed)
-  const begun = freshOf(sheet, work, address.question)
-  const remote: Remote = {
+  const work =
+    soloRecording === null
+      ? played && (await createSheetFromClassRound(sheet, access, played))
+      : await createSheetFromSoloRound(sheet, soloRecording)
+  const blank = createBlankWork(sheet, work, address.question)
+  const remote: RemoteSheet = {
     fetch: () => fetchOwnPiece(access, item),
-    writerFrom: base => pieceWriter(access, item, base),
+    writerFrom: base => createPieceWriter(access, item, base),
   }
   const result = await remote.fetch()
-  if (!result.ok) return { is: 'unanswered', reason: result.reason }
+  if (!result.ok) return { kind: 'unanswered', reason: result.reason }
   const slot = draftSlot(access.code, `${own.student.id}-${itemKey(item)}`)
-  return { is: 'open', ...begun, keeper: new SheetKeeper(begun.fresh, slot, { remote, piece: result.value }), occasion }
+  return {
+    kind: 'open',
+    ...blank,
+    store: new SheetSync(blank.blankWork, slot, { remote, piece: result.value }),
+    occasion,
+  }
 }

@@ -7,27 +7,29 @@ import type { RecordingInfo } from '#shared/wire/about.ts'
 import { KEYS_HEADER } from '#shared/wire/headers.ts'
 import type { PlayedRound } from '#shared/wire/rounds.ts'
 import { fetchJson } from '../../link/api/http.ts'
-import type { Access } from '../../link/api/access.ts'
-import type { Loading } from '../replay/load.ts'
+import type { ClassAccess } from '../../link/api/access.ts'
+import type { LoadState } from '../replay/load.ts'
 
 /** Limited because each candidate round is replayed in the browser. */
-const ROUNDS_TRIED_MAX = 3
+const CANDIDATE_ROUNDS_MAX = 3
 const answerMsMax = 8_000
 
 type Replayed = Omit<OwnRound, 'node'>
 
 /** Replays a recording, or returns null on failure. Loads the missions and the simulation lazily. */
-async function replayOf(source: { id: string } | { text: string }): Promise<Replayed | null> {
+async function replayRecording(source: { id: string } | { text: string }): Promise<Replayed | null> {
   const loading = import('../replay/load.ts')
   const loader = await loading.catch(() => null)
   const { signal } = new AbortController()
   let replayed: Replayed | null = null
-  const hear = (now: Loading): void => {
-    if (now.state !== 'ready') return
-    const { recording, facts } = now.round.replayed
-    replayed = { header: recording.header, mission: now.round.mission, facts }
+  const onProgress = (progress: LoadState): void => {
+    if (progress.state !== 'ready') return
+    const { recording, facts } = progress.round.replayed
+    replayed = { header: recording.header, mission: progress.round.mission, facts }
   }
-  await ('id' in source ? loader?.loadId(source.id, hear, signal) : loader?.loadText(source.text, '', hear, signal))
+  await ('id' in source
+    ? loader?.loadRecordingById(source.id, onProgress, signal)
+    : loader?.loadRecordingText(source.text, '', onProgress, signal))
   return replayed
 }
 
@@ -35,24 +37,24 @@ async function replayOf(source: { id: string } | { text: string }): Promise<Repl
  * Creates a blank sheet from the student's latest suitable round, or from the example if there is none. `rounds` is
  * sorted newest first. Returns null if a round cannot be fetched or replayed.
  */
-export async function beginInClass(
+export async function createSheetFromClassRound(
   sheet: SheetId,
-  { code, key }: Access,
+  { code, key }: ClassAccess,
   rounds: readonly PlayedRound[],
 ): Promise<SheetWork | null> {
   for (const { clusters } of rounds
     .filter(({ mission }) => canPrefillFrom(sheet, mission))
-    .slice(0, ROUNDS_TRIED_MAX)) {
+    .slice(0, CANDIDATE_ROUNDS_MAX)) {
     for (const { id } of clusters) {
       // Send only this key. If the browser also sent an instructor's key, no seat would be marked as the student's own.
       const about = await fetchJson<RecordingInfo>(`/api/recordings/${encodeURIComponent(id)}/about`, {
         headers: { [KEYS_HEADER]: `Bearer ${code}.${key}` },
-        answerMsMax,
+        timeoutMs: answerMsMax,
       })
       if (!about.ok) return null
       const node = about.value.seats.find(seat => seat.isOwn)?.node
       if (node === undefined) continue
-      const replayed = await replayOf({ id })
+      const replayed = await replayRecording({ id })
       if (replayed === null) return null
       const work = createSheetWork(sheet, { ...replayed, node }, id)
       if (work.from !== null) return work
@@ -62,8 +64,8 @@ export async function beginInClass(
 }
 
 /** Creates a blank sheet from the recording text of a solo round. Returns null if it cannot be replayed. */
-export async function beginAlone(sheet: SheetId, text: string): Promise<SheetWork | null> {
-  const replayed = await replayOf({ text })
+export async function createSheetFromSoloRound(sheet: SheetId, text: string): Promise<SheetWork | null> {
+  const replayed = await replayRecording({ text })
   if (replayed === null) return null
   const { header } = replayed
   const node = header.nodes[header.settings.playedBy.indexOf('student')]

@@ -4,37 +4,37 @@ import { Button } from '../../components/controls.tsx'
 import { useLoaded } from '../../components/hooks/use-loaded.ts'
 import { useTick } from '../../components/hooks/use-tick.ts'
 import { missionName, PrintedSheet } from '../../components/sheets/desk/printed-sheet.tsx'
-import { SheetDesk } from '../../components/sheets/desk/sheet-desk.tsx'
+import { SheetEditor } from '../../components/sheets/desk/sheet-desk.tsx'
 import { pathTo } from '../../link/page/paths.ts'
 import { sheetPath } from '../../link/page/sheet-address.ts'
 import type { SheetAddress } from '../../link/page/sheet-address.ts'
 import { texts } from '../../texts/sheet.ts'
-import { BackToClass, useClassNow } from './back-to-class.tsx'
+import { BackToClass, useClassState } from './back-to-class.tsx'
 import { Frame } from './frame.tsx'
 import type { OpenSheet } from './open.ts'
 
 /** A deadline further than this from now comes from a stale URL and is not displayed. */
-const TIME_SHOWN_MS_MAX = 3_600_000
+const COUNTDOWN_MS_MAX = 3_600_000
 
 /**
  * Returns how far the server's clock is ahead of the browser's. Uses the `Date` header, so it is accurate to a second.
  */
-async function serverAheadMs(): Promise<number> {
-  const answer = await fetch(pathTo('/sheet'), { method: 'HEAD', cache: 'no-store' }).catch(() => null)
-  const serverMs = Date.parse(answer?.headers.get('date') ?? '')
+async function fetchClockOffsetMs(): Promise<number> {
+  const response = await fetch(pathTo('/sheet'), { method: 'HEAD', cache: 'no-store' }).catch(() => null)
+  const serverMs = Date.parse(response?.headers.get('date') ?? '')
   return Number.isNaN(serverMs) ? 0 : serverMs - Date.now()
 }
 
 function TimeLeft({ untilMs }: { untilMs: number }) {
   useTick(1_000)
-  const aheadMs = useLoaded(serverAheadMs, [])
-  const leftMs = untilMs - Date.now() - (aheadMs ?? 0)
-  if (aheadMs === null || Math.abs(leftMs) > TIME_SHOWN_MS_MAX) return null
-  return leftMs <= 0 ? (
+  const offsetMs = useLoaded(fetchClockOffsetMs, [])
+  const remainingMs = untilMs - Date.now() - (offsetMs ?? 0)
+  if (offsetMs === null || Math.abs(remainingMs) > COUNTDOWN_MS_MAX) return null
+  return remainingMs <= 0 ? (
     <span role="status">{texts.timeOver}</span>
   ) : (
     <span role="timer">
-      <b class="sheet-time">{formatDuration(leftMs)}</b> <small>{texts.left}</small>
+      <b class="sheet-time">{formatDuration(remainingMs)}</b> <small>{texts.left}</small>
     </span>
   )
 }
@@ -48,20 +48,20 @@ export interface SheetPageProps {
 }
 
 /** One worksheet, in an editable and a printable version. */
-export function SheetPage({ sheet: { keeper, fresh }, address, name, children }: SheetPageProps) {
-  const work = keeper.work.value
+export function SheetPage({ sheet: { store, blankWork }, address, name, children }: SheetPageProps) {
+  const work = store.work.value
   const { from } = work
-  const { code, isHanded = false } = address
-  const now = useClassNow(address)
+  const { code, isHandedOver = false } = address
+  const classState = useClassState(address)
   return (
     <>
       <Frame
-        notice={code !== undefined && <BackToClass code={code} now={now} keeper={keeper} />}
+        notice={code !== undefined && <BackToClass code={code} classState={classState} store={store} />}
         left={
           <>
             <b>{texts.sheet}</b>
             {from !== null && <span class="sheet-aside">{texts.fromRound(missionName(from.mission))}</span>}
-            {now.untilMs !== null && <TimeLeft untilMs={now.untilMs} />}
+            {classState.untilMs !== null && <TimeLeft untilMs={classState.untilMs} />}
           </>
         }
         right={
@@ -70,14 +70,14 @@ export function SheetPage({ sheet: { keeper, fresh }, address, name, children }:
               <bdi>{name}</bdi>
               {from !== null && `${name === '' ? '' : ', '}${texts.youWere(from.node)}`}
             </span>
-            <a href={sheetPath({ code, isHanded }) + location.hash}>{texts.all}</a>
+            <a href={sheetPath({ code, isHandedOver }) + location.hash}>{texts.all}</a>
             <Button onClick={() => print()}>{texts.print}</Button>
           </>
         }
       >
-        <SheetDesk keeper={keeper} fresh={fresh}>
+        <SheetEditor store={store} initialWork={blankWork}>
           {children}
-        </SheetDesk>
+        </SheetEditor>
       </Frame>
       <PrintedSheet work={work} name={name} />
     </>

@@ -6,18 +6,18 @@ import { Wordmark } from '../../components/stage/brand.tsx'
 import { MissionCards } from '../../components/cards/card-links.tsx'
 import { Button } from '../../components/controls.tsx'
 import { describeViolation } from '../../localized/fact-words.ts'
-import { handOver } from '../../link/storage/hand-over.ts'
+import { handOverRecording } from '../../link/storage/hand-over.ts'
 import { openReplay } from '../../link/page/open-replay.ts'
 import { saveFile } from '../../link/storage/save-file.ts'
 import { missionHasClients } from '../../model/cluster/has-clients.ts'
-import type { Solo, SoloChoice } from '../../solo/solo-game.ts'
+import type { SoloGame, SoloChoice } from '../../solo/solo-game.ts'
 import { texts } from '../../texts/solo.ts'
 import { Decisions } from '../play/decisions.tsx'
 import { Scores } from '../play/round/scores.tsx'
 import { AgainstPar } from '../play/against-par.tsx'
 import { parStepsOf } from '#shared/report/par.ts'
-import { FogLifts, StillFog, useDebrief } from '../play/reveal/fog-lifts.tsx'
-import { Hunt } from './hunt.tsx'
+import { RoundSummary, SummaryPlaceholder, useDebrief } from '../play/reveal/fog-lifts.tsx'
+import { MisconceptionHunt } from './hunt.tsx'
 import { MissionMetrics } from '../play/round/policy.tsx'
 import { Notice } from '../../components/slips.tsx'
 import { useSteps } from '../../components/hooks/use-steps.ts'
@@ -26,21 +26,21 @@ import { sheetPath } from '../../link/page/sheet-address.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { findPosition } from '#shared/sim/model/shown/position.ts'
 
-export interface AfterProps {
-  solo: Solo
+export interface SoloDebriefProps {
+  solo: SoloGame
   onAgain: (choice: SoloChoice) => void
   /** Buttons that lead away from this round. */
-  ways: ComponentChildren
+  navButtons: ComponentChildren
   /** False where the round has worksheets of its own. */
   offersSheets?: boolean
 }
 
 /** The screen after a solo round: beliefs against the true state, the violations and where to look next. */
-export function After({ solo, onAgain, ways, offersSheets = true }: AfterProps) {
+export function SoloDebrief({ solo, onAgain, navButtons, offersSheets = true }: SoloDebriefProps) {
   const { mission, nodes } = solo.choice
   const { hidden } = solo
-  const recording = useMemo(() => solo.soFar(), [solo])
-  const text = (): string => encodeRecording(solo.recording())
+  const recording = useMemo(() => solo.partialRecording(), [solo])
+  const recordingText = (): string => encodeRecording(solo.recording())
   const quality = useMemo(() => solo.quality(), [solo])
   const seat = solo.game.student.seat.value
   const [hasFailed, setFailed] = useState(false)
@@ -48,15 +48,16 @@ export function After({ solo, onAgain, ways, offersSheets = true }: AfterProps) 
   const metrics = solo.game.student.metrics.value
   // Computed on the main thread, because a worker's script would need the network.
   const par = useSteps(() => (debrief === null ? null : parStepsOf(mission, recording)), [debrief])
-  const [isGuessed, setGuessed] = useState(solo.choice.before !== undefined)
+  const [isGuessed, setGuessed] = useState(solo.choice.previousScore !== undefined)
   const [errorText, setErrorText] = useState<string | null>(null)
-  const watch = async (hash: string): Promise<void> => {
-    const failed = await openReplay(text(), hash)
-    if (failed !== null) setErrorText(texts[failed])
+  const watchReplay = async (hash: string): Promise<void> => {
+    const errorCode = await openReplay(recordingText(), hash)
+    if (errorCode !== null) setErrorText(texts[errorCode])
   }
-  const save = (): void => saveFile(`netsplit-${mission.id}-${solo.choice.seed}.jsonl`, [text()], 'application/jsonl')
-  const broke = sortWorstFirst(solo.violations)
-  const violatedInvariants = [...new Set(broke.map(({ claim: invariant }) => invariant))]
+  const save = (): void =>
+    saveFile(`netsplit-${mission.id}-${solo.choice.seed}.jsonl`, [recordingText()], 'application/jsonl')
+  const violations = sortWorstFirst(solo.violations)
+  const violatedInvariants = [...new Set(violations.map(({ claim: invariant }) => invariant))]
   return (
     <div class="play solo-over">
       <header class="topbar">
@@ -67,26 +68,26 @@ export function After({ solo, onAgain, ways, offersSheets = true }: AfterProps) 
           <h1>{texts.over}</h1>
           <b>{(findPosition(mission, solo.choice.position) ?? mission).title}</b>
         </div>
-        <div class="topbar-right">{ways}</div>
+        <div class="topbar-right">{navButtons}</div>
       </header>
       <main class="after-round">
         {hidden !== null && !isGuessed ? (
-          <Hunt solo={solo} hidden={hidden} onDone={() => setGuessed(true)} />
+          <MisconceptionHunt solo={solo} hidden={hidden} onDone={() => setGuessed(true)} />
         ) : debrief === null && !hasFailed ? (
-          <StillFog />
+          <SummaryPlaceholder />
         ) : (
           <>
             {debrief !== null && (
-              <FogLifts
+              <RoundSummary
                 mission={mission}
                 recording={recording}
                 debrief={debrief}
                 par={par}
                 metrics={metrics}
-                before={solo.choice.before}
-                onAgain={() => onAgain({ ...solo.choice, before: debrief.earned.total })}
+                previousScore={solo.choice.previousScore}
+                onAgain={() => onAgain({ ...solo.choice, previousScore: debrief.earned.total })}
                 onReplay={hash => {
-                  void watch(hash)
+                  void watchReplay(hash)
                 }}
               />
             )}
@@ -98,13 +99,13 @@ export function After({ solo, onAgain, ways, offersSheets = true }: AfterProps) 
                 )}
                 <ul class="solo-broke">
                   {violatedInvariants.map(invariant => {
-                    const all = broke.filter(one => one.claim === invariant)
-                    const one = all[0]
-                    return one === undefined ? null : (
+                    const occurrences = violations.filter(violation => violation.claim === invariant)
+                    const violation = occurrences[0]
+                    return violation === undefined ? null : (
                       <li key={invariant}>
                         <b>{mission.invariants[invariant]?.statement}</b>{' '}
-                        <span class="quiet">{texts.times(all.length)}</span>
-                        <p>{describeViolation(one, mission)}</p>
+                        <span class="quiet">{texts.times(occurrences.length)}</span>
+                        <p>{describeViolation(violation, mission)}</p>
                         <p class="quiet">{mission.invariants[invariant]?.prevention}</p>
                       </li>
                     )
@@ -114,7 +115,7 @@ export function After({ solo, onAgain, ways, offersSheets = true }: AfterProps) 
                 <MissionCards mission={mission.id} />
               </section>
               <section class="solo-next">
-                <Scores score={solo.score()} hasClients={missionHasClients(mission, nodes)} par={par} over />
+                <Scores score={solo.score()} hasClients={missionHasClients(mission, nodes)} par={par} isFinal />
                 {quality !== null && seat !== null && (
                   <Decisions
                     quality={{ ...quality, mistakes: [] }}
@@ -123,12 +124,12 @@ export function After({ solo, onAgain, ways, offersSheets = true }: AfterProps) 
                     selfAt={() => seat.self}
                   />
                 )}
-                {metrics !== null && <MissionMetrics mission={mission} values={metrics} over />}
+                {metrics !== null && <MissionMetrics mission={mission} values={metrics} isFinal />}
                 {offersSheets && (
                   <SheetLinks
                     mission={mission.id}
-                    pathOf={sheet => sheetPath({ sheet, isHanded: true })}
-                    onFollow={() => handOver(text())}
+                    pathOf={sheet => sheetPath({ sheet, isHandedOver: true })}
+                    onFollow={() => handOverRecording(recordingText())}
                   />
                 )}
                 <Button icon="save" onClick={save}>

@@ -5,69 +5,72 @@ import type { Level } from '#shared/sim/model/types.ts'
 import { Wordmark } from '../../components/stage/brand.tsx'
 import { MissionCards } from '../../components/cards/card-links.tsx'
 import { Button, Segmented } from '../../components/controls.tsx'
-import { ChosenLine, CourseMap } from '../../components/course/course-map.tsx'
-import { follow } from '../../components/course/followed.ts'
-import { stopOf } from '../../localized/course.ts'
-import { missionNow, missionToCome } from '../../localized/missions.ts'
+import { SelectedMissionSummary, CourseMap } from '../../components/course/course-map.tsx'
+import { selectCourse } from '../../components/course/followed.ts'
+import { findCourseEntry } from '../../localized/course.ts'
+import { getMissionIfLoaded, waitForMission } from '../../localized/missions.ts'
 import { COURSES } from '../../model/course/ready-courses.ts'
-import { choiceIn, freshSeed, isSeed, LENGTHS } from '../../solo/choice-address.ts'
+import { parseSoloChoice, randomSeed, isSeed, ROUND_LENGTHS_MINUTES } from '../../solo/choice-address.ts'
 import type { SoloChoice } from '../../solo/solo-game.ts'
 import { texts as common } from '../../texts/common.ts'
 import { texts as courseTexts } from '../../texts/course.ts'
 import { texts } from '../../texts/solo.ts'
 import { texts as playTexts } from '../../texts/play.ts'
 import { pathTo } from '../../link/page/paths.ts'
-import { RoleChoice, roleIn } from './role-choice.tsx'
-import { progressHere } from './opening.ts'
+import { RolePicker, selectedRole } from './role-choice.tsx'
+import { localProgress } from './opening.ts'
 import './choose.css'
 import { findPosition } from '#shared/sim/model/shown/position.ts'
 import { PositionField } from '../../components/position/position-field.tsx'
 
 /** The setup form for a solo round: mission, help level, faults and whether a peer has a hidden misconception. */
-export function Choose({
-  offered,
-  before,
+export function SoloSetup({
+  defaultMission,
+  previousChoice,
   onStart,
-  onPractice,
+  onTutorial,
 }: {
-  offered: Mission
-  before: SoloChoice | null
+  defaultMission: Mission
+  previousChoice: SoloChoice | null
   onStart: (choice: SoloChoice) => void
-  onPractice: () => void
+  onTutorial: () => void
 }) {
-  const progress = progressHere()
+  const progress = localProgress()
   const [choice, setChoice] = useState<SoloChoice>(
     () =>
-      before ?? {
-        mission: offered,
-        level: offered.defaultLevel ?? 'L2',
-        nodes: offered.nodes.defaultCount,
+      previousChoice ?? {
+        mission: defaultMission,
+        level: defaultMission.defaultLevel ?? 'L2',
+        nodes: defaultMission.nodes.defaultCount,
         minutes: 3,
-        seed: freshSeed(),
+        seed: randomSeed(),
         chaos: true,
         hidden: false,
-        ...choiceIn(location.search, { [offered.id]: offered }),
+        ...parseSoloChoice(location.search, { [defaultMission.id]: defaultMission }),
       },
   )
   const [seedText, setSeedText] = useState(String(choice.seed))
   const seed = Number(seedText)
   const change = (next: Partial<SoloChoice>): void => setChoice({ ...choice, ...next })
   const { mission } = choice
-  const stop = stopOf(mission.id)
+  const stop = findCourseEntry(mission.id)
   const position = findPosition(mission, choice.position)
-  const sizes = Array.from({ length: mission.nodes.max - mission.nodes.min + 1 }, (_, at) => mission.nodes.min + at)
-  const wanted = useRef(mission.id)
-  const pick = async (id: string): Promise<void> => {
-    wanted.current = id
-    await missionToCome(id)
-    const next = missionNow(id)
-    if (next === null || wanted.current !== id) return
-    setChoice(now => ({
-      ...now,
+  const sizes = Array.from(
+    { length: mission.nodes.max - mission.nodes.min + 1 },
+    (_, index) => mission.nodes.min + index,
+  )
+  const requestedId = useRef(mission.id)
+  const selectMission = async (id: string): Promise<void> => {
+    requestedId.current = id
+    await waitForMission(id)
+    const next = getMissionIfLoaded(id)
+    if (next === null || requestedId.current !== id) return
+    setChoice(current => ({
+      ...current,
       mission: next,
       position: undefined,
-      level: next.defaultLevel ?? now.level,
-      nodes: Math.max(next.nodes.min, Math.min(next.nodes.max, now.nodes)),
+      level: next.defaultLevel ?? current.level,
+      nodes: Math.max(next.nodes.min, Math.min(next.nodes.max, current.nodes)),
     }))
   }
   return (
@@ -90,7 +93,7 @@ export function Choose({
           class="solo-choice"
           onSubmit={event => {
             event.preventDefault()
-            if (isSeed(seed)) onStart({ ...choice, seed, role: roleIn(choice) })
+            if (isSeed(seed)) onStart({ ...choice, seed, role: selectedRole(choice) })
           }}
         >
           <section class="solo-course" aria-label={texts.mission}>
@@ -99,18 +102,18 @@ export function Choose({
               <Segmented
                 label={courseTexts.ready}
                 value={progress.course}
-                onChange={follow}
+                onChange={selectCourse}
                 options={COURSES.map(value => ({ value, label: courseTexts.courses[value].name }))}
               />
             </div>
             <CourseMap
               progress={progress}
-              chosen={mission.id}
+              selectedId={mission.id}
               minutesOf={() => choice.minutes}
-              onChoose={({ id }) => void pick(id)}
+              onChoose={({ id }) => void selectMission(id)}
             />
             <div class="solo-brief">
-              {stop !== undefined && <ChosenLine stop={stop} progress={progress} />}
+              {stop !== undefined && <SelectedMissionSummary stop={stop} progress={progress} />}
               <p class="quiet">{(position ?? mission.lesson).brief}</p>
               <MissionCards mission={mission.id} />
             </div>
@@ -125,7 +128,7 @@ export function Choose({
                 change({ position: id, ...(next && { nodes: next.nodes, minutes: next.minutes, hidden: false }) })
               }
             />
-            <RoleChoice choice={choice} onChange={role => change({ role })} />
+            <RolePicker choice={choice} onChange={role => change({ role })} />
             <div>
               <span>{texts.level}</span>
               <Segmented
@@ -135,7 +138,7 @@ export function Choose({
                 options={LEVELS.map(value => ({ value, label: common.levels[value] }))}
               />
               <small>
-                {choice.mission.defaultLevel === choice.level && <b>{texts.madeFor(choice.level)} </b>}
+                {choice.mission.defaultLevel === choice.level && <b>{texts.recommendedLevel(choice.level)} </b>}
                 {playTexts.levels[choice.level]}
               </small>
             </div>
@@ -158,7 +161,7 @@ export function Choose({
                 label={texts.minutes}
                 value={choice.minutes}
                 onChange={minutes => change({ minutes })}
-                options={LENGTHS.map(value => ({ value, label: texts.minutesOf(value) }))}
+                options={ROUND_LENGTHS_MINUTES.map(value => ({ value, label: texts.minutesOf(value) }))}
               />
             </div>
             {position === undefined && (
@@ -196,7 +199,7 @@ export function Choose({
               <Button kind="primary" type="submit" icon="play">
                 {texts.start}
               </Button>
-              <Button onClick={onPractice}>{texts.tryFirst}</Button>
+              <Button onClick={onTutorial}>{texts.tryFirst}</Button>
             </div>
           </section>
         </form>

@@ -1,19 +1,19 @@
 import { useState } from 'preact/hooks'
 import { texts } from '../../texts/solo.ts'
 import { Button, Segmented } from '../../components/controls.tsx'
-import { CLUES_MIN, ideasOf } from '../../solo/hidden-idea.ts'
+import { CLUES_MIN, listHideableMisconceptions } from '../../solo/hidden-idea.ts'
 import type { BotLogEntry } from '#shared/reveal/diaries.ts'
-import type { Hidden } from '../../solo/hidden-idea.ts'
-import type { Solo } from '../../solo/solo-game.ts'
+import type { HiddenMisconception } from '../../solo/hidden-idea.ts'
+import type { SoloGame } from '../../solo/solo-game.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 
-const LATEST_SHOWN = 3
+const LATEST_ENTRIES_MAX = 3
 
 function BotLogList({ entries }: { entries: readonly BotLogEntry[] }) {
   return (
     <ul class="diaries">
-      {entries.map(({ atMs, node, text }, at) => (
-        <li key={at}>
+      {entries.map(({ atMs, node, text }, index) => (
+        <li key={index}>
           <time class="mono">{formatClock(atMs, 'm:ss')}</time> <b>{node}:</b> {text}
         </li>
       ))}
@@ -27,16 +27,16 @@ export function LatestBotLogs({ entries }: { entries: readonly BotLogEntry[] }) 
     <section class="bet">
       <h3>{texts.botLogs.title}</h3>
       {entries.length === 0 && <p>{texts.botLogs.empty}</p>}
-      <BotLogList entries={entries.slice(-LATEST_SHOWN).toReversed()} />
+      <BotLogList entries={entries.slice(-LATEST_ENTRIES_MAX).toReversed()} />
     </section>
   )
 }
 
 /** Before the debrief, asks which peer had which misconception, beside the full bot logs. */
-export function Hunt(props: HuntProps) {
+export function MisconceptionHunt(props: MisconceptionHuntProps) {
   return (
     <div class="solo-after">
-      <Guess {...props} />
+      <GuessForm {...props} />
       <section>
         <h2>{texts.botLogs.title}</h2>
         <BotLogList entries={props.solo.botLogs} />
@@ -45,14 +45,14 @@ export function Hunt(props: HuntProps) {
   )
 }
 
-interface HuntProps {
-  solo: Solo
-  hidden: Hidden
+interface MisconceptionHuntProps {
+  solo: SoloGame
+  hidden: HiddenMisconception
   onDone: () => void
 }
 
 /** Takes a single guess at the peer and its misconception, then shows the answer. */
-function Guess({ solo, hidden, onDone }: HuntProps) {
+function GuessForm({ solo, hidden, onDone }: MisconceptionHuntProps) {
   const { mission } = solo.choice
   const peers = solo.link.lobby.value.clusters[0]?.seats.filter(({ here }) => !here).map(({ node }) => node) ?? []
   const [node, setNode] = useState('')
@@ -61,11 +61,11 @@ function Guess({ solo, hidden, onDone }: HuntProps) {
   const idea = (id: string): string => mission.misconceptions[id]?.statement ?? id
   if (done) {
     const clues = solo.botLogs.filter(({ isClue }) => isClue).slice(0, CLUES_MIN)
-    const verdict = node !== hidden.node ? texts.wrong : belief === hidden.belief ? texts.right : texts.rightPeer
+    const verdict = node !== hidden.node ? texts.wrong : belief === hidden.misconception ? texts.right : texts.rightPeer
     return (
       <section class="solo-hunt" role="status">
         <h2>{verdict(hidden.node)}</h2>
-        <blockquote>{idea(hidden.belief)}</blockquote>
+        <blockquote>{idea(hidden.misconception)}</blockquote>
         {clues.length > 0 && <h3>{texts.botLogs.clues}</h3>}
         <BotLogList entries={clues} />
         {clues.length < CLUES_MIN && <p>{texts.botLogs.tooFew}</p>}
@@ -86,14 +86,18 @@ function Guess({ solo, hidden, onDone }: HuntProps) {
       />
       <fieldset>
         <legend>{texts.whatTitle}</legend>
-        {ideasOf(mission).map(id => (
+        {listHideableMisconceptions(mission).map(id => (
           <label key={id}>
             <input type="radio" name="idea" value={id} checked={belief === id} onChange={() => setBelief(id)} />
             <span>{idea(id)}</span>
           </label>
         ))}
       </fieldset>
-      <Button kind="primary" refusal={node === '' || belief === '' ? texts.choose : null} onClick={() => setDone(true)}>
+      <Button
+        kind="primary"
+        disabledReason={node === '' || belief === '' ? texts.choose : null}
+        onClick={() => setDone(true)}
+      >
         {texts.name}
       </Button>
     </section>

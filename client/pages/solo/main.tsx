@@ -4,11 +4,11 @@ import './solo.css'
 import { loadTheme } from '../../link/storage/seats.ts'
 import { mount } from '../../components/mount.ts'
 import { texts } from '../../texts/solo.ts'
-import { loadOpening, loadRounds } from './opening.ts'
+import { loadInitialMission, loadRoundModule } from './opening.ts'
 import { SoloPage } from './solo-page.tsx'
 
 document.documentElement.dataset['theme'] = loadTheme()
 document.title = texts.pageTitle
-mount(<SoloPage offered={await loadOpening()} />)
+mount(<SoloPage defaultMission={await loadInitialMission()} />)
 // Preload everything a round needs during setup, so that the page then works offline.
-Promise.all([loadRounds(), import('../../stage/mount.ts')]).catch(() => undefined)
+Promise.all([loadRoundModule(), import('../../stage/mount.ts')]).catch(() => undefined)

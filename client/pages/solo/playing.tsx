@@ -1,43 +1,43 @@
 import { useEffect } from 'preact/hooks'
 import { texts } from '../../texts/solo.ts'
-import { Round } from '../play/round/round.tsx'
-import { After } from './after.tsx'
-import type { AfterProps } from './after.tsx'
+import { RoundScreen } from '../play/round/round.tsx'
+import { SoloDebrief } from './after.tsx'
+import type { SoloDebriefProps } from './after.tsx'
 import { Button } from '../../components/controls.tsx'
 import { LatestBotLogs } from './hunt.tsx'
 import { saveRound } from '../../solo/kept-round.ts'
-import type { Solo } from '../../solo/solo-game.ts'
+import type { SoloGame } from '../../solo/solo-game.ts'
 import './solo.css'
 
-interface PlayingProps extends AfterProps {
+interface SoloRoundProps extends SoloDebriefProps {
   /** Called when the page is hidden or about to unload. */
-  onSave?: (solo: Solo) => void
+  onSave?: (solo: SoloGame) => void
   /** If true, the round is scored to its planned end, so it can be fast-forwarded but not ended early. */
-  isWhole?: boolean
+  requiresFullRound?: boolean
 }
 
 /** A solo round, followed by its debrief. */
-export function Playing({ solo, onSave = saveRound, isWhole = false, ...after }: PlayingProps) {
+export function SoloRound({ solo, onSave = saveRound, requiresFullRound = false, ...debriefProps }: SoloRoundProps) {
   const { game, link } = solo
   const lobby = link.lobby.value
   const seat = game.student.seat.value
   useEffect(() => () => game.close(), [game])
   // Pause and save when the tab is hidden: no bot takes over in solo play, and the browser may discard the tab.
   useEffect(() => {
-    const leave = (): void => {
-      if (!link.lobby.peek().paused && !solo.over.peek()) link.pause(true)
+    const pauseAndSave = (): void => {
+      if (!link.lobby.peek().paused && !solo.isOver.peek()) link.pause(true)
       // A retry within a class page is not saved, since a reload returns to the class.
       if (solo.choice.again === undefined) onSave(solo)
     }
-    const listening = new AbortController()
-    document.addEventListener('visibilitychange', () => document.hidden && leave(), listening)
-    addEventListener('pagehide', leave, listening)
-    return () => listening.abort()
+    const controller = new AbortController()
+    document.addEventListener('visibilitychange', () => document.hidden && pauseAndSave(), controller)
+    addEventListener('pagehide', pauseAndSave, controller)
+    return () => controller.abort()
   }, [solo])
-  if (solo.over.value) return <After solo={solo} {...after} />
+  if (solo.isOver.value) return <SoloDebrief solo={solo} {...debriefProps} />
   if (seat === null) return null
   return (
-    <Round
+    <RoundScreen
       game={game}
       lobby={lobby}
       seat={seat}
@@ -51,8 +51,8 @@ export function Playing({ solo, onSave = saveRound, isWhole = false, ...after }:
           >
             {lobby.paused ? texts.goOn : texts.pause}
           </Button>
-          {isWhole ? (
-            <Button kind="quiet" icon="step" title={texts.skipNote} onClick={() => link.runOut()}>
+          {requiresFullRound ? (
+            <Button kind="quiet" icon="step" title={texts.skipNote} onClick={() => link.runToEnd()}>
               {texts.skip}
             </Button>
           ) : (

@@ -1,66 +1,67 @@
 import { useEffect, useState } from 'preact/hooks'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { Button } from '../../components/controls.tsx'
-import { freshSeed, searchOf } from '../../solo/choice-address.ts'
-import { dealt, startSolo } from '../../solo/solo-game.ts'
-import type { Solo, SoloChoice } from '../../solo/solo-game.ts'
+import { randomSeed, formatSoloChoice } from '../../solo/choice-address.ts'
+import { findPlayableChoice, startSolo } from '../../solo/solo-game.ts'
+import type { SoloGame, SoloChoice } from '../../solo/solo-game.ts'
 import { texts } from '../../texts/solo.ts'
 import { Tutorial } from '../play/tutorial.tsx'
-import { Choose } from './choose.tsx'
-import { rounds } from './opening.ts'
+import { SoloSetup } from './choose.tsx'
+import { roundModule } from './opening.ts'
 import { Notice } from '../../components/slips.tsx'
 import { addPractisedMission } from '../../link/storage/course.ts'
-import { showAddress } from '../../link/page/history-entry.ts'
+import { replaceUrl } from '../../link/page/history-entry.ts'
 
 /** `pendingChoice` is a round that was started before the round module had loaded. */
-type Shown =
-  | { what: 'choose'; isUndealt?: true; pendingChoice?: SoloChoice }
-  | { what: 'practice' }
-  | { what: 'solo'; solo: Solo }
+type Screen =
+  | { kind: 'choose'; hasDealFailed?: true; pendingChoice?: SoloChoice }
+  | { kind: 'practice' }
+  | { kind: 'solo'; solo: SoloGame }
 
-function firstShown(): Shown {
-  if (location.hash === '#tutorial') return { what: 'practice' }
-  const solo = rounds.value?.resumeRound(location.search, rounds.value.allMissions) ?? null
-  return solo === null ? { what: 'choose' } : { what: 'solo', solo }
+function initialScreen(): Screen {
+  if (location.hash === '#tutorial') return { kind: 'practice' }
+  const solo = roundModule.value?.resumeRound(location.search, roundModule.value.allMissions) ?? null
+  return solo === null ? { kind: 'choose' } : { kind: 'solo', solo }
 }
 
 /** `/solo`: setup, round and debrief, all in one page. */
-export function SoloPage({ offered }: { offered: Mission }) {
-  const parts = rounds.value
-  const [shown, setShown] = useState(firstShown)
+export function SoloPage({ defaultMission }: { defaultMission: Mission }) {
+  const module = roundModule.value
+  const [screen, setScreen] = useState(initialScreen)
   const [choice, setChoice] = useState<SoloChoice | null>(null)
-  const ended = shown.what === 'solo' && shown.solo.over.value ? shown.solo.choice.mission.id : null
+  const finishedMissionId = screen.kind === 'solo' && screen.solo.isOver.value ? screen.solo.choice.mission.id : null
   useEffect(() => {
-    if (ended !== null) addPractisedMission(ended)
-  }, [ended])
+    if (finishedMissionId !== null) addPractisedMission(finishedMissionId)
+  }, [finishedMissionId])
   const play = (requested: SoloChoice): void => {
-    if (parts === null) return setShown({ what: 'choose', pendingChoice: requested })
-    const next = dealt(requested)
+    if (module === null) return setScreen({ kind: 'choose', pendingChoice: requested })
+    const next = findPlayableChoice(requested)
     setChoice(next ?? requested)
-    if (next === null) return setShown({ what: 'choose', isUndealt: true })
-    showAddress(location.pathname + searchOf(next))
-    setShown({ what: 'solo', solo: startSolo(next) })
+    if (next === null) return setScreen({ kind: 'choose', hasDealFailed: true })
+    replaceUrl(location.pathname + formatSoloChoice(next))
+    setScreen({ kind: 'solo', solo: startSolo(next) })
   }
   useEffect(() => {
-    if (parts !== null && shown.what === 'choose' && shown.pendingChoice !== undefined) play(shown.pendingChoice)
-  }, [parts, shown])
-  const playAnother = (same: SoloChoice): void => play({ ...same, before: undefined, seed: freshSeed() })
-  const choose = (): void => {
-    if (location.hash !== '') showAddress(location.pathname + location.search)
-    parts?.forgetRound()
-    setShown({ what: 'choose' })
+    if (module !== null && screen.kind === 'choose' && screen.pendingChoice !== undefined) play(screen.pendingChoice)
+  }, [module, screen])
+  const playAnother = (previous: SoloChoice): void =>
+    play({ ...previous, previousScore: undefined, seed: randomSeed() })
+  const showSetup = (): void => {
+    if (location.hash !== '') replaceUrl(location.pathname + location.search)
+    module?.deleteSavedRound()
+    setScreen({ kind: 'choose' })
   }
-  switch (shown.what) {
+  switch (screen.kind) {
     case 'choose':
       return (
         <>
-          <Choose
-            offered={offered}
-            before={choice}
-            onStart={requested => play({ ...requested, before: undefined })}
-            onPractice={() => setShown({ what: 'practice' })}
+          <SoloSetup
+            defaultMission={defaultMission}
+            previousChoice={choice}
+            onStart={requested => play({ ...requested, previousScore: undefined })}
+            onTutorial={() => setScreen({ kind: 'practice' })}
           />
-          {shown.isUndealt === true && (
+          {screen.hasDealFailed === true && (
             <div class="play-banner">
               <Notice kind="error">{texts.botLogs.undealt}</Notice>
             </div>
@@ -68,16 +69,16 @@ export function SoloPage({ offered }: { offered: Mission }) {
         </>
       )
     case 'practice':
-      return <Tutorial name={texts.you} onClose={choose} />
+      return <Tutorial name={texts.you} onClose={showSetup} />
     case 'solo':
-      return parts === null ? null : (
-        <parts.Playing
-          solo={shown.solo}
+      return module === null ? null : (
+        <module.SoloRound
+          solo={screen.solo}
           onAgain={play}
-          ways={
+          navButtons={
             <>
-              <Button onClick={() => playAnother(shown.solo.choice)}>{texts.other}</Button>
-              <Button onClick={choose}>{texts.choices}</Button>
+              <Button onClick={() => playAnother(screen.solo.choice)}>{texts.other}</Button>
+              <Button onClick={showSetup}>{texts.choices}</Button>
             </>
           }
         />

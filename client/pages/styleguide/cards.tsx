@@ -1,50 +1,50 @@
 import {
   ViolationItem,
-  Card,
+  InboxCard,
   FaultChip,
   Icon,
-  KeyButton,
+  ShortcutButton,
   Notice,
   RequestTicket,
-  Rift,
+  PartitionGlyph,
   Tally,
 } from '../../components/index.ts'
 
-const nothing = () => undefined
+const noop = () => undefined
 
 /** Samples of inbox cards, requests, faults and violations. */
-export function Cards() {
+export function CardSamples() {
   return (
     <>
       <section data-part="inbox">
         <h3>Inbox</h3>
-        <Card
+        <InboxCard
           state="hot"
           packet={{ family: 'ask', letter: 'R' }}
           sentence="D asks for your vote in term 3"
-          why="You are in term 2. You have not voted in term 3."
+          explanation="You are in term 2. You have not voted in term 3."
           kind="REQUEST_VOTE"
           age="0.4 s ago"
         >
-          <KeyButton number={1} label="Grant" state="hot" onPress={nothing} />
-          <KeyButton number={2} label="Deny" state="hot" onPress={nothing} />
-        </Card>
-        <Card
+          <ShortcutButton shortcut={1} label="Grant" state="hot" onPress={noop} />
+          <ShortcutButton shortcut={2} label="Deny" state="hot" onPress={noop} />
+        </InboxCard>
+        <InboxCard
           state="new"
           packet={{ family: 'beat', letter: 'H' }}
           sentence="A says it leads term 2"
           kind="HEARTBEAT"
           age="1.1 s ago"
         />
-        <Card
+        <InboxCard
           state="done"
           packet={{ family: 'answer', letter: 'Y' }}
           sentence="D votes for you in term 1"
-          why="Term 1 is over."
+          explanation="Term 1 is over."
           kind="VOTE"
           age="4.2 s ago"
         />
-        <Card
+        <InboxCard
           state="old"
           packet={{ family: 'beat', letter: 'H' }}
           sentence="A says it leads term 2"
@@ -57,26 +57,26 @@ export function Cards() {
       <section data-part="requests">
         <h3>Requests</h3>
         <RequestTicket
-          hot
+          isActive
           command="get color"
           secondsLeft={6}
           secondsTotal={18}
-          hold={
+          localState={
             <>
               You hold <code>blue</code>. You believe A leads.
             </>
           }
         >
-          <KeyButton number={3} label="Answer" consequence="blue" state="hot" onPress={nothing} />
-          <KeyButton number={4} label="Redirect" consequence="to A" state="hot" onPress={nothing} />
+          <ShortcutButton shortcut={3} label="Answer" consequence="blue" state="hot" onPress={noop} />
+          <ShortcutButton shortcut={4} label="Redirect" consequence="to A" state="hot" onPress={noop} />
         </RequestTicket>
         <RequestTicket
-          hot={false}
+          isActive={false}
           command="put color=red"
           secondsLeft={4}
           secondsTotal={18}
-          hold="Next in line."
-          onPick={nothing}
+          localState="Next in line."
+          onPick={noop}
         />
         <h3>Faults</h3>
         <FaultChip
@@ -85,7 +85,7 @@ export function Cards() {
           detail="asked 2,500 ms, got 2,504"
           secondsLeft={26}
           secondsTotal={45}
-          onStop={nothing}
+          onStop={noop}
         />
         <ViolationItem
           invariant="no-stale-serve"
@@ -93,10 +93,10 @@ export function Cards() {
           time="Heron 02:36.2"
           sentence="A, cut off since 02:14, answered blue to get color."
           witnessLabel="Show the witness, 5 facts"
-          onWitness={nothing}
+          onWitness={noop}
         />
         <h3>Rift</h3>
-        <Rift label="a cut" />
+        <PartitionGlyph label="a cut" />
         <h3>Tally</h3>
         <Tally
           label="What the class thinks"

@@ -1,29 +1,29 @@
 import { signal } from '@preact/signals'
-import { Button, ClockDigits, CodeBoxes, KeyButton, QrCode, Segmented, Slider } from '../../components/index.ts'
+import { Button, ClockDigits, CodeBoxes, ShortcutButton, QrCode, Segmented, Slider } from '../../components/index.ts'
 
 const code = signal('K7M')
 const speed = signal(1)
 const loss = signal(10)
-const nothing = () => undefined
+const noop = () => undefined
 
 /** Samples of buttons and inputs. */
-export function Controls() {
+export function ControlSamples() {
   return (
     <section data-part="keys">
       <h3>Keys</h3>
       <div class="guide-row">
-        <KeyButton number={1} label="Grant" state="hot" onPress={nothing} />
-        <KeyButton number={2} label="Deny" state="hot" onPress={nothing} />
-        <KeyButton number={5} label="Start an election" consequence="for term 3" onPress={nothing} />
-        <KeyButton number={6} label="Held down" state="pressed" onPress={nothing} />
-        <KeyButton
-          number={1}
+        <ShortcutButton shortcut={1} label="Grant" state="hot" onPress={noop} />
+        <ShortcutButton shortcut={2} label="Deny" state="hot" onPress={noop} />
+        <ShortcutButton shortcut={5} label="Start an election" consequence="for term 3" onPress={noop} />
+        <ShortcutButton shortcut={6} label="Held down" state="pressed" onPress={noop} />
+        <ShortcutButton
+          shortcut={1}
           label="Grant again?"
           state="warned"
           reason="You voted for A in term 2. Press again to vote twice."
-          onPress={nothing}
+          onPress={noop}
         />
-        <KeyButton number={3} label="Renew" state="refused" reason="you hold no lease" onPress={nothing} />
+        <ShortcutButton shortcut={3} label="Renew" state="refused" reason="you hold no lease" onPress={noop} />
       </div>
       <h3>Buttons</h3>
       <div class="guide-row">
@@ -35,7 +35,7 @@ export function Controls() {
         </Button>
         <Button icon="pause">Pause all</Button>
         <Button kind="light">Next fact</Button>
-        <Button refusal="No cluster is chosen.">Crash one</Button>
+        <Button disabledReason="No cluster is chosen.">Crash one</Button>
       </div>
       <h3>Inputs</h3>
       <Segmented

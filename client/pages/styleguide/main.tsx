@@ -1,18 +1,18 @@
 import '../../style/index.css'
 import '../../style/styleguide.css'
 import { signal } from '@preact/signals'
-import { FogPanel, LinkBadge, Meter, Plate, Timeline, TopBar } from '../../components/index.ts'
+import { FogPanel, ConnectionBadge, Meter, StatePanel, Timeline, TopBar } from '../../components/index.ts'
 import { mount } from '../../components/mount.ts'
-import { Cards } from './cards.tsx'
-import { Controls } from './controls.tsx'
-import { Panels } from './panels.tsx'
-import { Stages } from './stages.tsx'
-import { Symbols } from './symbols.tsx'
+import { CardSamples } from './cards.tsx'
+import { ControlSamples } from './controls.tsx'
+import { PanelSamples } from './panels.tsx'
+import { StageSamples } from './stages.tsx'
+import { SymbolSamples } from './symbols.tsx'
 
 const cursorMs = signal(142_000)
 
 /** Shows every component in every state, in one theme. */
-function Guide({ theme }: { theme: 'dark' | 'light' }) {
+function StyleGuide({ theme }: { theme: 'dark' | 'light' }) {
   return (
     <div class="guide" data-theme={theme}>
       <h2>{theme === 'dark' ? 'Dark' : 'Light'}</h2>
@@ -28,21 +28,21 @@ function Guide({ theme }: { theme: 'dark' | 'light' }) {
           }
           right={
             <>
-              <LinkBadge state="fine" latencyMs={38} />
-              <LinkBadge state="slow" latencyMs={640} />
-              <LinkBadge state="gone" />
+              <ConnectionBadge state="fine" latencyMs={38} />
+              <ConnectionBadge state="slow" latencyMs={640} />
+              <ConnectionBadge state="gone" />
             </>
           }
         />
       </div>
       <div class="guide-columns">
-        <Symbols />
-        <Controls />
-        <Cards />
-        <Panels />
+        <SymbolSamples />
+        <ControlSamples />
+        <CardSamples />
+        <PanelSamples />
       </div>
       <div data-part="plate">
-        <Plate
+        <StatePanel
           items={[
             { label: 'You are', value: 'C', note: 'Brisk Otter' },
             { label: 'Role', value: 'Follower' },
@@ -72,7 +72,7 @@ function Guide({ theme }: { theme: 'dark' | 'light' }) {
           ]}
         />
       </div>
-      <Stages theme={theme} />
+      <StageSamples theme={theme} />
       <div class="guide-fog" data-part="fog">
         <FogPanel>
           <h2>Dots are unknown.</h2>
@@ -86,7 +86,7 @@ mount(
   <main class="guide-page">
     <h1>Style guide</h1>
     {(['dark', 'light'] as const).map(theme => (
-      <Guide theme={theme} />
+      <StyleGuide theme={theme} />
     ))}
   </main>,
 )

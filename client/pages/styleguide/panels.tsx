@@ -34,7 +34,7 @@ const PANELS: readonly Panel[] = [
   },
 ]
 
-export function Panels() {
+export function PanelSamples() {
   return (
     <section data-part="panels">
       <h3>Panels</h3>

@@ -1,36 +1,36 @@
 import { signal } from '@preact/signals'
 import { Button, Stage } from '../../components/index.ts'
-import { aboveScene, studentScene } from '../../stage/sample.ts'
+import { globalScene, studentScene } from '../../stage/sample.ts'
 
-const cutting = signal(false)
-const lastCut = signal('none drawn')
+const isDrawingPartition = signal(false)
+const lastPartition = signal('none drawn')
 
 /** Shows the same moment from a student's view and from the instructor's, where a partition can be drawn. */
-export function Stages({ theme }: { theme: 'dark' | 'light' }) {
+export function StageSamples({ theme }: { theme: 'dark' | 'light' }) {
   return (
     <>
       <div class="guide-stages">
         <Stage scene={studentScene} theme={theme} label="What C knows" />
         <Stage
-          scene={aboveScene}
+          scene={globalScene}
           theme={theme}
-          cutDrawing={cutting.value}
-          onDrawCut={sides => {
-            lastCut.value = sides.map(side => side.join(' ')).join(' from ')
+          isDrawingPartition={isDrawingPartition.value}
+          onDrawPartition={sides => {
+            lastPartition.value = sides.map(side => side.join(' ')).join(' from ')
           }}
           label="Heron, as it is"
         />
       </div>
       <Button
         icon="cut"
-        pressed={cutting.value}
+        pressed={isDrawingPartition.value}
         onClick={() => {
-          cutting.value = !cutting.value
+          isDrawingPartition.value = !isDrawingPartition.value
         }}
       >
         Draw a cut
       </Button>{' '}
-      <span class="quiet">Cut: {lastCut.value}</span>
+      <span class="quiet">Cut: {lastPartition.value}</span>
     </>
   )
 }

@@ -1,22 +1,22 @@
-import { Lamp, MiniTopology, NodeGlyph, PacketGlyph } from '../../components/index.ts'
+import { InvariantStatus, MiniTopology, NodeGlyph, PacketGlyph } from '../../components/index.ts'
 import type { NodeGlyphProps } from '../../components/index.ts'
 
-const nodes: readonly (NodeGlyphProps & { name: string })[] = [
-  { name: 'follower', letter: 'C', tab: 'T2' },
-  { name: 'candidate', letter: 'C', fill: 'third', tab: 'T3' },
-  { name: 'leader', letter: 'C', fill: 'full', pennant: true, tab: 'T3' },
-  { name: 'you', letter: 'C', own: true, ring: { fraction: 0.66 } },
-  { name: 'bot', letter: 'C', shape: 'square', tab: 'T2' },
-  { name: 'paused', letter: 'C', state: 'paused', tab: 'T3' },
-  { name: 'crashed', letter: 'C', state: 'crashed', tab: 'T3' },
+const NODE_SAMPLES: readonly (NodeGlyphProps & { name: string })[] = [
+  { name: 'follower', letter: 'C', badge: 'T2' },
+  { name: 'candidate', letter: 'C', fill: 'third', badge: 'T3' },
+  { name: 'leader', letter: 'C', fill: 'full', isLeader: true, badge: 'T3' },
+  { name: 'you', letter: 'C', isOwn: true, ring: { fraction: 0.66 } },
+  { name: 'bot', letter: 'C', shape: 'square', badge: 'T2' },
+  { name: 'paused', letter: 'C', state: 'paused', badge: 'T3' },
+  { name: 'crashed', letter: 'C', state: 'crashed', badge: 'T3' },
   { name: 'selected', letter: 'C', selected: true },
   { name: 'heard', letter: 'C', ring: { fraction: 0.7 } },
   { name: 'suspected', letter: 'C', state: 'suspected' },
   { name: 'never heard', letter: 'C', state: 'silent' },
-  { name: 'you lead', letter: 'C', own: true, fill: 'full', pennant: true, tab: 'T3' },
+  { name: 'you lead', letter: 'C', isOwn: true, fill: 'full', isLeader: true, badge: 'T3' },
 ]
 
-const packets = [
+const PACKET_SAMPLES = [
   { name: 'beat', family: 'beat', letter: 'H' },
   { name: 'ask', family: 'ask', letter: 'R' },
   { name: 'answer, yes', family: 'answer', letter: 'Y' },
@@ -27,12 +27,12 @@ const packets = [
 ] as const
 
 /** Samples of node, packet and invariant status symbols. */
-export function Symbols() {
+export function SymbolSamples() {
   return (
     <section>
       <h3>Node</h3>
       <div class="guide-grid" data-part="nodes">
-        {nodes.map(({ name, ...node }) => (
+        {NODE_SAMPLES.map(({ name, ...node }) => (
           <figure>
             <NodeGlyph {...node} sizePx={72} label={name} />
             <figcaption>{name}</figcaption>
@@ -41,7 +41,7 @@ export function Symbols() {
       </div>
       <h3>Packet</h3>
       <div class="guide-grid" data-part="packets">
-        {packets.map(({ name, ...packet }) => (
+        {PACKET_SAMPLES.map(({ name, ...packet }) => (
           <figure>
             <PacketGlyph {...packet} label={name} />
             <figcaption>{name}</figcaption>
@@ -50,20 +50,20 @@ export function Symbols() {
       </div>
       <div data-part="judge">
         <MiniTopology
-          cutAfter={2}
+          partitionIndex={2}
           nodes={[
-            { id: 'A', shape: 'circle', fill: 'full', pennant: true, state: 'ok' },
-            { id: 'B', shape: 'square', fill: 'empty', pennant: false, state: 'ok' },
-            { id: 'C', shape: 'circle', fill: 'empty', pennant: false, state: 'paused' },
-            { id: 'D', shape: 'circle', fill: 'third', pennant: false, state: 'ok' },
-            { id: 'E', shape: 'circle', fill: 'empty', pennant: false, state: 'crashed' },
+            { id: 'A', shape: 'circle', fill: 'full', isLeader: true, state: 'ok' },
+            { id: 'B', shape: 'square', fill: 'empty', isLeader: false, state: 'ok' },
+            { id: 'C', shape: 'circle', fill: 'empty', isLeader: false, state: 'paused' },
+            { id: 'D', shape: 'circle', fill: 'third', isLeader: false, state: 'ok' },
+            { id: 'E', shape: 'circle', fill: 'empty', isLeader: false, state: 'crashed' },
           ]}
         />
         <h3>Lamps</h3>
-        <Lamp state="kept" invariant="one-vote" note="kept 5 times" />
-        <Lamp state="untried" invariant="steps-down" note="not tried" />
-        <Lamp state="broken" invariant="no-stale-serve" note="broken once" />
-        <Lamp state="due" invariant="leader-returns" note="due in 0:30" />
+        <InvariantStatus state="kept" invariant="one-vote" note="kept 5 times" />
+        <InvariantStatus state="untried" invariant="steps-down" note="not tried" />
+        <InvariantStatus state="broken" invariant="no-stale-serve" note="broken once" />
+        <InvariantStatus state="due" invariant="leader-returns" note="due in 0:30" />
       </div>
     </section>
   )

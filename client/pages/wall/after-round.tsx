@@ -1,9 +1,9 @@
 import { useLayoutEffect, useState } from 'preact/hooks'
 import type { ComponentChildren, JSX } from 'preact'
 import { texts } from '../../texts/reveal.ts'
-import { useKeys } from '../../components/hooks/use-keys.ts'
+import { useShortcutKeys } from '../../components/hooks/use-keys.ts'
 import { allMissions } from '../../localized/all-missions.ts'
-import { Mark } from '../../components/stage/brand.tsx'
+import { Logo } from '../../components/stage/brand.tsx'
 import { HighlightPicture, describeHighlight } from './highlight.tsx'
 import { Icon } from '../../components/icon.tsx'
 import type { Par } from '#shared/report/par.ts'
@@ -17,12 +17,18 @@ import { usePars } from '../../components/hooks/use-pars.ts'
 import { useRecordings } from '../../components/hooks/use-recordings.ts'
 import { useSteps } from '../../components/hooks/use-steps.ts'
 import { findPosition } from '#shared/sim/model/shown/position.ts'
-import { PositionEnd } from './position-end.tsx'
+import { PositionClosing } from './position-end.tsx'
 
 /** Label of the "next" button at each step: the question, its answer, then the results of each cluster. */
-const NEXT = ['toAnswer', 'toClusters', 'toMoment'] as const
+const NEXT_LABEL_KEYS = ['toAnswer', 'toClusters', 'toMoment'] as const
 /** Presentation remotes send Page Up and Page Down. */
-const STEPS: { readonly [key: string]: number } = { ' ': 1, ArrowRight: 1, PageDown: 1, ArrowLeft: -1, PageUp: -1 }
+const KEY_DIRECTIONS: { readonly [key: string]: number } = {
+  ' ': 1,
+  ArrowRight: 1,
+  PageDown: 1,
+  ArrowLeft: -1,
+  PageUp: -1,
+}
 
 /**
  * The projector view after a round. `renderClusters` draws the last step, which is the only step if no recording can be
@@ -31,12 +37,12 @@ const STEPS: { readonly [key: string]: number } = { ' ': 1, ArrowRight: 1, PageD
 export function AfterRound({
   view,
   part,
-  clusters,
+  renderClusters,
 }: {
   view: ProjectorView
   /** The step selected in the instructor view. The projector's own keys continue from there. */
   part: ResultPart | null
-  clusters: (pars: ReadonlyMap<string, Par>, next: ComponentChildren) => JSX.Element
+  renderClusters: (pars: ReadonlyMap<string, Par>, nextButton: ComponentChildren) => JSX.Element
 }) {
   const ids = view.clusters.flatMap(({ recording }) => recording ?? [])
   const mission = allMissions[view.mission]
@@ -54,39 +60,40 @@ export function AfterRound({
   useLayoutEffect(() => {
     if (part !== null) setStep(RESULT_PARTS.indexOf(part))
   }, [part])
-  const go = (by: number): void => setStep(at => (at + by + NEXT.length) % NEXT.length)
-  useKeys(event => {
-    const by = STEPS[event.key]
+  const advance = (direction: number): void =>
+    setStep(current => (current + direction + NEXT_LABEL_KEYS.length) % NEXT_LABEL_KEYS.length)
+  useShortcutKeys(event => {
+    const direction = KEY_DIRECTIONS[event.key]
     // A focused button handles Space itself.
-    if (by === undefined || (event.key === ' ' && event.target instanceof HTMLButtonElement)) return
+    if (direction === undefined || (event.key === ' ' && event.target instanceof HTMLButtonElement)) return
     event.preventDefault()
-    go(by)
+    advance(direction)
   })
-  const name = NEXT[step] ?? 'toAnswer'
-  const next = (
-    <button type="button" class="wall-next" onClick={() => go(1)}>
-      {texts.projector[name]} <small>{texts.projector.space}</small>
+  const nextKey = NEXT_LABEL_KEYS[step] ?? 'toAnswer'
+  const nextButton = (
+    <button type="button" class="wall-next" onClick={() => advance(1)}>
+      {texts.projector[nextKey]} <small>{texts.projector.space}</small>
     </button>
   )
-  if (mission === undefined || recordings?.length === 0) return clusters(pars, null)
-  if (name === 'toMoment') return clusters(pars, next)
+  if (mission === undefined || recordings?.length === 0) return renderClusters(pars, null)
+  if (nextKey === 'toMoment') return renderClusters(pars, nextButton)
   if (position !== undefined)
     return (
       <main class="wall wall-reveal">
         <header class="wall-head">
-          <Mark sizePx={42} />
+          <Logo sizePx={42} />
           <h1>{position.title}</h1>
         </header>
-        <PositionEnd
+        <PositionClosing
           mission={mission}
           closing={position.closing}
           recordings={recordings}
-          isAnswered={name !== 'toAnswer'}
+          isAnswered={nextKey !== 'toAnswer'}
         />
         <footer class="wall-foot">
           <Icon name="help" sizePx={34} />
           <b>{position.closing.question}</b>
-          {next}
+          {nextButton}
         </footer>
       </main>
     )
@@ -98,18 +105,18 @@ export function AfterRound({
   return (
     <main class="wall wall-reveal">
       <header class="wall-head">
-        <Mark sizePx={42} />
+        <Logo sizePx={42} />
         <h1>{caption?.title ?? texts.lifting}</h1>
         {highlight !== null && <span>{texts.projector.at(formatClock(highlight.map.atMs, 'm:ss'))}</span>}
       </header>
-      {caption?.promise !== undefined && <p class="wall-promise">{caption.promise}</p>}
+      {caption?.invariantText !== undefined && <p class="wall-promise">{caption.invariantText}</p>}
       {highlight === null ? <div class="highlight" /> : <HighlightPicture highlight={highlight} mission={mission} />}
       {/* Show all results at once: their order of arrival would identify the clusters. */}
       <ParAxis count={ids.length} results={results.length < (recordings?.length ?? Infinity) ? [] : results} />
       <footer class="wall-foot">
-        <Icon name={name === 'toAnswer' ? 'help' : 'eye'} sizePx={34} />
-        <b role="status">{name === 'toAnswer' ? caption?.question : caption?.answer}</b>
-        {next}
+        <Icon name={nextKey === 'toAnswer' ? 'help' : 'eye'} sizePx={34} />
+        <b role="status">{nextKey === 'toAnswer' ? caption?.question : caption?.answer}</b>
+        {nextButton}
       </footer>
     </main>
   )

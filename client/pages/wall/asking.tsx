@@ -6,26 +6,26 @@ import './asking.css'
 
 interface ProjectorPollProps {
   question: QuestionView
-  head: ComponentChildren
+  header: ComponentChildren
   /** The concept card being shown, which stays beside the poll. */
   card?: ComponentChildren
 }
 
 /** Shows a poll's question, options and number of answers, and then as much of the result as the instructor reveals. */
-export function ProjectorPoll({ question, head, card = null }: ProjectorPollProps) {
-  const { open, firstVote: first, tally } = question
+export function ProjectorPoll({ question, header, card = null }: ProjectorPollProps) {
+  const { open, firstVote, tally } = question
   return (
     <main class={card === null ? 'wall wall-asking' : 'wall wall-asking has-card'}>
-      {head}
+      {header}
       <div class="wall-asking-parts">
         {card !== null && <div class="wall-asking-card">{card}</div>}
         <section class={tally === null ? undefined : 'has-result'}>
           <h1>{question.text}</h1>
           {tally === null ? (
             <ol class="wall-options">
-              {question.options.map((option, at) => (
+              {question.options.map((option, index) => (
                 <li key={option}>
-                  <b class="mono">{at + 1}</b> <span>{option}</span>
+                  <b class="mono">{index + 1}</b> <span>{option}</span>
                 </li>
               ))}
             </ol>
@@ -36,7 +36,7 @@ export function ProjectorPoll({ question, head, card = null }: ProjectorPollProp
       </div>
       <p class="wall-count" role="status">
         <span>{texts.answeredOf(question.answerCount, question.participantCount)}</span>
-        {tally === null && <b>{open ? first !== null && texts.talk : texts.voteOver}</b>}
+        {tally === null && <b>{open ? firstVote !== null && texts.talk : texts.voteOver}</b>}
       </p>
     </main>
   )

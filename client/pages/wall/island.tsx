@@ -1,4 +1,4 @@
-import { LampGlyph } from '../../components/panels.tsx'
+import { InvariantStatusIcon } from '../../components/panels.tsx'
 import { describeViolation } from '../../localized/fact-words.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { ProjectorCluster } from '#shared/wire/messages.ts'
@@ -6,16 +6,16 @@ import { texts as common } from '../../texts/common.ts'
 import { texts } from '../../texts/wall.ts'
 import { meetsObjective } from '#shared/analysis/figures.ts'
 import { Icon } from '../../components/icon.tsx'
-import { formatMetric, objectiveText, sumText } from '../../model/cluster/figure-words.ts'
+import { formatMetric, formatObjective, sumText } from '../../model/cluster/figure-words.ts'
 import { missionHasClients } from '../../model/cluster/has-clients.ts'
 import { formatSeconds } from '#shared/i18n/format.ts'
-import { hasRoom, howManyFit, fontSizePx, rimOf, sizeIn } from './places.ts'
-import type { Place } from './places.ts'
+import { hasRoomForDetails, countFittingSentences, fontSizePx, layOutArc, cellScale } from './places.ts'
+import type { Cell } from './places.ts'
 
 type Outcome = NonNullable<ProjectorCluster['play']>['recentOutcomes'][number]
 
 /** Draws a client request as a ticket: filled if answered, hollow if it timed out, torn if the answer was wrong. */
-export function Ticket({ outcome }: { outcome: Outcome }) {
+export function OutcomeIcon({ outcome }: { outcome: Outcome }) {
   const label = outcome === 'answered' ? texts.answered : outcome === 'ran-out' ? texts.ranOut : texts.wrong
   const path = 'M-12-8H12V-2.4A2.4 2.4 0 0 0 12 2.4V8H-12V2.4A2.4 2.4 0 0 0-12-2.4z'
   return (
@@ -35,14 +35,14 @@ interface Problem {
  * Lists a cluster's problems by importance: the first violation of each invariant, then missed objectives, then
  * repeated violations.
  */
-export function wrongIn(
-  { violations: broken, metrics }: Pick<ProjectorCluster, 'violations' | 'metrics'>,
+export function listProblems(
+  { violations: violated, metrics }: Pick<ProjectorCluster, 'violations' | 'metrics'>,
   mission: Mission | undefined,
 ): Problem[] {
-  const violations = broken.map((violation, at) => ({
+  const violations = violated.map((violation, index) => ({
     kind: 'is-breach' as const,
     text: mission === undefined ? violation.claim : describeViolation(violation, mission),
-    again: broken.findIndex(({ claim: invariant }) => invariant === violation.claim) < at,
+    again: violated.findIndex(({ claim: invariant }) => invariant === violation.claim) < index,
   }))
   const missed = Object.entries(mission?.metrics ?? {}).flatMap(([id, metric]): Problem[] => {
     const value = metrics?.[id] ?? null
@@ -50,28 +50,32 @@ export function wrongIn(
       ? [
           {
             kind: 'is-missed',
-            text: `${metric.title}: ${formatMetric({ unit: metric.unit, value }, '')}, ${objectiveText(metric)}`,
+            text: `${metric.title}: ${formatMetric({ unit: metric.unit, value }, '')}, ${formatObjective(metric)}`,
           },
         ]
       : []
   })
-  return [...violations.filter(({ again }) => !again), ...missed, ...violations.filter(({ again }) => again)]
+  return [
+    ...violations.filter(({ again: isRepeat }) => !isRepeat),
+    ...missed,
+    ...violations.filter(({ again: isRepeat }) => isRepeat),
+  ]
 }
 
 /** Shows as many problems as fit, and the number omitted. */
-export function Wrong({
+export function ProblemList({
   cluster,
-  place,
+  cell,
   mission,
 }: {
   cluster: ProjectorCluster
-  place: Place
+  cell: Cell
   mission: Mission | undefined
 }) {
-  const problems = wrongIn(cluster, mission)
-  const visibleCount = howManyFit(
+  const problems = listProblems(cluster, mission)
+  const visibleCount = countFittingSentences(
     problems.map(({ text }) => text),
-    place,
+    cell,
   )
   return (
     <div class="island-broken">
@@ -87,49 +91,49 @@ export function Wrong({
 }
 
 /** Shows one cluster on the projector: its name, its nodes, and the results that the class may see. */
-export function Island({
+export function ClusterCard({
   cluster,
-  place,
-  open,
-  over,
+  cell,
+  showsScore,
+  isOver,
   par,
   mission,
 }: {
   cluster: ProjectorCluster
-  place: Place
-  open: boolean
-  over: boolean
+  cell: Cell
+  showsScore: boolean
+  isOver: boolean
   /** Score of correct bots. Absent until the round is over and it has been computed. */
   par?: number | undefined
   mission: Mission | undefined
 }) {
-  const { play, score, violations: broken } = cluster
-  const rim = rimOf(cluster.seats.length, place)
-  const tellsMore = over && hasRoom(place)
+  const { play, score, violations } = cluster
+  const arc = layOutArc(cluster.seats.length, cell)
+  const showsDetails = isOver && hasRoomForDetails(cell)
   return (
     <section
-      class={over ? 'island is-over' : 'island'}
+      class={isOver ? 'island is-over' : 'island'}
       aria-label={cluster.name}
       style={{
-        left: `${place.x}px`,
-        top: `${place.y}px`,
-        width: `${place.width}px`,
-        height: `${place.height}px`,
-        '--size': sizeIn(place),
-        '--name': `${fontSizePx('name', place)}px`,
-        '--figure': `${fontSizePx('figure', place)}px`,
-        '--letter': `${rim.radiusPx}px`,
-        '--text': `${fontSizePx('text', place)}px`,
+        left: `${cell.x}px`,
+        top: `${cell.y}px`,
+        width: `${cell.width}px`,
+        height: `${cell.height}px`,
+        '--size': cellScale(cell),
+        '--name': `${fontSizePx('name', cell)}px`,
+        '--figure': `${fontSizePx('figure', cell)}px`,
+        '--letter': `${arc.radiusPx}px`,
+        '--text': `${fontSizePx('text', cell)}px`,
       }}
     >
-      {!over && (
-        <ul class="island-nodes" aria-hidden="true" style={{ height: `${rim.height}px` }}>
-          {cluster.seats.map(({ node }, at) => (
+      {!isOver && (
+        <ul class="island-nodes" aria-hidden="true" style={{ height: `${arc.height}px` }}>
+          {cluster.seats.map(({ node }, index) => (
             <li
               style={{
-                left: `${rim.spots[at]?.x ?? 0}px`,
-                top: `${rim.spots[at]?.y ?? 0}px`,
-                width: `${2 * rim.radiusPx}px`,
+                left: `${arc.points[index]?.x ?? 0}px`,
+                top: `${arc.points[index]?.y ?? 0}px`,
+                width: `${2 * arc.radiusPx}px`,
               }}
             >
               {node}
@@ -138,9 +142,9 @@ export function Island({
         </ul>
       )}
       <h2>{cluster.name}</h2>
-      {score !== null && open && (
+      {score !== null && showsScore && (
         <p class="island-figure">
-          {broken.length > 0 && <LampGlyph state="broken" sizePx={Math.round(40 * sizeIn(place))} />}
+          {violations.length > 0 && <InvariantStatusIcon state="broken" sizePx={Math.round(40 * cellScale(cell))} />}
           <b>{score.earned}</b> <span>{par === undefined ? texts.earned : texts.earnedBesidePar(par)}</span>
         </p>
       )}
@@ -149,22 +153,22 @@ export function Island({
         (play.onTimePercent === null ? (
           <p>{texts.noneAnswered}</p>
         ) : (
-          <p class={score !== null && open ? '' : 'island-figure'}>
+          <p class={score !== null && showsScore ? '' : 'island-figure'}>
             <b>{play.onTimePercent}%</b> <span>{texts.inTime}</span>
           </p>
         ))}
-      {tellsMore && score?.sum !== undefined && <p>{sumText(score.sum)}</p>}
-      {tellsMore && score?.sum === undefined && score?.p99Ms !== null && score !== null && (
+      {showsDetails && score?.sum !== undefined && <p>{sumText(score.sum)}</p>}
+      {showsDetails && score?.sum === undefined && score?.p99Ms !== null && score !== null && (
         <p>{(score.hasFewSamples ? texts.slowest : texts.p99)(formatSeconds(score.p99Ms, 'tenths'))}</p>
       )}
-      {play !== null && !over && play.recentOutcomes.length > 0 && (
+      {play !== null && !isOver && play.recentOutcomes.length > 0 && (
         <p class="island-tickets" role="group" aria-label={texts.lastClients}>
           {play.recentOutcomes.map(outcome => (
-            <Ticket outcome={outcome} />
+            <OutcomeIcon outcome={outcome} />
           ))}
         </p>
       )}
-      {over && <Wrong cluster={cluster} place={place} mission={mission} />}
+      {isOver && <ProblemList cluster={cluster} cell={cell} mission={mission} />}
     </section>
   )
 }

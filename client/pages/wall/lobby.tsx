@@ -1,19 +1,19 @@
-import { NodeGlyph, QrCode, Wordmark, spaced } from '../../components/index.ts'
-import { bare, joinUrl, ownAddress } from '../../link/api/origins.ts'
+import { NodeGlyph, QrCode, Wordmark, formatClassCode } from '../../components/index.ts'
+import { stripProtocol, joinUrl, getPublicUrl } from '../../link/api/origins.ts'
 import type { ProjectorCluster, ProjectorView } from '#shared/wire/messages.ts'
 import { texts } from '../../texts/wall.ts'
-import { ringOf } from './places.ts'
-import type { Place } from './places.ts'
-import { Sea } from './sea.tsx'
+import { layOutRing } from './places.ts'
+import type { Cell } from './places.ts'
+import { ClusterGrid } from './sea.tsx'
 
 /**
  * The projector view before the first round: the class code, as large as possible, and the occupied seats without
  * names.
  */
 export function ProjectorLobby({ view }: { view: ProjectorView }) {
-  const [open, address, type] = texts.open(bare(ownAddress()))
-  const seats = view.clusters.reduce((sum, { seats: all }) => sum + all.length, 0)
-  const [here, ofAll] = texts.here(view.connectedCount, seats)
+  const [prefix, address, suffix] = texts.open(stripProtocol(getPublicUrl()))
+  const seats = view.clusters.reduce((sum, { seats: clusterSeats }) => sum + clusterSeats.length, 0)
+  const [here, totalText] = texts.here(view.connectedCount, seats)
   return (
     <main class="wall wall-lobby">
       <header class="wall-head">
@@ -23,25 +23,25 @@ export function ProjectorLobby({ view }: { view: ProjectorView }) {
       <section class="wall-join">
         <div>
           <p>
-            {open} <b>{address}</b> {type}
+            {prefix} <b>{address}</b> {suffix}
           </p>
           <h1 class="wall-letters" aria-label={[...view.code].join(' ')}>
-            {spaced(view.code)}
+            {formatClassCode(view.code)}
           </h1>
         </div>
         <QrCode text={joinUrl(view.code)} sizePx={264} label={joinUrl(view.code)} />
       </section>
-      <Sea count={view.clusters.length} shape={1}>
-        {places =>
-          view.clusters.map(({ name, seats: own }, at) => {
-            const place = places[at]
-            return place && <Crowd key={name} name={name} seats={own} place={place} />
+      <ClusterGrid count={view.clusters.length} aspectRatio={1}>
+        {cells =>
+          view.clusters.map(({ name, seats: clusterSeats }, index) => {
+            const cell = cells[index]
+            return cell && <SeatRing key={name} name={name} seats={clusterSeats} cell={cell} />
           })
         }
-      </Sea>
+      </ClusterGrid>
       <footer class="wall-count-line">
         <p role="status">
-          <b>{here}</b> {ofAll}
+          <b>{here}</b> {totalText}
         </p>
         <p>{texts.noAccount}</p>
       </footer>
@@ -49,17 +49,17 @@ export function ProjectorLobby({ view }: { view: ProjectorView }) {
   )
 }
 
-const GLYPH = 102 / 28
+const GLYPH_WIDTH_PER_RADIUS = 102 / 28
 
 /** Draws a cluster's seats in a ring, with empty seats dotted. */
-function Crowd({ name, seats, place }: { name: string; seats: ProjectorCluster['seats']; place: Place }) {
-  const { radiusPx, spots, nameY } = ringOf(seats.length, place)
+function SeatRing({ name, seats, cell }: { name: string; seats: ProjectorCluster['seats']; cell: Cell }) {
+  const { radiusPx, points, nameY } = layOutRing(seats.length, cell)
   return (
-    <section class="wall-crowd" aria-label={name} style={{ left: `${place.x}px`, top: `${place.y}px` }}>
+    <section class="wall-crowd" aria-label={name} style={{ left: `${cell.x}px`, top: `${cell.y}px` }}>
       <h2 style={{ top: `${nameY}px`, fontSize: `${Math.max(15, 0.8 * radiusPx)}px` }}>{name}</h2>
-      {seats.map(({ node, connected: here }, at) => (
-        <span style={{ left: `${spots[at]?.x ?? 0}px`, top: `${spots[at]?.y ?? 0}px` }}>
-          <NodeGlyph letter={node} state={here ? 'ok' : 'silent'} sizePx={radiusPx * GLYPH} />
+      {seats.map(({ node, connected }, index) => (
+        <span style={{ left: `${points[index]?.x ?? 0}px`, top: `${points[index]?.y ?? 0}px` }}>
+          <NodeGlyph letter={node} state={connected ? 'ok' : 'silent'} sizePx={radiusPx * GLYPH_WIDTH_PER_RADIUS} />
         </span>
       ))}
     </section>

@@ -5,13 +5,13 @@ import { takeProjectorKey, connectProjector } from '../../link/room/wall-link.ts
 import { texts } from '../../texts/wall.ts'
 import { ProjectorPage, ProjectorNotice } from './wall.tsx'
 import { mount } from '../../components/mount.ts'
-import { followOrigins } from '../../link/api/origins.ts'
+import { startPollingOrigins } from '../../link/api/origins.ts'
 
 // Always use the light theme, which is easier to read on a projector in a bright room.
 document.documentElement.dataset['theme'] = 'light'
 document.title = texts.pageTitle
 const key = takeProjectorKey()
-followOrigins()
+startPollingOrigins()
 mount(
   key === null ? (
     <ProjectorNotice title={texts.noKey} note={texts.noKeyNote} />
@@ -20,9 +20,9 @@ mount(
   ),
 )
 
-let hiding: ReturnType<typeof setTimeout> | undefined
+let hideCursorTimer: ReturnType<typeof setTimeout> | undefined
 addEventListener('pointermove', () => {
-  clearTimeout(hiding)
+  clearTimeout(hideCursorTimer)
   document.documentElement.classList.remove('is-quiet')
-  hiding = setTimeout(() => document.documentElement.classList.add('is-quiet'), 3_000)
+  hideCursorTimer = setTimeout(() => document.documentElement.classList.add('is-quiet'), 3_000)
 })

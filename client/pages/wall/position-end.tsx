@@ -4,7 +4,7 @@ import type { Mission } from '#shared/sim/model/scenario.ts'
 import { PositionPicture, useEndings, Verdicts } from '../../components/position/closing.tsx'
 
 /** Shows the closing of a start position: first the picture alone, then with the answer and the class's outcomes. */
-export function PositionEnd({
+export function PositionClosing({
   mission,
   closing,
   recordings,
@@ -16,10 +16,10 @@ export function PositionEnd({
   isAnswered: boolean
 }) {
   const endings = useEndings(mission, closing, recordings)
-  const only = isAnswered && endings?.length === 1 ? endings[0] : undefined
+  const soleEnding = isAnswered && endings?.length === 1 ? endings[0] : undefined
   return (
     <section class="closing wall-closing">
-      <PositionPicture picture={closing.picture} lostFrom={only?.lostFrom} />
+      <PositionPicture picture={closing.picture} lostFrom={soleEnding?.lostFrom} />
       {isAnswered && (
         <div class="closing-words" role="status">
           <p>{closing.answer}</p>

@@ -1,9 +1,9 @@
 import type { ProjectorView } from '#shared/wire/messages.ts'
-import { spaced } from '../../components/class/code-boxes.tsx'
+import { formatClassCode } from '../../components/class/code-boxes.tsx'
 import { useTick } from '../../components/hooks/use-tick.ts'
 import { SlideBox, SlideView } from '../../components/slides/slide.tsx'
 import type { SlideViewProps } from '../../components/slides/slide.tsx'
-import { bare, ownAddress } from '../../link/api/origins.ts'
+import { stripProtocol, getPublicUrl } from '../../link/api/origins.ts'
 import type { ProjectorConnection } from '../../link/room/wall-link.ts'
 import { texts } from '../../texts/slides.ts'
 
@@ -13,17 +13,22 @@ interface ProjectorSlideProps extends Pick<SlideViewProps, 'slide'> {
 }
 
 /** Shows a slide at full size, with the class code below it for latecomers. */
-export function ProjectorSlide({ slide, view: { title, code, activeSlide: shown }, link }: ProjectorSlideProps) {
+export function ProjectorSlide({ slide, view: { title, code, activeSlide }, link }: ProjectorSlideProps) {
   useTick(250)
-  const forMs = (): number => (shown?.elapsedMs ?? 0) + performance.now() - link.readAtMs.peek()
+  const elapsedMs = (): number => (activeSlide?.elapsedMs ?? 0) + performance.now() - link.readAtMs.peek()
   return (
     <main class="wall wall-slide" data-theme={slide.kind === 'blank' ? 'dark' : undefined}>
       <h1 class="sr-only">{title}</h1>
       <SlideBox>
-        <SlideView slide={slide} code={code} forMs={forMs} handedIn={shown?.submissionCount ?? null} />
+        <SlideView
+          slide={slide}
+          code={code}
+          elapsedMs={elapsedMs}
+          submissionCount={activeSlide?.submissionCount ?? null}
+        />
       </SlideBox>
       <p>
-        {texts.join(bare(ownAddress()))} <b class="mono">{spaced(code)}</b>
+        {texts.join(stripProtocol(getPublicUrl()))} <b class="mono">{formatClassCode(code)}</b>
       </p>
     </main>
   )

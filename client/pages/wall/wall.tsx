@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks'
-import { Mark, Wordmark, spaced } from '../../components/index.ts'
+import { Logo, Wordmark, formatClassCode } from '../../components/index.ts'
 import { isCardId } from '#shared/lesson/cards/ids.ts'
 import { ConceptCard } from '../../components/cards/concept-card.tsx'
 import { PositionPicture } from '../../components/position/closing.tsx'
@@ -11,10 +11,10 @@ import type { ProjectorView } from '#shared/wire/messages.ts'
 import type { ProjectorConnection } from '../../link/room/wall-link.ts'
 import { missionHasClients } from '../../model/cluster/has-clients.ts'
 import { rulesAt } from '#shared/missions/said-at.ts'
-import { Island, Ticket } from './island.tsx'
+import { ClusterCard, OutcomeIcon } from './island.tsx'
 import { ProjectorLobby } from './lobby.tsx'
 import { ProjectorSlide } from './shown.tsx'
-import { Sea } from './sea.tsx'
+import { ClusterGrid } from './sea.tsx'
 import { formatDuration } from '#shared/i18n/format.ts'
 import { ProjectorPoll } from './asking.tsx'
 import { AfterRound } from './after-round.tsx'
@@ -64,7 +64,7 @@ export function ProjectorPage({ link }: { link: ProjectorConnection }) {
       {view.question !== null ? (
         <ProjectorPoll
           question={view.question}
-          head={<Head view={view} isOfMission={slide === null || slide.kind === 'result'} />}
+          header={<Header view={view} showsMission={slide === null || slide.kind === 'result'} />}
           card={slide?.kind === 'card' && isCardId(slide.card) ? <ConceptCard id={slide.card} /> : null}
         />
       ) : slide?.kind === 'code' ? (
@@ -82,10 +82,12 @@ export function ProjectorPage({ link }: { link: ProjectorConnection }) {
           key={view.round}
           part={slide?.part ?? null}
           view={view}
-          clusters={(pars, next) => <Islands view={view} link={link} pars={pars} next={next} />}
+          renderClusters={(pars, nextButton) => (
+            <ClusterOverview view={view} link={link} pars={pars} nextButton={nextButton} />
+          )}
         />
       ) : (
-        <Islands view={view} link={link} />
+        <ClusterOverview view={view} link={link} />
       )}
       {state !== 'live' && (
         <p class="wall-lost" role="status">
@@ -96,26 +98,26 @@ export function ProjectorPage({ link }: { link: ProjectorConnection }) {
   )
 }
 
-interface HeadProps {
+interface HeaderProps {
   view: ProjectorView
   /** If false, shows the class title instead, because a slide does not belong to a round. */
-  isOfMission?: boolean
+  showsMission?: boolean
   children?: preact.ComponentChildren
 }
 
-function Head({ view, isOfMission = true, children }: HeadProps) {
+function Header({ view, showsMission = true, children }: HeaderProps) {
   const round =
     view.phase === 'round' || view.phase === 'debrief' ? texts.round(view.round) : texts.nextRound(view.round + 1)
   return (
     <header class="wall-head">
       <span class="wall-mission">
-        <Mark sizePx={42} />
-        <b>{isOfMission ? (allMissions[view.mission]?.title ?? '') : view.title}</b>{' '}
-        {isOfMission && <span class="wall-round">{round}</span>}
+        <Logo sizePx={42} />
+        <b>{showsMission ? (allMissions[view.mission]?.title ?? '') : view.title}</b>{' '}
+        {showsMission && <span class="wall-round">{round}</span>}
       </span>
       {children}
       <span class="wall-code">
-        {texts.join} <b class="mono">{spaced(view.code)}</b>
+        {texts.join} <b class="mono">{formatClassCode(view.code)}</b>
       </span>
     </header>
   )
@@ -127,7 +129,7 @@ function Briefing({ view }: { view: ProjectorView }) {
   const position = findPosition(mission, view.position)
   return (
     <main class={position === undefined ? 'wall wall-briefing' : 'wall wall-briefing has-position'}>
-      <Head view={view} />
+      <Header view={view} />
       <section>
         <p class="wall-kicker">{texts.briefing}</p>
         <h1>{(position ?? mission)?.title}</h1>
@@ -155,10 +157,10 @@ function Briefing({ view }: { view: ProjectorView }) {
 }
 
 /** Returns the round's elapsed time, extrapolated since the last update from the server. */
-function useElapsed(view: ProjectorView, link: ProjectorConnection): number {
-  const [, turn] = useState(0)
+function useElapsedMs(view: ProjectorView, link: ProjectorConnection): number {
+  const [, forceRender] = useState(0)
   useEffect(() => {
-    const timer = setInterval(() => turn(n => n + 1), 250)
+    const timer = setInterval(() => forceRender(n => n + 1), 250)
     return () => clearInterval(timer)
   }, [])
   const running = view.phase === 'round' && !view.paused && link.state.value === 'live'
@@ -169,40 +171,40 @@ function useElapsed(view: ProjectorView, link: ProjectorConnection): number {
 }
 
 /** Shows a card for each cluster, during and after a round. */
-function Islands({
+function ClusterOverview({
   view,
   link,
   pars,
-  next,
+  nextButton,
 }: {
   view: ProjectorView
   link: ProjectorConnection
   pars?: ReadonlyMap<string, Par>
-  next?: preact.ComponentChildren
+  nextButton?: preact.ComponentChildren
 }) {
-  const elapsedMs = useElapsed(view, link)
-  const over = view.phase === 'debrief'
-  const open = view.live || over
+  const elapsedMs = useElapsedMs(view, link)
+  const isOver = view.phase === 'debrief'
+  const showsScore = view.live || isOver
   const mission = allMissions[view.mission]
   const hasRequests =
     mission === undefined || view.clusters.some(({ seats }) => missionHasClients(mission, seats.length))
   return (
     <main class="wall wall-islands">
-      <Head view={view}>
-        {!over && <time class="wall-timer">{formatDuration((view.durationMs - elapsedMs) / view.speed)}</time>}
-      </Head>
-      <Sea count={view.clusters.length} fog={!over}>
-        {places =>
-          view.clusters.map((cluster, at) => {
-            const place = places[at]
+      <Header view={view}>
+        {!isOver && <time class="wall-timer">{formatDuration((view.durationMs - elapsedMs) / view.speed)}</time>}
+      </Header>
+      <ClusterGrid count={view.clusters.length} fog={!isOver}>
+        {cells =>
+          view.clusters.map((cluster, index) => {
+            const cell = cells[index]
             return (
-              place && (
-                <Island
+              cell && (
+                <ClusterCard
                   key={cluster.name}
                   cluster={cluster}
-                  place={place}
-                  open={open}
-                  over={over}
+                  cell={cell}
+                  showsScore={showsScore}
+                  isOver={isOver}
                   par={pars?.get(cluster.recording ?? '')?.total}
                   mission={mission}
                 />
@@ -210,31 +212,31 @@ function Islands({
             )
           })
         }
-      </Sea>
+      </ClusterGrid>
       <footer class="wall-foot">
         <Icon name="eye" sizePx={34} />
-        <b>{over ? texts.lifted : view.paused ? texts.stopped : texts.fog}</b>
-        {over && <span>{hasRequests ? texts.howEarned : texts.howEarnedAlone}</span>}
-        {hasRequests && !over && (
+        <b>{isOver ? texts.lifted : view.paused ? texts.stopped : texts.fog}</b>
+        {isOver && <span>{hasRequests ? texts.howEarned : texts.howEarnedAlone}</span>}
+        {hasRequests && !isOver && (
           <>
             <span>{texts.lastTen}</span>
             <span>
-              <Ticket outcome="answered" />
+              <OutcomeIcon outcome="answered" />
               {texts.answered}
             </span>
             <span>
-              <Ticket outcome="ran-out" />
+              <OutcomeIcon outcome="ran-out" />
               {texts.ranOut}
             </span>
-            {open && (
+            {showsScore && (
               <span>
-                <Ticket outcome="wrong" />
+                <OutcomeIcon outcome="wrong" />
                 {texts.wrong}
               </span>
             )}
           </>
         )}
-        {next}
+        {nextButton}
       </footer>
     </main>
   )

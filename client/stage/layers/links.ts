@@ -2,11 +2,11 @@ import type Phaser from 'phaser'
 import { colourNumber } from '../palette.ts'
 import type { Palette } from '../palette.ts'
 import type { StageScene } from '../scene.ts'
-import type { Placed } from './placed.ts'
+import type { SceneLayout } from './placed.ts'
 
 /** The spacing of a link's dots, and their distance from the nodes. */
 const pitchPx = 9
-const offPx = 12
+const nodeGapPx = 12
 
 /**
  * Draws a dotted line between each pair of nodes. A student's view shows only that node's links, and none if it has a
@@ -15,20 +15,20 @@ const offPx = 12
 export function drawLinks(
   dots: Phaser.GameObjects.Graphics,
   palette: Palette,
-  { nodes, viewport, framed }: StageScene,
-  { spots }: Placed,
+  { nodes, viewport, hasDrawing }: StageScene,
+  { positions }: SceneLayout,
 ): void {
   dots.clear().fillStyle(colourNumber(palette.edge), 0.55)
-  if (framed === true) return
-  for (const [at, a] of nodes.entries())
-    for (const b of nodes.slice(at + 1)) {
-      const from = spots[a.id]
-      const to = spots[b.id]
+  if (hasDrawing === true) return
+  for (const [index, a] of nodes.entries())
+    for (const b of nodes.slice(index + 1)) {
+      const from = positions[a.id]
+      const to = positions[b.id]
       if (!from || !to || (viewport === 'student' && !a.own && !b.own)) continue
       const dx = to.x - from.x
       const dy = to.y - from.y
       const length = Math.hypot(dx, dy)
-      for (let along = from.r + offPx; along < length - to.r - offPx; along += pitchPx)
+      for (let along = from.r + nodeGapPx; along < length - to.r - nodeGapPx; along += pitchPx)
         dots.fillCircle(from.x + (dx * along) / length, from.y + (dy * along) / length, 1.1)
     }
 }

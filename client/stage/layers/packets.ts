@@ -1,71 +1,69 @@
 import type Phaser from 'phaser'
-import { flightAt, queueAt, shareAtLine } from '../flight.ts'
-import type { Flight } from '../flight.ts'
+import { packetPoseAt, offsetInQueue, fractionAtLine } from '../flight.ts'
+import type { PacketPose } from '../flight.ts'
 import { paintPacket } from '../paint-packet.ts'
 import { colourNumber } from '../palette.ts'
 import type { StagePacket, StageScene } from '../scene.ts'
-import type { OpenTear } from './cuts.ts'
-import type { Placed } from './placed.ts'
+import type { PartitionTear } from './cuts.ts'
+import type { SceneLayout } from './placed.ts'
 import { showSprite, unknownAlpha } from './surface.ts'
 import type { Surface } from './surface.ts'
 
 /** A reply points in its direction of travel. Each rotation step has its own texture. */
-const turnSteps = 24
+const ROTATION_STEPS = 24
 
 /** The objects that draw packets. Images are pooled, and unused ones are hidden. */
 export interface PacketSprites {
   images: Phaser.GameObjects.Image[]
   tails: Phaser.GameObjects.Graphics
   /** Scratch object for the packet being drawn, reused to avoid allocating in each frame. */
-  flight: Flight
+  pose: PacketPose
 }
 
 /** Draws the packets in flight at the scene's time. Returns how many are visible. */
 export function drawPackets(
   surface: Surface,
-  { images, tails, flight }: PacketSprites,
+  { images, tails, pose }: PacketSprites,
   scene: StageScene,
-  { spots, packetPx }: Placed,
-  tears: readonly OpenTear[],
-  isCalm: boolean,
+  { positions, packetPx }: SceneLayout,
+  tears: readonly PartitionTear[],
+  isReducedMotion: boolean,
 ): number {
   const { palette } = surface
-  const waiting = new Map<string, number>()
-  let shown = 0
+  const queueLengths = new Map<string, number>()
+  let visibleCount = 0
   tails.clear()
   for (const packet of scene.dark === true ? [] : scene.packets) {
-    const from = spots[packet.from]
-    const to = spots[packet.to]
+    const from = positions[packet.from]
+    const to = positions[packet.to]
     if (!from || !to) continue
-    const endShare = packet.fate === 'lost' ? endAtTear(packet, from, to, tears, packetPx) : undefined
-    if (!flightAt(packet, scene.nowMs, from, to, isCalm, flight, endShare)) continue
-    const place = packet.waits === undefined ? null : takePlace(waiting, packet)
-    if (place !== null) queueAt(packet, place, flight)
-    if (packet.unknown === true) flight.alpha *= unknownAlpha
-    const turn = packet.family === 'answer' ? Math.round((flight.angle / (Math.PI * 2)) * turnSteps) : 0
-    const key = `packet ${packet.family} ${packet.letter} ${packet.hollow} ${turn} ${packetPx}`
-    const image = showSprite(surface, images[shown], { key, sizePx: packetPx * 1.6, depth: 6 }, context =>
-      paintPacket(context, packet, (turn / turnSteps) * Math.PI * 2, packetPx, palette),
+    const endFraction = packet.fate === 'lost' ? endAtTear(packet, from, to, tears, packetPx) : undefined
+    if (!packetPoseAt(packet, scene.nowMs, from, to, isReducedMotion, pose, endFraction)) continue
+    const queueIndex = packet.heldAt === undefined ? null : nextQueueIndex(queueLengths, packet)
+    if (queueIndex !== null) offsetInQueue(packet, queueIndex, pose)
+    if (packet.unknown === true) pose.alpha *= unknownAlpha
+    const rotationStep = packet.family === 'answer' ? Math.round((pose.angle / (Math.PI * 2)) * ROTATION_STEPS) : 0
+    const key = `packet ${packet.family} ${packet.letter} ${packet.hollow} ${rotationStep} ${packetPx}`
+    const image = showSprite(surface, images[visibleCount], { key, sizePx: packetPx * 1.6, depth: 6 }, context =>
+      paintPacket(context, packet, (rotationStep / ROTATION_STEPS) * Math.PI * 2, packetPx, palette),
     )
-    images[shown] = image.setVisible(true).setPosition(flight.x, flight.y).setAlpha(flight.alpha)
-    shown += 1
-    if (place === null) drawTail(tails, flight, packetPx, colourNumber(palette[packet.family]))
+    images[visibleCount] = image.setVisible(true).setPosition(pose.x, pose.y).setAlpha(pose.alpha)
+    visibleCount += 1
+    if (queueIndex === null) drawTail(tails, pose, packetPx, colourNumber(palette[packet.family]))
     // A ring around the head of a queue shows that packets are being held.
-    else if (place === 0)
-      tails
-        .lineStyle(1.5, colourNumber(palette['ink-2']), flight.alpha)
-        .strokeCircle(flight.x, flight.y, packetPx * 0.82)
+    else if (queueIndex === 0)
+      tails.lineStyle(1.5, colourNumber(palette['ink-2']), pose.alpha).strokeCircle(pose.x, pose.y, packetPx * 0.82)
   }
-  for (let index = shown; index < images.length; index += 1) images[index]?.setVisible(false)
-  return shown
+  for (let index = visibleCount; index < images.length; index += 1) images[index]?.setVisible(false)
+  return visibleCount
 }
 
 /** Allocates the next slot in the queue at one end of a link. */
-function takePlace(waiting: Map<string, number>, { from, to, waits }: StagePacket): number {
-  const line = `${from}>${to} ${waits}`
-  const place = waiting.get(line) ?? 0
-  waiting.set(line, place + 1)
-  return place
+function nextQueueIndex(queueLengths: Map<string, number>, { from, to, heldAt }: StagePacket): number {
+  const queueKey = `${from}>${to} ${heldAt}`
+  const queueIndex = queueLengths.get(queueKey) ?? 0
+  queueLengths.set(queueKey, queueIndex + 1)
+  return queueIndex
 }
 
 /**
@@ -74,29 +72,29 @@ function takePlace(waiting: Map<string, number>, { from, to, waits }: StagePacke
  */
 function endAtTear(
   packet: StagePacket,
-  from: Placed['spots'][string],
-  to: Placed['spots'][string],
-  tears: readonly OpenTear[],
+  from: SceneLayout['positions'][string],
+  to: SceneLayout['positions'][string],
+  tears: readonly PartitionTear[],
   packetPx: number,
 ): number | undefined {
   const tear = tears.find(
-    ({ sides: [one, other], oneWay }) =>
-      (one.includes(packet.from) && other.includes(packet.to)) ||
-      (!oneWay && other.includes(packet.from) && one.includes(packet.to)),
+    ({ sides: [sideA, sideB], oneWay }) =>
+      (sideA.includes(packet.from) && sideB.includes(packet.to)) ||
+      (!oneWay && sideB.includes(packet.from) && sideA.includes(packet.to)),
   )
-  return (tear && shareAtLine(from, to, tear.line, packetPx)) ?? undefined
+  return (tear && fractionAtLine(from, to, tear.line, packetPx)) ?? undefined
 }
 
 /** Draws three shrinking dots behind a packet. */
 function drawTail(
   tails: Phaser.GameObjects.Graphics,
-  { x, y, angle, alpha }: Flight,
+  { x, y, angle, alpha }: PacketPose,
   packetPx: number,
   colour: number,
 ) {
   tails.fillStyle(colour, alpha * 0.8)
   for (let step = 1; step <= 3; step += 1) {
-    const back = packetPx * (0.55 + step * 0.3)
-    tails.fillCircle(x - Math.cos(angle) * back, y - Math.sin(angle) * back, 3.4 - step * 0.7)
+    const offsetPx = packetPx * (0.55 + step * 0.3)
+    tails.fillCircle(x - Math.cos(angle) * offsetPx, y - Math.sin(angle) * offsetPx, 3.4 - step * 0.7)
   }
 }

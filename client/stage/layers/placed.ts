@@ -1,5 +1,5 @@
 import { layoutNodes } from '../layout.ts'
-import type { Spot, StageScene } from '../scene.ts'
+import type { NodePosition, StageScene } from '../scene.ts'
 
 /** A packet's size relative to the smallest node's radius, and its bounds. Large packets would hide small nodes. */
 const packetPerRadius = 0.9
@@ -7,16 +7,16 @@ const packetPxMin = 13
 const packetPxMax = 24
 
 /** The positions of a scene's nodes and the size of its packets. */
-export interface Placed {
-  spots: Record<string, Spot>
+export interface SceneLayout {
+  positions: Record<string, NodePosition>
   packetPx: number
 }
 
-export function placeScene(scene: StageScene, size: { readonly width: number; readonly height: number }): Placed {
-  const spots = layoutNodes(scene, size.width, size.height)
-  const smallestPx = Math.min(...Object.values(spots).map(spot => spot.r))
+export function layOutScene(scene: StageScene, size: { readonly width: number; readonly height: number }): SceneLayout {
+  const positions = layoutNodes(scene, size.width, size.height)
+  const smallestPx = Math.min(...Object.values(positions).map(position => position.r))
   return {
-    spots,
+    positions,
     packetPx: Math.round(Math.min(packetPxMax, Math.max(packetPxMin, packetPerRadius * smallestPx))),
   }
 }

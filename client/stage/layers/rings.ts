@@ -2,14 +2,14 @@ import type Phaser from 'phaser'
 import { colourNumber } from '../palette.ts'
 import type { Palette } from '../palette.ts'
 import type { StageScene } from '../scene.ts'
-import type { Placed } from './placed.ts'
+import type { SceneLayout } from './placed.ts'
 
 /** Draws each node's timers: the main one as a ring around the node, the others as thin rings inside it. */
 export function drawRings(
   rings: Phaser.GameObjects.Graphics,
   palette: Palette,
   { nodes }: StageScene,
-  { spots }: Placed,
+  { positions }: SceneLayout,
 ): void {
   /** Draws a timer's remaining fraction, clockwise from the top. */
   const drawArc = (x: number, y: number, r: number, fraction: number, widthPx: number, colour: string): void => {
@@ -21,13 +21,13 @@ export function drawRings(
   }
   rings.clear()
   for (const node of nodes) {
-    const spot = spots[node.id]
-    if (!spot || node.state === 'crashed') continue
-    const { x, y } = spot
-    for (const [at, fraction] of (node.timers ?? []).entries())
-      drawArc(x, y, spot.r * (0.84 - at * 0.14), fraction, 2, palette['ink-3'])
+    const position = positions[node.id]
+    if (!position || node.state === 'crashed') continue
+    const { x, y } = position
+    for (const [index, fraction] of (node.timers ?? []).entries())
+      drawArc(x, y, position.r * (0.84 - index * 0.14), fraction, 2, palette['ink-3'])
     if (!node.ring) continue
-    const r = spot.r + Math.max(7, spot.r * 0.24)
+    const r = position.r + Math.max(7, position.r * 0.24)
     const widthPx = node.own ? 5 : 4
     const fraction = Math.min(1, node.ring.fraction)
     rings.lineStyle(1, colourNumber(palette.line), 1).strokeCircle(x, y, r)

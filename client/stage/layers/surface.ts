@@ -3,14 +3,14 @@ import type { Palette } from '../palette.ts'
 
 /** The drawing surface that all layers share. Lengths are in CSS pixels. */
 export interface Surface {
-  world: Phaser.Scene
+  phaserScene: Phaser.Scene
   /** Mutated when the container is resized. */
   size: { readonly width: number; readonly height: number }
   /** Canvas pixels per CSS pixel. */
   pixelScale: number
   palette: Palette
   /** Full-size images, by key. */
-  sheets: Map<string, { image: Phaser.GameObjects.Image; look: string }>
+  overlays: Map<string, { image: Phaser.GameObjects.Image; cacheKey: string }>
 }
 
 type Paint = (context: CanvasRenderingContext2D) => void
@@ -18,8 +18,14 @@ type Paint = (context: CanvasRenderingContext2D) => void
 /** Opacity of things that the viewer could not have known. */
 export const unknownAlpha = 0.3
 
-function makeTexture({ world, pixelScale }: Surface, key: string, width: number, height: number, paint: Paint): void {
-  const texture = world.textures.createCanvas(key, Math.ceil(width * pixelScale), Math.ceil(height * pixelScale))
+function makeTexture(
+  { phaserScene, pixelScale }: Surface,
+  key: string,
+  width: number,
+  height: number,
+  paint: Paint,
+): void {
+  const texture = phaserScene.textures.createCanvas(key, Math.ceil(width * pixelScale), Math.ceil(height * pixelScale))
   if (!texture) return
   const context = texture.getContext()
   context.scale(pixelScale, pixelScale)
@@ -34,14 +40,14 @@ export function showSprite(
   { key, sizePx, depth }: { key: string; sizePx: number; depth: number },
   paint: Paint,
 ): Phaser.GameObjects.Image {
-  const { world, pixelScale } = surface
-  if (!world.textures.exists(key))
+  const { phaserScene, pixelScale } = surface
+  if (!phaserScene.textures.exists(key))
     makeTexture(surface, key, sizePx, sizePx, context => {
       context.translate(sizePx / 2, sizePx / 2)
       paint(context)
     })
   if (image === undefined)
-    return world.add
+    return phaserScene.add
       .image(0, 0, key)
       .setScale(1 / pixelScale)
       .setDepth(depth)
@@ -49,29 +55,29 @@ export function showSprite(
 }
 
 /** Shows a full-size image, and repaints it only when `cacheKey` changes. */
-export function showSheet(
+export function showOverlay(
   surface: Surface,
-  { key, look, depth }: { key: string; look: string; depth: number },
+  { key, cacheKey, depth }: { key: string; cacheKey: string; depth: number },
   paint: Paint,
 ): Phaser.GameObjects.Image {
-  const { world, size, pixelScale, sheets } = surface
-  const shown = sheets.get(key)
-  if (shown?.look === look) return shown.image
-  hideSheet(surface, key)
+  const { phaserScene, size, pixelScale, overlays } = surface
+  const cached = overlays.get(key)
+  if (cached?.cacheKey === cacheKey) return cached.image
+  hideOverlay(surface, key)
   makeTexture(surface, key, size.width, size.height, paint)
-  const image = world.add
+  const image = phaserScene.add
     .image(0, 0, key)
     .setOrigin(0)
     .setScale(1 / pixelScale)
     .setDepth(depth)
-  sheets.set(key, { image, look })
+  overlays.set(key, { image, cacheKey })
   return image
 }
 
-export function hideSheet({ world, sheets }: Surface, key: string): void {
-  const shown = sheets.get(key)
-  if (shown === undefined) return
-  shown.image.destroy()
-  world.textures.remove(key)
-  sheets.delete(key)
+export function hideOverlay({ phaserScene, overlays }: Surface, key: string): void {
+  const cached = overlays.get(key)
+  if (cached === undefined) return
+  cached.image.destroy()
+  phaserScene.textures.remove(key)
+  overlays.delete(key)
 }

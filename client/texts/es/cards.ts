@@ -14,7 +14,7 @@ export const texts: Translation<typeof english> = {
     talkingPoint: 'Di',
     question: 'Pregunta, y cuenta hasta diez',
     answer: 'Respuesta',
-    heard: 'Si oyes',
+    commonRemarks: 'Si oyes',
     quoted: remark => `«${remark}»`,
     sources: 'Fuentes',
   },
@@ -44,7 +44,7 @@ export const texts: Translation<typeof english> = {
   },
   terms: {
     search: 'Busca un término',
-    found: count => (count === 1 ? '1 término' : `${count} términos`),
+    resultCount: count => (count === 1 ? '1 término' : `${count} términos`),
     none: query => `Ningún término contiene «${query}». Prueba con una palabra más corta.`,
     inMissions: names => `En ${names}.`,
     loading: 'Los términos de las misiones están en camino.',

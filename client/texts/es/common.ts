@@ -24,7 +24,7 @@ export const texts: Translation<typeof english> = {
     unreadable: 'Esta versión de Netsplit no puede calcular los resultados de esta ronda. Su repetición se conserva.',
   },
   levels: { L0: 'L0 A mano', L1: 'L1 Mensajes', L2: 'L2 Decisiones', L3: 'L3 Números' },
-  lamp: {
+  invariantStatus: {
     kept: times => `cumplida ${timesText(times)}`,
     broken: times => `rota ${timesText(times)}`,
     due: 'aún no toca',
@@ -56,7 +56,7 @@ export const texts: Translation<typeof english> = {
   copyLink: { copy: 'Copiar', copied: 'Copiado.', select: 'Marcado. Pulsa Ctrl y C.' },
   storageUnavailable:
     'Este navegador no guarda nada: ¿bloquea las cookies? La clave de tu clase queda en la barra de direcciones. Guarda esa página en marcadores, y no la proyectes. Los informes no tendrán nombres.',
-  heldHere: 'Abiertas en este navegador',
+  savedClasses: 'Abiertas en este navegador',
   rounds: {
     round: n => `Ronda ${n}`,
     replay: 'Repetición',
@@ -99,8 +99,8 @@ export const texts: Translation<typeof english> = {
     left: 'Saliste de la clase.',
   },
   proxy: {
-    changesInstructor: (own, seen) =>
-      `Un proxy cambia la dirección ${own} por ${seen}, y el servidor rechaza esta página. Pide a quien lleva el servidor que deje pasar la cabecera Host tal como llega.`,
+    changesInstructor: (own, receivedHost) =>
+      `Un proxy cambia la dirección ${own} por ${receivedHost}, y el servidor rechaza esta página. Pide a quien lleva el servidor que deje pasar la cabecera Host tal como llega.`,
     noServer: status =>
       `Un proxy responde (${status}), pero el servidor que hay detrás no. Si sigue así, avisa a quien lleva el servidor.`,
     inItsPlace: status =>

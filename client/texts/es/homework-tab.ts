@@ -3,7 +3,7 @@ import type { Translation } from '../language.ts'
 
 export const texts: Translation<typeof english> = {
   list: 'Tareas de esta clase',
-  handedOf: (handed, all) => `Entregadas: ${handed} de ${all}`,
+  submittedOf: (submitted, all) => `Entregadas: ${submitted} de ${all}`,
   address: 'La dirección para tus estudiantes. También la ven en su página de juego.',
   qr: 'La dirección como código QR',
   lastDay: 'Último día',
@@ -24,14 +24,14 @@ export const texts: Translation<typeof english> = {
     set: 'Ponerla y ver su dirección',
   },
   results: {
-    reckoning:
+    computing:
       'Se está calculando el par: los bots juegan la ronda 100 veces. Deja esta pestaña abierta hasta que llegue.',
     par: (total, low, high) =>
       `El par es ${total}: lo que ganan bots que juegan bien. De ${low} a ${high} es suerte. Cada resultado sale de volver a jugar la ronda.`,
     name: 'Estudiante',
     earned: 'Ganó',
     quality: 'Buenas decisiones',
-    came: 'Llegó',
+    received: 'Llegó',
     sheets: 'Hojas',
     replay: 'Repetición',
     level: 'en el par',

@@ -15,7 +15,8 @@ export const texts: Translation<typeof english> = {
   noClass: 'Este código no tiene clase. Mira el muro.',
   noAnswer: 'El servidor no responde. Revisa tu red; la página lo intenta de nuevo.',
   classOver: 'Esta clase ha terminado.',
-  found: here => (here === 0 ? 'Aún no hay nadie.' : here === 1 ? 'Hay un estudiante.' : `Hay ${here} estudiantes.`),
+  classFound: here =>
+    here === 0 ? 'Aún no hay nadie.' : here === 1 ? 'Hay un estudiante.' : `Hay ${here} estudiantes.`,
   nameLabel: 'Tu nombre para hoy',
   nameNote: 'inventado para ti; escribe otro si quieres',
   anotherName: 'Otro nombre',

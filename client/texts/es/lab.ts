@@ -27,8 +27,8 @@ export const texts: Translation<typeof english> = {
     `El tiempo hasta notar una caída sube de ${first} con una espera de ${from} a ${last} con ${to}. Con ${here} es ${now}.`,
   stripTitle: 'Una partida',
   stripNote: seconds => `sus primeros ${seconds} s; un trazo es un latido, una barra rayada una sospecha errónea`,
-  stripSpoken: (node, beats, suspicions) =>
-    `${node}: ${beats} latidos, ${suspicions} ${suspicions === 1 ? 'sospecha' : 'sospechas'}`,
+  stripSpoken: (node, heartbeats, suspicions) =>
+    `${node}: ${heartbeats} latidos, ${suspicions} ${suspicions === 1 ? 'sospecha' : 'sospechas'}`,
   runs: (runs, seconds) => `${runs} partidas de ${seconds} s cada una, los mismos latidos para toda espera.`,
   calculus: share => `El cálculo dice ${share}.`,
   timeoutHere: value => `espera ${value}`,

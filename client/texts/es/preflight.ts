@@ -32,11 +32,11 @@ export const texts: Translation<typeof english> = {
     good: 'Este navegador puede entrar en una clase.',
     failed: 'El juego falla en este navegador.',
     proxy: 'Un proxy impide que este portátil entre.',
-    noLine: 'Para entrar hace falta la conexión.',
+    noConnection: 'Para entrar hace falta la conexión.',
     late: 'La prueba acabó antes de que esta página entrara. Prueba otra vez.',
     unreached: 'Se llega al servidor, pero la entrada falla.',
     unreachedAdvice: 'Prueba otra vez. Si vuelve a fallar, envía este resultado a quien lleva el servidor.',
-    keepsNothing:
+    storageUnavailable:
       'Este navegador puede entrar, pero no guarda nada: al cerrar la pestaña se pierde el puesto o la clase.',
     storageAdvice: 'Permite que este sitio guarde datos, o guarda tu página en marcadores después de entrar.',
   },
@@ -49,7 +49,7 @@ export const texts: Translation<typeof english> = {
     shut: 'Las páginas llegan, pero esta red bloquea la conexión WebSocket que el juego necesita.',
     blockedAdvice: hostname =>
       `Pide a quien administra la red que permita las conexiones WebSocket a ${hostname}. Si este portátil usa una VPN, apágala primero.`,
-    cut: seconds => `La conexión se abrió, y se cortó a los ${seconds} s.`,
+    dropped: seconds => `La conexión se abrió, y se cortó a los ${seconds} s.`,
     droppedAdvice: hostname =>
       `Pide a quien administra la red que deje abiertas dos horas las conexiones WebSocket a ${hostname}.`,
     tryingAgain: seconds => `La conexión se cortó a los ${seconds} s. Se está abriendo otra vez.`,

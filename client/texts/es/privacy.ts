@@ -36,7 +36,7 @@ export const texts: Translation<typeof english> = {
     instructor:
       'Quien abrió la clase puede borrarla en el acto, quitar solo los nombres, o guardarla más tiempo. Una clase con tareas se queda al menos hasta una semana después del último día de entrega.',
     earlyDeletion: '¿Quieres que lo tuyo se borre antes? Pídelo a quien dirige.',
-    copies:
+    backups:
       'Los archivos que alguien haya guardado, y las copias que el dueño del servidor haga de su disco, no se borran con ella.',
   },
   who: {
@@ -78,8 +78,8 @@ export const texts: Translation<typeof english> = {
       `Nadie la usó en mucho tiempo. Hasta el ${until} puedes recuperarla, con sus nombres y rondas.`,
     wasDeletedTitle: 'Esta clase se borró',
     bringBack: 'Recuperar la clase',
-    doubt: (says, ran) =>
-      `Por ahora no se borra nada por fecha: el reloj de este servidor dice ${says}, pero la última vez funcionó el ${ran}.`,
+    doubt: (clockDate, ran) =>
+      `Por ahora no se borra nada por fecha: el reloj de este servidor dice ${clockDate}, pero la última vez funcionó el ${ran}.`,
     never: 'Se queda hasta que la borres.',
     nameless: 'Ya no tiene nombres.',
     retainFor: 'Guardarla',

@@ -1,7 +1,7 @@
 import type { english } from '../replay.ts'
 import type { Translation } from '../language.ts'
 
-const grouped = (value: number): string => String(value).replace(/\B(?=(\d{3})+(?!\d))/g, '.')
+const formatThousands = (value: number): string => String(value).replace(/\B(?=(\d{3})+(?!\d))/g, '.')
 
 export const texts: Translation<typeof english> = {
   pageTitle: 'Repetición, Netsplit',
@@ -9,7 +9,7 @@ export const texts: Translation<typeof english> = {
   which: (cluster, round, mission) => `${cluster}, ronda ${round}: ${mission}`,
   whatIfOf: (clock, text) => `¿Y si, desde ${clock}? ${text}`,
   seed: seed => `Semilla ${seed}`,
-  lookAt: 'Mirar a',
+  viewpoint: 'Mirar a',
   all: 'todos',
   truth: cluster => `${cluster}, como fue de verdad`,
   above: 'Desde arriba',
@@ -27,7 +27,7 @@ export const texts: Translation<typeof english> = {
     clients: 'Clientes',
     waiting: 'esperando',
     believed: node => `Qué creía ${node} de los demás`,
-    heard: seconds => `oído hace ${seconds} s`,
+    lastHeard: seconds => `oído hace ${seconds} s`,
     suspected: 'sospechoso',
   },
   scrub: {
@@ -131,8 +131,8 @@ export const texts: Translation<typeof english> = {
       `${invariant} se rompe en ${Math.round(other)} de 100, como se jugó en ${Math.round(asPlayed)}.`,
     partsAt: clock => `Se separan en ${clock}`,
     failed: why => `Los futuros no se pueden jugar: ${why}.`,
-    cache: (made, here) =>
-      `Esta ronda se grabó con otra versión de Netsplit (${made}; esta página tiene ${here}). Se puede ver, pero no se puede seguir jugando.`,
+    cache: (recordedWith, current) =>
+      `Esta ronda se grabó con otra versión de Netsplit (${recordedWith}; esta página tiene ${current}). Se puede ver, pero no se puede seguir jugando.`,
   },
   compose: {
     title: clock => `¿Y si, desde ${clock}?`,
@@ -233,7 +233,7 @@ export const texts: Translation<typeof english> = {
     now: 'ahora',
   },
   horizon: {
-    asks: node => `¿Pudo saberlo ${node}?`,
+    question: node => `¿Pudo saberlo ${node}?`,
     knew: (node, clock) => `${node} pudo saberlo desde ${clock}:`,
     notYet: (node, clock) => `Aún no. ${node} pudo saberlo primero en ${clock}:`,
     never: node => `${node} nunca pudo saberlo: de ahí no le llegó ningún mensaje ni cliente.`,
@@ -271,19 +271,19 @@ export const texts: Translation<typeof english> = {
     means:
       'Un número corto hecho de todos los hechos de la ronda. La misma huella quiere decir: la misma historia, hasta el último hecho.',
   },
-  same: (digest, facts) => `repetida con la misma huella ${digest}, ${grouped(facts)} hechos`,
-  kept: (digest, facts) => `la huella grabada ${digest}, de los ${grouped(facts)} hechos que se guardaron`,
+  same: (digest, facts) => `repetida con la misma huella ${digest}, ${formatThousands(facts)} hechos`,
+  kept: (digest, facts) => `la huella grabada ${digest}, de los ${formatThousands(facts)} hechos que se guardaron`,
   unchecked: (digest, facts) =>
-    `huella ${digest}, ${grouped(facts)} hechos; la grabación no tiene ninguna con que comparar`,
+    `huella ${digest}, ${formatThousands(facts)} hechos; la grabación no tiene ninguna con que comparar`,
   differs: fact =>
-    `Esta repetición difiere de la grabación en el hecho ${grouped(fact)} o poco después. No te fíes de lo que sigue.`,
+    `Esta repetición difiere de la grabación en el hecho ${formatThousands(fact)} o poco después. No te fíes de lo que sigue.`,
   full: 'Esta repetición está llena: pasó más de lo que cabe. El final de la ronda está en la grabación y no se muestra.',
   damaged: damage => `La grabación está dañada. Se muestra lo que precede al daño. ${damage}`,
-  madeWith: (simulation, mission) => `simulación ${simulation}, misión ${mission}`,
-  otherVersion: (made, here) =>
-    `Esta ronda se grabó con otra versión de Netsplit (${made}; esta página tiene ${here}). Jugada otra vez, no tiene por qué dar los mismos hechos.`,
-  fromCache: (made, here) =>
-    `Esta ronda se grabó con otra versión de Netsplit (${made}; esta página tiene ${here}), y aquí sale de otra manera. Se muestra con los hechos que se guardaron.`,
+  versions: (simulation, mission) => `simulación ${simulation}, misión ${mission}`,
+  otherVersion: (recordedWith, current) =>
+    `Esta ronda se grabó con otra versión de Netsplit (${recordedWith}; esta página tiene ${current}). Jugada otra vez, no tiene por qué dar los mismos hechos.`,
+  fromCache: (recordedWith, current) =>
+    `Esta ronda se grabó con otra versión de Netsplit (${recordedWith}; esta página tiene ${current}), y aquí sale de otra manera. Se muestra con los hechos que se guardaron.`,
   noState: 'Solo se guardaron los hechos de esta ronda: no se puede mostrar lo que sabía un nodo.',
   unfinished: 'Esta ronda no llegó a su fin.',
   factsLeft: 'Antes del primer hecho.',
@@ -313,7 +313,7 @@ export const texts: Translation<typeof english> = {
     },
   },
   prevention: 'Una regla que lo habría evitado',
-  nothingHeard: 'nunca oído',
+  neverHeard: 'nunca oído',
   notRecorded: digest => `huella ${digest}, no la grabada`,
   bands: {
     partition: 'corte',
@@ -342,7 +342,7 @@ export const texts: Translation<typeof english> = {
     lasts: 'Cuánto dura',
     days: days => (days === 1 ? '1 día' : `${days} días`),
     make: 'Crear enlace',
-    made: 'El enlace está creado.',
+    created: 'El enlace está creado.',
     revoke: 'Retirar',
     revoked: 'El enlace está retirado. Ya nadie puede abrirlo.',
     until: (names, end) => `${names ? 'Con' : 'Sin'} nombres, hasta el ${end}`,
@@ -362,7 +362,7 @@ export const texts: Translation<typeof english> = {
     everything: 'Mostrar todo otra vez',
     search: 'Buscar',
     searchKeys: 'Palabras, un mensaje, una orden. Intro va al siguiente resultado, Mayúsculas e Intro al anterior.',
-    matches: count => (count === 0 ? 'nada' : grouped(count)),
+    matches: count => (count === 0 ? 'nada' : formatThousands(count)),
     logical: 'Tiempo lógico',
     axisTitle:
       'Relojes de Lamport en el eje en vez del tiempo verdadero: toda causa queda a la izquierda de su efecto. Tecla T',
@@ -375,16 +375,16 @@ export const texts: Translation<typeof english> = {
     lost: 'perdido',
     again: 'otra vez (×2)',
     horizon: node => `Horizonte de ${node}: más allá, ${node} no puede saber`,
-    way: node => `cómo pudo saberlo ${node}`,
-    causalConeCaption: fact => `Iluminado: el pasado y el futuro causal del hecho ${grouped(fact)}`,
+    causalPath: node => `cómo pudo saberlo ${node}`,
+    causalConeCaption: fact => `Iluminado: el pasado y el futuro causal del hecho ${formatThousands(fact)}`,
     logicalTimeCaption: 'Cada paso es uno más en la cadena de causas más larga',
     dense: 'Cuánto pasó en cada nodo. Acércate para ver mensajes.',
     stretch: (from, to) => `De ${from} a ${to}.`,
-    stretchLogical: (from, to) => `Del tiempo lógico ${grouped(from)} al ${grouped(to)}.`,
+    stretchLogical: (from, to) => `Del tiempo lógico ${formatThousands(from)} al ${formatThousands(to)}.`,
     tooMany: 'Demasiados mensajes para distinguirlos: acércate.',
     counted: (all, late, lost, again) =>
       `${all} ${all === 1 ? 'mensaje' : 'mensajes'}: ${late} tarde, ${lost} perdidos, ${again} segundas copias.`,
     wasDown: (nodes, how) => `${how === 'crashed' ? 'Caídos' : 'En pausa'} un tiempo: ${nodes}.`,
-    cuts: count => `La red se corta ${count === 1 ? 'una vez' : `${count} veces`}.`,
+    partitions: count => `La red se corta ${count === 1 ? 'una vez' : `${count} veces`}.`,
   },
 }

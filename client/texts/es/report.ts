@@ -7,7 +7,7 @@ export const texts: Translation<typeof english> = {
   heading: (cluster, round) => `${cluster}, ronda ${round}`,
   facts: (nodes, minutes, level, seed) =>
     `${nodes} nodos, ${minutes} minutos, nivel de ayuda ${level}, semilla ${seed}`,
-  reckoning: 'Calculando las cifras.',
+  computing: 'Calculando las cifras.',
   open: {
     title: 'Un informe de una ronda',
     description: 'Abre una grabación de este ordenador. Se juega otra vez en esta página y no va a ninguna parte.',
@@ -28,8 +28,8 @@ export const texts: Translation<typeof english> = {
   watchViolation: (invariant, clock) => `Ver cómo pasó: ${invariant} en ${clock}`,
   untrusted: 'La grabación está dañada o al repetirla no da los mismos hechos. No te fíes de estas cifras.',
   damaged: damage => `La grabación está dañada. Se informa de lo que hay antes del daño. ${damage}`,
-  factsOnly: (made, here) =>
-    `Esta ronda la grabó otra versión de Netsplit (${made}; esta página tiene ${here}), y aquí sale de otra manera. Se guardaron sus hechos; no se puede saber qué calidad tuvieron las decisiones.`,
+  factsOnly: (recordedWith, current) =>
+    `Esta ronda la grabó otra versión de Netsplit (${recordedWith}; esta página tiene ${current}), y aquí sale de otra manera. Se guardaron sus hechos; no se puede saber qué calidad tuvieron las decisiones.`,
   unfinished: 'Esta ronda no se llevó hasta su fin.',
   glance: 'De un vistazo',
   earned: 'Ganado',
@@ -81,7 +81,7 @@ export const texts: Translation<typeof english> = {
   played: 'Lo jugó',
   from: (who, from, to) => `${who} de ${from} a ${to}`,
   whole: who => `${who}, toda la ronda`,
-  judged: (agreed, offered) => `${agreed} de ${offered}`,
+  agreedOf: (agreed, offered) => `${agreed} de ${offered}`,
   nodeMetrics: 'Qué hizo este nodo',
   noPart: 'Este nodo no tuvo parte en ninguna garantía rota.',
   part: 'Garantías rotas en las que tuvo parte',

@@ -9,7 +9,7 @@ export const texts: Translation<typeof english> = {
     alone: ['No se habían ido ellos.', 'Eras tú.'],
     unheard: ['Ellos te alcanzaban.', 'Tú no alcanzabas a nadie.'],
     hidden: nodes => `${formatList(nodes, 'y')} ${nodes.length > 1 ? 'seguían vivos' : 'seguía vivo'}.`,
-    behindCut: 'La red estaba cortada.',
+    partitioned: 'La red estaba cortada.',
     trusted: nodes => `${formatList(nodes, 'y')} parecía${nodes.length > 1 ? 'n' : ''} vivir.`,
     dead: nodes => `${formatList(nodes, 'y')} se había${nodes.length > 1 ? 'n' : ''} caído.`,
     none: 'Era como pensabas.',
@@ -65,7 +65,7 @@ export const texts: Translation<typeof english> = {
   number: {
     own: count => `Tú rompiste ${count}.`,
     par: par => `par ${par}`,
-    reckoning: 'par …',
+    computing: 'par …',
     before: earned => `antes: ${earned}`,
     served: count => `Clientes que atendió tu grupo: ${count}.`,
     metric: (title, value) => `${title} en tu grupo: ${value} %.`,
@@ -77,7 +77,7 @@ export const texts: Translation<typeof english> = {
   },
   keys: {
     again: 'La misma red otra vez',
-    beat: points => `a solas, con bots: supera ${Math.max(0, points)}`,
+    scoreToBeat: points => `a solas, con bots: supera ${Math.max(0, points)}`,
     above: 'Verlo desde arriba',
     whole: 'toda la ronda',
     whatIf: time => `Otra historia desde ${time}`,

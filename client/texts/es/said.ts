@@ -1,7 +1,7 @@
-import type { Sayings } from '../translate.ts'
+import type { TranslationTable } from '../translate.ts'
 
 /** Translations keyed by the server's English sentence. `{0}` is a placeholder for a number or a name. */
-export const sentences: Sayings = {
+export const sentences: TranslationTable = {
   // To students
   'The replay is nearly full, and you have made very many moves. Wait a while: the round goes on.':
     'La repetición está casi llena y has hecho muchísimas jugadas. Espera un poco: la ronda sigue.',

@@ -91,7 +91,7 @@ export const texts: Translation<typeof english> = {
     afterCard: 'Tras la tarjeta',
     afterRound: what => `La ronda acaba sola. Después: ${what}.`,
   },
-  moment: { asks: 'Pregunta', moment: 'La respuesta, aún oculta', answer: 'La respuesta, ya visible' },
+  moment: { question: 'Pregunta', moment: 'La respuesta, aún oculta', answer: 'La respuesta, ya visible' },
   soFar: (minutes, all) => `${minutes} de ${all} min`,
   step: (name, minutes) => `${name}, ${minutes} min`,
   place: (step, n, count) => `${step}, ${n} de ${count}`,
@@ -108,7 +108,7 @@ export const texts: Translation<typeof english> = {
     votes: 'Mostrar los votos',
     answer: 'Mostrar la respuesta',
     dismiss: 'Quitar la pregunta',
-    marks: 'Ir a las notas',
+    grades: 'Ir a las notas',
     takeOff: 'Quitarlo del muro',
   },
   late: {
@@ -138,7 +138,7 @@ export const texts: Translation<typeof english> = {
     here: count => `${count} aquí`,
     openReplay: cluster => `Abrir la repetición de ${cluster}`,
     openLab: 'Abrir el laboratorio',
-    marks: 'Lo que entregan te espera en Notas. La clase sigue abierta para su trabajo en casa.',
+    grades: 'Lo que entregan te espera en Notas. La clase sigue abierta para su trabajo en casa.',
   },
   choose: {
     offer: '¿Primera vez? Un plan de sesión te guía por la clase con la barra espaciadora.',
@@ -201,7 +201,7 @@ export const texts: Translation<typeof english> = {
     'not-a-plan': format => `Esto no es un plan de sesión: su "format" debe ser "${format}".`,
     'too-large': bytes =>
       `Este plan es demasiado grande: puede tener ${bytes} bytes. Usa menos pasos o menos palabras.`,
-    unknown: (what, found, known) => `No existe la ${what} "${found}". Usa una de estas: ${known}.`,
+    unknown: (what, value, known) => `No existe la ${what} "${value}". Usa una de estas: ${known}.`,
     what: { card: 'tarjeta', sheet: 'ficha', mission: 'misión' },
     inStep: step => `Paso ${step}`,
     inPlan: 'El plan',

@@ -68,13 +68,13 @@ export const texts: Translation<typeof english> = {
     blank: 'La ficha está vacía.',
     lacking: 'Aún no llega al mínimo.',
     rival: 'Elige antes una versión.',
-    onItsWay: 'Entregando.',
+    submitting: 'Entregando.',
     failed: 'No se ha entregado.',
     done: 'Entregada',
     at: time => `Entregada: ${time}.`,
     changed: 'La has cambiado después.',
   },
-  mark: {
+  grade: {
     title: 'Tu nota:',
     levels: { 'not-yet': 'Todavía no', minimum: 'Mínimo', target: 'Objetivo', excellent: 'Excelente' },
     short: 'Tu nota',

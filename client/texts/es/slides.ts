@@ -10,7 +10,7 @@ export const texts: Translation<typeof english> = {
     question: n => `Responde a la pregunta ${n}.`,
     left: 'quedan',
     over: 'Se acabó el tiempo. Entrega lo que tengas.',
-    handedIn: count => (count === 1 ? '1 entregada' : `${count} entregadas`),
+    submittedCount: count => (count === 1 ? '1 entregada' : `${count} entregadas`),
     open: 'Abrir la ficha',
     saved: 'Se abre en otra pestaña. Lo que escribes se guarda.',
   },

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { LINE_HEIGHT, layOut } from '#client/components/sheets/views/detector/layout.ts'
+import { LINE_HEIGHT, layOutStateMachine } from '#client/components/sheets/views/detector/layout.ts'
 import { ARROWS_MAX, WHEN_CHARS_MAX } from '#shared/lesson/sheets/detector/shape.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 
@@ -16,7 +16,7 @@ test('draws every arrow with its full label, between its ends and without overla
       when: SAMPLE_TEXT.slice(0, pick(WHEN_CHARS_MAX)),
     }))
     const whole = typed.filter(({ from, to }) => states[from] !== '' && states[to] !== '')
-    const { arrows, height } = layOut({ states, arrows: typed })
+    const { arrows, height } = layOutStateMachine({ states, arrows: typed })
     expect(
       arrows.map(({ from, to, lines }) => `${from}${to}${lines.join('')}`.replaceAll(/\s/g, '')).toSorted(),
     ).toEqual(whole.map(({ from, to, when }) => `${from}${to}${when}`.replaceAll(/\s/g, '')).toSorted())

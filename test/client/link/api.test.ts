@@ -2,24 +2,24 @@ import { readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
-import { glance, openClass } from '#client/link/api/classes.ts'
+import { fetchClassSummary, createClass } from '#client/link/api/classes.ts'
 import {
-  addressOfSeat,
-  codeInAddress,
-  forgetSeat,
+  seatUrl,
+  parseCodeFromUrl,
+  deleteSeat,
   saveSeat,
   saveTheme,
   loadSeat,
   loadTheme,
-  seatInAddress,
-  wayToPlay,
+  parseSeatHash,
+  playUrl,
 } from '#client/link/storage/seats.ts'
 import { ensureBuilt } from '#server/tools/build.mjs'
 import { top } from '../../tools/top.ts'
 import { isClassCode } from '#shared/classroom/class-code.ts'
 
 describe('class code in the URL', () => {
-  const at = (search: string, hash = '', pathname = '/'): string => codeInAddress({ search, hash, pathname })
+  const at = (search: string, hash = '', pathname = '/'): string => parseCodeFromUrl({ search, hash, pathname })
   test.each([
     ['?code=ABC234', '', '/', 'ABC234'],
     ['?code=abc234', '', '/', 'ABC234'],
@@ -65,7 +65,7 @@ describe('stored seat', () => {
   test('is stored per class and can be deleted', () => {
     saveSeat('ABC234', { name: 'Ann', token: 't' })
     expect([loadSeat('ABC234'), loadSeat('XYZ789')]).toEqual([{ name: 'Ann', token: 't' }, null])
-    forgetSeat('ABC234')
+    deleteSeat('ABC234')
     expect(loadSeat('ABC234')).toBeNull()
   })
 
@@ -83,17 +83,17 @@ describe('stored seat', () => {
     vi.stubGlobal('localStorage', { getItem: no, setItem: no, removeItem: no })
     expect(saveSeat('ABC234', { name: 'Ann', token: null })).toBe(false)
     expect([loadSeat('ABC234'), loadTheme()]).toEqual([null, 'dark'])
-    forgetSeat('ABC234')
+    deleteSeat('ABC234')
   })
 
   test('passes any name in the URL when storage is unavailable', () => {
-    expect(wayToPlay('ABC234', 'Ann', true)).toBe('/play?code=ABC234')
+    expect(playUrl('ABC234', 'Ann', true)).toBe('/play?code=ABC234')
     for (const name of ['Ann', 'a&b=c #d', '<b>', 'Zo\u00eb'])
-      expect(seatInAddress(new URL(wayToPlay('ABC234', name, false), 'http://here').hash)).toEqual({
+      expect(parseSeatHash(new URL(playUrl('ABC234', name, false), 'http://here').hash)).toEqual({
         name,
         token: null,
       })
-    expect([seatInAddress(''), seatInAddress('#ABC234'), seatInAddress('#name='), seatInAddress('#seat=t')]).toEqual([
+    expect([parseSeatHash(''), parseSeatHash('#ABC234'), parseSeatHash('#name='), parseSeatHash('#seat=t')]).toEqual([
       null,
       null,
       null,
@@ -103,11 +103,11 @@ describe('stored seat', () => {
 
   test('round-trips through the seat URL, with the token only in the hash', () => {
     for (const name of ['Ann', 'a&b=c #d+e', '<b>', 'Zo\u00eb']) {
-      const address = new URL(addressOfSeat('ABC234', { name, token: '01ab.x-_Y' }), 'http://here')
-      expect(seatInAddress(address.hash)).toEqual({ name, token: '01ab.x-_Y' })
+      const address = new URL(seatUrl('ABC234', { name, token: '01ab.x-_Y' }), 'http://here')
+      expect(parseSeatHash(address.hash)).toEqual({ name, token: '01ab.x-_Y' })
       expect(address.pathname + address.search).toBe('/play?code=ABC234')
     }
-    expect(addressOfSeat('ABC234', { name: 'Ann', token: null })).toBe('/play?code=ABC234')
+    expect(seatUrl('ABC234', { name: 'Ann', token: null })).toBe('/play?code=ABC234')
   })
 
   test('defaults to the dark theme when none or an invalid one is stored', () => {
@@ -130,9 +130,9 @@ describe('HTTP API', () => {
 
   test('distinguishes a class, a missing class and an invalid response', async () => {
     answers(200, found)
-    expect(await glance('ABC234')).toEqual(found)
+    expect(await fetchClassSummary('ABC234')).toEqual(found)
     answers(404, { code: 404, error: 'no' })
-    expect(await glance('ABC234')).toBeNull()
+    expect(await fetchClassSummary('ABC234')).toBeNull()
     for (const [status, body, expectedError] of [
       [500, found, 'does not answer'],
       [200, '<html>', 'A proxy'],
@@ -145,17 +145,17 @@ describe('HTTP API', () => {
       [429, { code: 429, error: 'Wait.' }, 'Wait.'],
     ] as const) {
       answers(status, body)
-      await expect(glance('ABC234')).rejects.toThrow(expectedError)
+      await expect(fetchClassSummary('ABC234')).rejects.toThrow(expectedError)
     }
   })
 
   test('returns the code and secret of a new class, or rejects with the reason', async () => {
     answers(201, { code: 'ABC234', secret: 's' })
-    expect(await openClass('Day 1')).toEqual({ code: 'ABC234', secret: 's' })
+    expect(await createClass('Day 1')).toEqual({ code: 'ABC234', secret: 's' })
     answers(429, { code: 429, error: 'Too many classes.' })
-    await expect(openClass('Day 1')).rejects.toThrow('Too many classes.')
+    await expect(createClass('Day 1')).rejects.toThrow('Too many classes.')
     vi.stubGlobal('fetch', () => Promise.reject(new TypeError('failed')))
-    await expect(openClass('Day 1')).rejects.toThrow('The server does not answer.')
+    await expect(createClass('Day 1')).rejects.toThrow('The server does not answer.')
   })
 })
 

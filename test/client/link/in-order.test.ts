@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { inOrder } from '#client/link/room/in-order.ts'
+import { orderHandlers } from '#client/link/room/in-order.ts'
 
 const settled = async (): Promise<void> => {
   for (let n = 0; n < 20; n++) await Promise.resolve()
@@ -8,7 +8,7 @@ const settled = async (): Promise<void> => {
 test('delivers messages in order behind ones that wait for a dependency', async () => {
   const heard: string[] = []
   const needs = new Map<string, () => void>()
-  const on = inOrder(
+  const on = orderHandlers(
     {
       a: (text: string) => {
         heard.push(text)

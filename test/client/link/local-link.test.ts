@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { localLink } from '#client/link/room/local-link.ts'
+import { createLocalConnection } from '#client/link/room/local-link.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
@@ -8,7 +8,7 @@ test.each(LEVELS)('solo practice at %s sends metrics at the end, and earlier onl
   const mission = scenarios['election']!
   const settings = createSettings(mission, 7, 3, 6_000_000, level, ['student', 'bot', 'bot'])
   const updates: string[] = []
-  const link = localLink(
+  const link = createLocalConnection(
     { mission, seed: 7, settings, steps: [], seat: 0, name: 'Ann', cluster: 'Practice' },
     {
       figures: () => {

@@ -1,12 +1,12 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import type { ApiResult } from '#client/link/api/http.ts'
 import { poll } from '#client/link/api/polling.ts'
-import type { Polled } from '#client/link/api/polling.ts'
+import type { PollState } from '#client/link/api/polling.ts'
 
 const EVERY_MS = 1_000
 const yes = (...value: number[]): ApiResult<number[]> => ({ ok: true, value })
-const no: ApiResult<number[]> = { ok: false, reason: 'Wrong key.', gone: false }
-const away: ApiResult<number[]> = { ok: false, reason: 'No answer.', gone: false, passing: true }
+const no: ApiResult<number[]> = { ok: false, reason: 'Wrong key.', isNotFound: false }
+const away: ApiResult<number[]> = { ok: false, reason: 'No answer.', isNotFound: false, isTransient: true }
 
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
@@ -15,7 +15,7 @@ afterEach(() => void vi.useRealTimers())
 function polling() {
   const page = Object.assign(new EventTarget(), { hidden: false })
   const requests: ((updates: ApiResult<number[]>) => void)[] = []
-  const updates: Polled<number[]>[] = []
+  const updates: PollState<number[]>[] = []
   vi.stubGlobal('document', page)
   const request = () =>
     new Promise<ApiResult<number[]>>(give => {
@@ -54,7 +54,7 @@ test('retains the value during an outage and ignores repeated or outdated respon
   await answer(2, yes(2))
   await answer(3, away)
   await answer(4, yes(2))
-  expect(updates).toEqual([null, 'No answer.', null].map(trouble => ({ value: [2], trouble })))
+  expect(updates).toEqual([null, 'No answer.', null].map(trouble => ({ value: [2], errorText: trouble })))
   expect(updates[2]?.value).toBe(updates[0]?.value)
 })
 
@@ -64,7 +64,7 @@ test('clears the value and stops polling after a refusal, until a refresh succee
   vi.advanceTimersByTime(EVERY_MS)
   await answer(1, no)
   vi.advanceTimersByTime(5 * EVERY_MS)
-  expect([requests.length, updates.at(-1)]).toEqual([2, { value: null, trouble: 'Wrong key.' }])
+  expect([requests.length, updates.at(-1)]).toEqual([2, { value: null, errorText: 'Wrong key.' }])
   void refresh()
   await answer(2, yes(1))
   vi.advanceTimersByTime(EVERY_MS)

@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import { connect, elapsedAt, leftAt } from '#client/link/room/connection.ts'
-import type { Link } from '#client/link/room/connection.ts'
+import { connect, elapsedMsAt, remainingMsAt } from '#client/link/room/connection.ts'
+import type { RoomConnection } from '#client/link/room/connection.ts'
 import { DialError } from '#client/link/room/join-room.ts'
-import type { Dial, Wire, WireEvents } from '#client/link/room/join-room.ts'
-import { lobbyView } from '#client/link/room/lobby-view.ts'
-import { refusalOf } from '#client/link/room/refusals.ts'
-import { OPEN_REQUESTS_MAX, makeRequests } from '#client/link/room/requests.ts'
+import type { Dial, RoomSocket, RoomSocketEvents } from '#client/link/room/join-room.ts'
+import { toLobbyView } from '#client/link/room/lobby-view.ts'
+import { classifyFailure } from '#client/link/room/refusals.ts'
+import { PENDING_REQUESTS_MAX, createRequestQueue } from '#client/link/room/requests.ts'
 import { Lobby } from '#shared/wire/lobby.ts'
 import { CLOSE_CODES, JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import type { JoinOptions, ToServer } from '#shared/wire/messages.ts'
@@ -16,7 +16,7 @@ describe('request queue', () => {
     const sent: unknown[] = []
     return {
       sent,
-      requests: makeRequests((_type, message) => {
+      requests: createRequestQueue((_type, message) => {
         sent.push(message)
       }),
     }
@@ -26,51 +26,51 @@ describe('request queue', () => {
     const { sent, requests } = setUp()
     void requests.add('act', act('stand'))
     expect(sent).toEqual([])
-    requests.welcomed(7)
+    requests.onWelcome(7)
     expect(sent).toEqual([{ action: { kind: 'stand' }, seq: 7 }])
   })
 
   test('resends unanswered requests in order with the same numbers after a reconnect', async () => {
     const { sent, requests } = setUp()
-    requests.welcomed(1)
+    requests.onWelcome(1)
     const first = requests.add('act', act('stand'))
     const second = requests.add('act', act('lead'))
-    requests.answered(1, { ok: true })
-    requests.parted()
+    requests.onResponse(1, { ok: true })
+    requests.onDisconnect()
     void requests.add('act', act('beat'))
     sent.length = 0
     // The server has already seen number 2, but it deduplicates, so resending is safe.
-    requests.welcomed(3)
+    requests.onWelcome(3)
     expect(sent).toEqual([
       { action: { kind: 'lead' }, seq: 2 },
       { action: { kind: 'beat' }, seq: 3 },
     ])
-    requests.answered(2, { ok: false, reason: 'Too late.' })
-    requests.answered(2, { ok: true })
+    requests.onResponse(2, { ok: false, reason: 'Too late.' })
+    requests.onResponse(2, { ok: true })
     expect(await first).toEqual({ ok: true })
     expect(await second).toEqual({ ok: false, reason: 'Too late.' })
   })
 
   test('never reuses a number that an earlier page of the same seat used', () => {
     const { sent, requests } = setUp()
-    requests.welcomed(1)
+    requests.onWelcome(1)
     void requests.add('act', act('stand'))
-    requests.parted()
-    requests.welcomed(40)
+    requests.onDisconnect()
+    requests.onWelcome(40)
     void requests.add('act', act('lead'))
     expect(sent.at(-1)).toEqual({ action: { kind: 'lead' }, seq: 40 })
   })
 
   test('refuses requests beyond the limit while disconnected', async () => {
     const { requests } = setUp()
-    for (let n = 0; n < OPEN_REQUESTS_MAX; n++) void requests.add('act', act('stand'))
+    for (let n = 0; n < PENDING_REQUESTS_MAX; n++) void requests.add('act', act('stand'))
     expect(await requests.add('act', act('stand'))).toMatchObject({ ok: false })
   })
 
   test('fails all requests when the connection is closed for good', async () => {
     const { requests } = setUp()
     const waiting = requests.add('act', act('stand'))
-    requests.giveUp('The class is over.')
+    requests.failAll('The class is over.')
     expect(await waiting).toEqual({ ok: false, reason: 'The class is over.' })
     expect(await requests.add('act', act('stand'))).toEqual({ ok: false, reason: 'The class is over.' })
   })
@@ -91,7 +91,7 @@ describe('join errors and close codes', () => {
     [JOIN_ERROR_CODES.badSecret, 'badSecret'],
     [JOIN_ERROR_CODES.malformed, 'malformed'],
   ])('%i is final: %s', (code, by) => {
-    const refusal = refusalOf(code, 'A sentence of the server.')
+    const refusal = classifyFailure(code, 'A sentence of the server.')
     expect(refusal?.by).toBe(by)
     expect(refusal?.text).toMatch(/\.$/)
   })
@@ -99,7 +99,7 @@ describe('join errors and close codes', () => {
   test.each([null, 1001, 1006, 4010, 500, JOIN_ERROR_CODES.tooMany, JOIN_ERROR_CODES.unavailable, 524])(
     '%s is retried',
     code => {
-      expect(refusalOf(code, '')).toBeNull()
+      expect(classifyFailure(code, '')).toBeNull()
     },
   )
 })
@@ -108,7 +108,7 @@ describe('join errors and close codes', () => {
 class Door {
   readonly sent: { type: string; message: unknown }[] = []
   readonly joins: JoinOptions[] = []
-  events: WireEvents | null = null
+  events: RoomSocketEvents | null = null
   closedByPage = 0
   /** Errors for the next joins. Joins succeed when it is empty. */
   readonly refusals: DialError[] = []
@@ -117,7 +117,7 @@ class Door {
     const refusal = this.refusals.shift()
     if (refusal !== undefined) return Promise.reject(refusal)
     this.events = events
-    const wire: Wire = {
+    const wire: RoomSocket = {
       send: (type, message) => {
         this.sent.push({ type, message })
       },
@@ -134,7 +134,7 @@ class Door {
 
 describe('room connection', () => {
   let door: Door
-  let links: Link[]
+  let links: RoomConnection[]
   beforeEach(() => {
     vi.useFakeTimers()
     door = new Door()
@@ -145,7 +145,9 @@ describe('room connection', () => {
     vi.useRealTimers()
   })
   const settle = (ms = 0): Promise<unknown> => vi.advanceTimersByTimeAsync(ms)
-  async function joined(options: () => JoinOptions = () => ({ role: 'student', name: 'Ann' })): Promise<Link> {
+  async function joined(
+    options: () => JoinOptions = () => ({ role: 'student', name: 'Ann' }),
+  ): Promise<RoomConnection> {
     const link = connect('ABC234', options, {}, door.dial)
     links.push(link)
     await settle()
@@ -153,7 +155,7 @@ describe('room connection', () => {
   }
 
   /** Advances time only until the link is live, because a silent connection is dropped a few seconds later. */
-  async function back(link: Link): Promise<void> {
+  async function back(link: RoomConnection): Promise<void> {
     for (let waitedMs = 0; link.state.value !== 'live' && waitedMs < 10_000; waitedMs += 50) await settle(50)
     expect(link.state.value).toBe('live')
   }
@@ -271,11 +273,11 @@ describe('room connection', () => {
     links.push(link)
     await settle()
     await settle(3_000)
-    door.events?.lineWaits()
+    door.events?.socketStalled()
     expect([link.state.value, link.blocked.value, link.rttMs.value]).toEqual(['connecting', false, 3_000])
     fail?.(new DialError('', null, true))
     await settle(500)
-    door.events?.lineWaits()
+    door.events?.socketStalled()
     expect([link.state.value, link.blocked.value]).toEqual(['lost', true])
     held[1]?.()
     await settle()
@@ -452,21 +454,21 @@ describe('round timer', () => {
     })
 
   test("extrapolates at the round's speed, stops while paused and is capped at the end", () => {
-    const first = lobbyView(state(10_000), 1_000, null)
-    expect(elapsedAt(first, 2_000)).toBe(14_000)
-    expect(elapsedAt({ ...first, paused: true }, 2_000)).toBe(10_000)
-    expect(elapsedAt(first, 1_000_000)).toBe(300_000)
+    const first = toLobbyView(state(10_000), 1_000, null)
+    expect(elapsedMsAt(first, 2_000)).toBe(14_000)
+    expect(elapsedMsAt({ ...first, paused: true }, 2_000)).toBe(10_000)
+    expect(elapsedMsAt(first, 1_000_000)).toBe(300_000)
     // The remaining time is in wall-clock ms, and the simulation runs at 4x.
     expect([
-      leftAt(first, 2_000),
-      leftAt({ ...first, speed: 0.5, paused: true }, 2_000),
-      leftAt(first, 1_000_000),
+      remainingMsAt(first, 2_000),
+      remainingMsAt({ ...first, speed: 0.5, paused: true }, 2_000),
+      remainingMsAt(first, 1_000_000),
     ]).toEqual([71_500, 580_000, 0])
   })
 
   test('does not go back when another lobby field changes', () => {
-    const first = lobbyView(state(10_000), 1_000, null)
-    const second = lobbyView(Object.assign(state(10_000), { here: 2 }), 3_000, first)
-    expect(elapsedAt(second, 3_000)).toBe(18_000)
+    const first = toLobbyView(state(10_000), 1_000, null)
+    const second = toLobbyView(Object.assign(state(10_000), { here: 2 }), 3_000, first)
+    expect(elapsedMsAt(second, 3_000)).toBe(18_000)
   })
 })

@@ -1,11 +1,11 @@
 import { expect, test, vi } from 'vitest'
 import {
-  dropPlan,
+  deleteSessionPlan,
   saveSessionPlan,
   loadSessionPlans,
-  sessionFragment,
-  sessionInFile,
-  sessionInFragment,
+  encodeSessionFragment,
+  readSessionFile,
+  decodeSessionFragment,
 } from '#client/link/storage/session-plans.ts'
 import { formatSessionError } from '#client/pages/host/session/plans/error-words.ts'
 import { SESSION_BYTES_MAX, STEPS_MAX } from '#shared/classroom/session/plan.ts'
@@ -19,10 +19,10 @@ const wordy = { ...lesson.steps[0], say: 'ñ'.repeat(200), students: 'ñ'.repeat
 
 test('a plan round-trips through a file and a link', async () => {
   for (const plan of [...Object.values(presetPlans), ...coursePlans, { ...lesson, title: 'Año “2”' }]) {
-    expect(await sessionInFile(new Blob([`\uFEFF${encodeSession(plan)}`]))).toEqual({ ok: true, plan })
-    expect(await sessionInFragment((await sessionFragment(plan)) ?? '')).toEqual({ ok: true, plan })
+    expect(await readSessionFile(new Blob([`\uFEFF${encodeSession(plan)}`]))).toEqual({ ok: true, plan })
+    expect(await decodeSessionFragment((await encodeSessionFragment(plan)) ?? '')).toEqual({ ok: true, plan })
   }
-  expect(await sessionInFragment((await sessionFragment(lesson))?.slice(0, -9) ?? '')).toBeNull()
+  expect(await decodeSessionFragment((await encodeSessionFragment(lesson))?.slice(0, -9) ?? '')).toBeNull()
 })
 
 test.each([
@@ -61,7 +61,7 @@ test('stores plans by title and preserves one that this version cannot read', ()
   vi.stubGlobal('localStorage', { getItem: () => text, setItem: (_key: string, next: string) => (text = next) })
   for (const title of ['Monday', 'Friday', 'Monday']) expect(saveSessionPlan({ ...lesson, title })).toBe(true)
   expect(loadSessionPlans().map(({ title }) => title)).toEqual(['Monday', 'Friday'])
-  for (const plan of loadSessionPlans()) dropPlan(plan)
+  for (const plan of loadSessionPlans()) deleteSessionPlan(plan)
   expect(text).toBe('{"format":"netsplit-session/2"}')
   vi.stubGlobal('localStorage', undefined)
   expect([saveSessionPlan(lesson), loadSessionPlans()]).toEqual([false, []])

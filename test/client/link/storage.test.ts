@@ -2,13 +2,13 @@ import { setTimeout as rest } from 'node:timers/promises'
 import { gzipSync } from 'node:zlib'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { fetchRecordingInfo } from '#client/link/api/recording-info.ts'
-import { gzipped, isGzip, unpacked } from '#client/link/storage/gzip.ts'
-import { holdClass } from '#client/link/storage/held-classes.ts'
-import { keysHeld } from '#client/link/storage/keys-held.ts'
+import { gzip, isGzip, gunzip } from '#client/link/storage/gzip.ts'
+import { saveClass } from '#client/link/storage/held-classes.ts'
+import { getKeyHeaders } from '#client/link/storage/keys-held.ts'
 import { saveSeat } from '#client/link/storage/seats.ts'
-import { listShares, makeShare, revokeShare } from '#client/link/api/shares.ts'
-import { loadFile, loadId } from '#client/pages/replay/load.ts'
-import type { Loading } from '#client/pages/replay/load.ts'
+import { listShares, createShare, revokeShare } from '#client/link/api/shares.ts'
+import { loadRecordingFile, loadRecordingById } from '#client/pages/replay/load.ts'
+import type { LoadState } from '#client/pages/replay/load.ts'
 import { ShareSheet } from '#client/pages/replay/panels/share.tsx'
 import { texts } from '#client/texts/replay.ts'
 import { readBearerKeys } from '#server/http/bearer-keys.ts'
@@ -63,11 +63,11 @@ describe('stored access keys', () => {
   test("are sent with their class code, the instructor's first, skipping seats without a token", () => {
     saveSeat('XYZ789', { name: 'Ann', token: 'abcdef123456.token' })
     saveSeat('XYZ788', { name: 'Ann', token: null })
-    holdClass({ code: 'ABC234', secret: 'secret', title: 'A class' })
+    saveClass({ code: 'ABC234', secret: 'secret', title: 'A class' })
     storage.set('netsplit-theme', 'light')
-    const authorization = keysHeld()[KEYS_HEADER]
+    const authorization = getKeyHeaders()[KEYS_HEADER]
     expect(authorization).toBe('Bearer ABC234.secret,XYZ789.abcdef123456.token')
-    expect(readBearerKeys(keysHeld())).toEqual([
+    expect(readBearerKeys(getKeyHeaders())).toEqual([
       { code: 'ABC234', key: 'secret' },
       { code: 'XYZ789', key: 'abcdef123456.token' },
     ])
@@ -79,7 +79,7 @@ describe('stored access keys', () => {
         `AB${String(n).padStart(2, '2').replaceAll(/[01]/g, 'X')}${'CDEFGHJK'[n % 8]}${'CDEFGHJK'[Math.floor(n / 8)]}`,
         { name: 'Ann', token: 'abcdef123456.token' },
       )
-    expect(readBearerKeys(keysHeld())).toHaveLength(KEYS_PER_REQUEST_MAX)
+    expect(readBearerKeys(getKeyHeaders())).toHaveLength(KEYS_PER_REQUEST_MAX)
     const no = (): never => {
       throw new Error('denied')
     }
@@ -90,7 +90,7 @@ describe('stored access keys', () => {
         return no()
       },
     })
-    expect(keysHeld()).toEqual({})
+    expect(getKeyHeaders()).toEqual({})
   })
 })
 
@@ -122,7 +122,7 @@ describe('recording info', () => {
   })
 
   test('uses the key of the oldest of forty classes for its recordings and links', async () => {
-    for (let n = 0; n < 40; n++) holdClass({ code: `CODE${n}`, secret: `secret${n}`, title: '' })
+    for (let n = 0; n < 40; n++) saveClass({ code: `CODE${n}`, secret: `secret${n}`, title: '' })
     const own = { ...publicInfo, viewer: 'instructor', classCode: 'CODE0' }
     const requests = server({ status: 200, body: publicInfo }, { status: 200, body: own })
     expect(await fetchRecordingInfo('id')).toEqual(own)
@@ -131,7 +131,7 @@ describe('recording info', () => {
   })
 
   test('also uses that key for the recording while the info request is pending', async () => {
-    for (let n = 0; n < 40; n++) holdClass({ code: `CODE${n}`, secret: `secret${n}`, title: '' })
+    for (let n = 0; n < 40; n++) saveClass({ code: `CODE${n}`, secret: `secret${n}`, title: '' })
     const own = { ...publicInfo, viewer: 'instructor', classCode: 'CODE0' }
     const textsWithKey: boolean[] = []
     let abouts = 0
@@ -142,7 +142,10 @@ describe('recording info', () => {
       else if (abouts++ === 0) await rest(20)
       return url.endsWith('/about') ? Response.json(hasKey ? own : publicInfo) : new Response(null, { status: 404 })
     })
-    const [about] = await Promise.all([fetchRecordingInfo('id'), loadId('id', () => {}, new AbortController().signal)])
+    const [about] = await Promise.all([
+      fetchRecordingInfo('id'),
+      loadRecordingById('id', () => {}, new AbortController().signal),
+    ])
     expect([about, textsWithKey]).toEqual([own, [true]])
   })
 
@@ -155,12 +158,12 @@ describe('recording info', () => {
       { status: 409, body: { code: 409, error: 'At most 20 links lead to a recording. Revoke one first.' } },
     )
     expect(await listShares('id')).toEqual({ ok: true, value: [link] })
-    expect(await makeShare('id', { names: true, days: 1 })).toEqual({ ok: true, value: link })
+    expect(await createShare('id', { names: true, days: 1 })).toEqual({ ok: true, value: link })
     expect(await revokeShare('id', 's/')).toEqual({ ok: true, value: null })
-    expect(await makeShare('id', { names: true, days: 1 })).toEqual({
+    expect(await createShare('id', { names: true, days: 1 })).toEqual({
       ok: false,
       reason: 'At most 20 links lead to a recording. Revoke one first.',
-      gone: false,
+      isNotFound: false,
     })
     expect(requests.map(({ method, url }) => `${method} ${url}`)).toEqual([
       'GET /api/recordings/id/shares',
@@ -180,9 +183,9 @@ describe('recording info', () => {
 
 describe('gzipped recording', () => {
   /** Loads the file and returns the final state. */
-  async function loaded(file: File): Promise<Loading> {
-    let last: Loading = { state: 'idle' }
-    await loadFile(
+  async function loaded(file: File): Promise<LoadState> {
+    let last: LoadState = { state: 'idle' }
+    await loadRecordingFile(
       file,
       now => {
         last = now
@@ -193,15 +196,15 @@ describe('gzipped recording', () => {
   }
 
   test('round-trips, is smaller and is standard gzip', async () => {
-    const file = await gzipped(text)
+    const file = await gzip(text)
     expect(file.size).toBeLessThan(text.length * 0.8)
     expect([await isGzip(file), await isGzip(new Blob([text])), await isGzip(new Blob([]))]).toEqual([
       true,
       false,
       false,
     ])
-    expect(await unpacked(file, text.length)).toEqual({ ok: true, text })
-    expect(await unpacked(new Blob([gzipSync('Zo\u00eb '.repeat(100_000))]), 1e6)).toEqual({
+    expect(await gunzip(file, text.length)).toEqual({ ok: true, text })
+    expect(await gunzip(new Blob([gzipSync('Zo\u00eb '.repeat(100_000))]), 1e6)).toEqual({
       ok: true,
       text: 'Zo\u00eb '.repeat(100_000),
     })
@@ -237,14 +240,14 @@ describe('gzipped recording', () => {
           { highWaterMark: 0 },
         ),
     }
-    expect(await unpacked(bomb as unknown as Blob, 2_000_000)).toEqual({ ok: false, why: 'tooLarge' })
+    expect(await gunzip(bomb as unknown as Blob, 2_000_000)).toEqual({ ok: false, reason: 'tooLarge' })
     expect(pulled).toBeLessThan(parts.length)
     await expect.poll(() => cancelled).toBe(true)
     const maxMb = RECORDING_CHARS_MAX / 1_000_000
     expect(await loaded(new File([gzipSync(Buffer.alloc(RECORDING_CHARS_MAX + 1))], 'bomb.jsonl.gz'))).toEqual({
       state: 'failed',
       statusText: `This file holds more than ${maxMb} MB once it is unpacked. No recording does, so it was not opened.`,
-      retry: false,
+      canRetry: false,
     })
   })
 
@@ -256,7 +259,7 @@ describe('gzipped recording', () => {
       expect(await loaded(new File([Uint8Array.from(bytes)], 'round.jsonl.gz'))).toEqual({
         state: 'failed',
         statusText: texts.links.damaged,
-        retry: false,
+        canRetry: false,
       })
     }
   })
@@ -265,8 +268,8 @@ describe('gzipped recording', () => {
 describe('expired link', () => {
   test('is reported on the replay page without a retry', async () => {
     server({ status: 410, body: { code: 410, error: 'Other words.' } })
-    let last: Loading = { state: 'idle' }
-    await loadId(
+    let last: LoadState = { state: 'idle' }
+    await loadRecordingById(
       'id',
       now => {
         last = now
@@ -294,7 +297,7 @@ describe('ShareSheet', () => {
     drawn(
       ShareSheet({
         id,
-        about: viewer === null ? null : { viewer, clusters: [], seats: [] },
+        info: viewer === null ? null : { viewer, clusters: [], seats: [] },
         text,
         name: 'id.jsonl',
         onClose: () => {},

@@ -1,70 +1,85 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import { tryLine } from '#client/pages/preflight/probe.ts'
+import { probeConnection } from '#client/pages/preflight/probe.ts'
 import {
-  clockFinding,
-  findingsOf,
-  lineFinding,
-  lineNeedsMs,
-  NOTHING_SEEN,
-  overallOf,
-  pictureFinding,
-  reportOf,
+  assessClock,
+  assessAll,
+  assessConnection,
+  remainingWatchMs,
+  INITIAL_MEASUREMENTS,
+  overallVerdict,
+  assessRendering,
+  formatPreflightReport,
 } from '#client/pages/preflight/findings.ts'
-import type { ClockSeen, JoinSeen, LineSeen, PictureSeen } from '#client/pages/preflight/findings.ts'
+import type {
+  ClockMeasurement,
+  JoinMeasurement,
+  ConnectionMeasurement,
+  RenderingMeasurement,
+} from '#client/pages/preflight/findings.ts'
 import { decodeProbeNumber, encodeProbe } from '#shared/wire/preflight.ts'
 
-const line: LineSeen = { state: 'open', roundTripsMs: [12, 9, 40], waitsMs: 0, openMs: 45_000, cutAfterMs: null }
-const join: JoinSeen = { state: 'joined', why: '', lacks: [], keepsNothing: false }
-const picture: PictureSeen = { renderer: 'webgl', framesPerSecond: 60, failed: false }
-const clock: ClockSeen = { aheadMs: 400, jumpedMs: 3, heldUpMs: 20, wasAway: false }
+const line: ConnectionMeasurement = {
+  state: 'open',
+  roundTripsMs: [12, 9, 40],
+  oldestPendingMs: 0,
+  openMs: 45_000,
+  droppedAfterMs: null,
+}
+const join: JoinMeasurement = { state: 'joined', errorText: '', missingFeatures: [], isStorageBlocked: false }
+const picture: RenderingMeasurement = { renderer: 'webgl', framesPerSecond: 60, failed: false }
+const clock: ClockMeasurement = { clockOffsetMs: 400, jumpedMs: 3, longestStallMs: 20, wasHidden: false }
 
 describe('preflight findings', () => {
-  test.each<[string, Partial<LineSeen>, string, RegExp]>([
+  test.each<[string, Partial<ConnectionMeasurement>, string, RegExp]>([
     ['fine', {}, 'good', /stayed open/],
     ['no server', { state: 'silent', roundTripsMs: [] }, 'bad', /does not answer/],
     ['blocked', { state: 'shut', roundTripsMs: [] }, 'bad', /blocks the WebSocket/],
     ['never opened', { state: 'opening', roundTripsMs: [] }, 'bad', /blocks the WebSocket/],
     ['cut off', { state: 'cut', openMs: 30_400 }, 'bad', /cut after 30 s/],
-    ['nothing comes back', { roundTripsMs: [], waitsMs: 9_000 }, 'bad', /nothing comes back/],
-    ['stands still', { waitsMs: 5_200 }, 'fair', /up to 5 s/],
+    ['nothing comes back', { roundTripsMs: [], oldestPendingMs: 9_000 }, 'bad', /nothing comes back/],
+    ['stands still', { oldestPendingMs: 5_200 }, 'fair', /up to 5 s/],
     ['slow', { roundTripsMs: [500, 510, 20] }, 'fair', /slow/],
     ['full', { state: 'busy', roundTripsMs: [] }, 'untested', /Too many/],
-    ['lost once', { cutAfterMs: 12_000 }, 'fair', /lost once, after 12 s, and came back: the server restarted/],
-    ['cut twice', { state: 'cut', cutAfterMs: 30_400, openMs: 30_100 }, 'bad', /cut after 30 s/],
-    ['back, but mute', { cutAfterMs: 12_000, waitsMs: 9_000 }, 'fair', /stood still/],
-    ['cut and never back', { state: 'opening', cutAfterMs: 12_000, openMs: 0 }, 'bad', /cut after 12 s/],
+    ['lost once', { droppedAfterMs: 12_000 }, 'fair', /lost once, after 12 s, and came back: the server restarted/],
+    ['cut twice', { state: 'cut', droppedAfterMs: 30_400, openMs: 30_100 }, 'bad', /cut after 30 s/],
+    ['back, but mute', { droppedAfterMs: 12_000, oldestPendingMs: 9_000 }, 'fair', /stood still/],
+    ['cut and never back', { state: 'opening', droppedAfterMs: 12_000, openMs: 0 }, 'bad', /cut after 12 s/],
   ])('connection: %s', (_what, change, verdict, says) => {
-    const found = lineFinding({ ...line, ...change }, 'school:2567', true)
-    expect(found).toMatchObject({ verdict, says: expect.stringMatching(says) })
+    const found = assessConnection({ ...line, ...change }, 'school:2567', true)
+    expect(found).toMatchObject({ verdict, summary: expect.stringMatching(says) })
     expect(found.advice === null).toBe(verdict === 'good')
     // The administrator needs to know which address to allow.
     expect(found.advice?.includes('school:2567') ?? false).toBe(verdict === 'bad')
   })
 
-  test.each<[string, Partial<PictureSeen>, string]>([
+  test.each<[string, Partial<RenderingMeasurement>, string]>([
     ['fine', {}, 'good'],
     ['jerks', { framesPerSecond: 8 }, 'fair'],
     ['still loading', { renderer: null, framesPerSecond: null }, 'untested'],
     ['not drawn', { failed: true }, 'bad'],
   ])('rendering: %s', (_what, change, verdict) =>
-    expect(pictureFinding({ ...picture, ...change }, true).verdict).toBe(verdict),
+    expect(assessRendering({ ...picture, ...change }, true).verdict).toBe(verdict),
   )
 
-  test.each<[string, Partial<ClockSeen>, RegExp]>([
+  test.each<[string, Partial<ClockMeasurement>, RegExp]>([
     ['fine', {}, /right/],
-    ['an hour behind', { aheadMs: -3_600_000 }, /is wrong/],
-    ['slept', { jumpedMs: 20_000, heldUpMs: 20_000 }, /jumped by 20 s/],
-    ['throttled', { heldUpMs: 4_000 }, /held this page up for 4 s/],
-    ['looked away', { wasAway: true, heldUpMs: 4_000 }, /not in front/],
-  ])('clock: %s', (_what, change, says) => expect(clockFinding({ ...clock, ...change }, true).says).toMatch(says))
+    ['an hour behind', { clockOffsetMs: -3_600_000 }, /is wrong/],
+    ['slept', { jumpedMs: 20_000, longestStallMs: 20_000 }, /jumped by 20 s/],
+    ['throttled', { longestStallMs: 4_000 }, /held this page up for 4 s/],
+    ['looked away', { wasHidden: true, longestStallMs: 4_000 }, /not in front/],
+  ])('clock: %s', (_what, change, says) => expect(assessClock({ ...clock, ...change }, true).summary).toMatch(says))
 
   test('reports a bad verdict at once and a good one only at the end', () => {
-    expect(overallOf(findingsOf(NOTHING_SEEN, 'h', false))).toBeNull()
-    expect(overallOf(findingsOf({ line, join, picture, clock }, 'h', false))).toBeNull()
-    expect(overallOf(findingsOf({ line: { ...line, state: 'shut' }, join, picture, clock }, 'h', false))).toBe('bad')
-    expect(overallOf(findingsOf({ line, join, picture, clock }, 'h', true))).toBe('good')
+    expect(overallVerdict(assessAll(INITIAL_MEASUREMENTS, 'h', false))).toBeNull()
+    expect(overallVerdict(assessAll({ line, join, picture, clock }, 'h', false))).toBeNull()
+    expect(overallVerdict(assessAll({ line: { ...line, state: 'shut' }, join, picture, clock }, 'h', false))).toBe(
+      'bad',
+    )
+    expect(overallVerdict(assessAll({ line, join, picture, clock }, 'h', true))).toBe('good')
     expect(
-      overallOf(findingsOf({ line: { ...line, state: 'busy', roundTripsMs: [] }, join, picture, clock }, 'h', true)),
+      overallVerdict(
+        assessAll({ line: { ...line, state: 'busy', roundTripsMs: [] }, join, picture, clock }, 'h', true),
+      ),
     ).toBe('untested')
   })
 
@@ -96,29 +111,29 @@ describe('preflight findings', () => {
     })
 
     test('limits outstanding probes, and resumes when they are answered', async () => {
-      const tried = tryLine()
+      const tried = probeConnection()
       await vi.advanceTimersByTimeAsync(8_000)
       expect(sentProbes.length).toBe(10)
-      expect(lineFinding(tried.seen(), 'h', true).says).toMatch(/nothing comes back/)
+      expect(assessConnection(tried.measurement(), 'h', true).summary).toMatch(/nothing comes back/)
       for (const n of [...sentProbes]) opened[0]?.onmessage?.({ data: encodeProbe(n).buffer })
       await vi.advanceTimersByTimeAsync(1_000)
       expect(sentProbes.length).toBe(15)
-      expect(lineFinding(tried.seen(), 'h', true).says).toMatch(/stood still for up to 8 s/)
+      expect(assessConnection(tried.measurement(), 'h', true).summary).toMatch(/stood still for up to 8 s/)
       tried.stop()
     })
   })
 
   test('watches a second connection for longer than the first one lasted', () => {
-    expect(lineNeedsMs(line)).toBe(0)
-    expect(lineNeedsMs({ ...line, cutAfterMs: 30_000, openMs: 29_000 })).toBeGreaterThan(1_000)
-    expect(lineNeedsMs({ ...line, cutAfterMs: 30_000, openMs: 40_000 })).toBeLessThanOrEqual(0)
-    expect(lineNeedsMs({ ...line, state: 'cut', cutAfterMs: 30_000, openMs: 0 })).toBe(0)
+    expect(remainingWatchMs(line)).toBe(0)
+    expect(remainingWatchMs({ ...line, droppedAfterMs: 30_000, openMs: 29_000 })).toBeGreaterThan(1_000)
+    expect(remainingWatchMs({ ...line, droppedAfterMs: 30_000, openMs: 40_000 })).toBeLessThanOrEqual(0)
+    expect(remainingWatchMs({ ...line, state: 'cut', droppedAfterMs: 30_000, openMs: 0 })).toBe(0)
   })
 
   test('formats a full text report with the server and the browser', () => {
     expect(
-      reportOf(
-        findingsOf({ line: { ...line, state: 'shut', roundTripsMs: [] }, join, picture, clock }, 'school:2567', true),
+      formatPreflightReport(
+        assessAll({ line: { ...line, state: 'shut', roundTripsMs: [] }, join, picture, clock }, 'school:2567', true),
         'school:2567',
         'Browser 1',
         new Date(0),
@@ -141,14 +156,14 @@ describe('preflight findings', () => {
 })
 
 test.each([
-  [{ lacks: ['Worker'] }, 'bad', 'lacks what Netsplit needs: Worker'],
-  [{ state: 'failed', why: 'Intl.Segmenter is not a constructor' }, 'bad', 'Intl.Segmenter'],
-  [{ state: 'proxy', why: 'A proxy changes the address' }, 'bad', 'A proxy changes the address'],
+  [{ missingFeatures: ['Worker'] }, 'bad', 'lacks what Netsplit needs: Worker'],
+  [{ state: 'failed', errorText: 'Intl.Segmenter is not a constructor' }, 'bad', 'Intl.Segmenter'],
+  [{ state: 'proxy', errorText: 'A proxy changes the address' }, 'bad', 'A proxy changes the address'],
   [{ state: 'unreached' }, 'bad', 'joining fails'],
   [{ state: 'joining' }, 'untested', 'Test again'],
-  [{ keepsNothing: true }, 'fair', 'keeps nothing'],
+  [{ isStorageBlocked: true }, 'fair', 'keeps nothing'],
 ] as const)('a good connection is not enough when the join is %j', (seen, verdict, expectedText) => {
-  const findings = findingsOf({ line, join: { ...join, ...seen }, picture, clock }, 'school.example', true)
-  expect(overallOf(findings)).toBe(verdict)
-  expect(reportOf(findings, 'school.example', '', new Date(0))).toContain(expectedText)
+  const findings = assessAll({ line, join: { ...join, ...seen }, picture, clock }, 'school.example', true)
+  expect(overallVerdict(findings)).toBe(verdict)
+  expect(formatPreflightReport(findings, 'school.example', '', new Date(0))).toContain(expectedText)
 })

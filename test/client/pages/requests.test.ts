@@ -2,8 +2,8 @@ import { isValidElement, toChildArray } from 'preact'
 import type { ComponentChildren, ComponentProps, VNode } from 'preact'
 import { expect, test } from 'vitest'
 import { describeMoment } from '#client/localized/reveal-words.ts'
-import { Keys } from '#client/pages/play/round/keys.tsx'
-import { Requests } from '#client/pages/play/round/requests.tsx'
+import { ActionButtons } from '#client/pages/play/round/keys.tsx'
+import { RequestsPanel } from '#client/pages/play/round/requests.tsx'
 import { runToCompletion } from '#shared/recording/run-steps.ts'
 import { debriefSteps } from '#shared/reveal/reveal.ts'
 import { scenarios } from '#shared/missions/index.ts'
@@ -13,14 +13,20 @@ const within = (children: ComponentChildren): VNode<{ hot?: () => boolean }>[] =
   toChildArray(children).flatMap(one => (isValidElement(one) ? [one, ...within(one.props.children)] : []))
 
 test.each([true, false])("highlights a ticket's buttons unless it is early: %s", early => {
-  const ticket = { request: { n: 1, atMs: 0, deadlineAtMs: 9 }, waitReason: '', hot: true, isEarly: early, choices: [] }
+  const ticket = {
+    request: { n: 1, atMs: 0, deadlineAtMs: 9 },
+    waitReason: '',
+    isActive: true,
+    isEarly: early,
+    buttons: [],
+  }
   const given = {
     game: { student: { outcomes: { value: [] } } },
-    desk: { view: {}, tickets: [ticket] },
+    controls: { view: {}, tickets: [ticket] },
     hasClients: true,
   }
-  const keys = within(Requests(given as unknown as ComponentProps<typeof Requests>)).find(({ type }) =>
-    Object.is(type, Keys),
+  const keys = within(RequestsPanel(given as unknown as ComponentProps<typeof RequestsPanel>)).find(({ type }) =>
+    Object.is(type, ActionButtons),
   )
   expect(keys?.props.hot?.()).toBe(!early)
 })

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { howManyFit, islandPlaces, ringOf, rimOf, sizeIn } from '#client/pages/wall/places.ts'
-import type { Place, Spot } from '#client/pages/wall/places.ts'
+import { countFittingSentences, layOutGrid, layOutRing, layOutArc, cellScale } from '#client/pages/wall/places.ts'
+import type { Cell, Point } from '#client/pages/wall/places.ts'
 import { CLUSTERS_MAX } from '#shared/classroom/limits.ts'
 import { CLUSTER_NAMES } from '#shared/classroom/names.ts'
 
@@ -17,11 +17,11 @@ const seas = {
     { width: 1920, height: 820 },
   ],
 }
-type Circle = Spot & { radiusPx: number }
+type Circle = Point & { radiusPx: number }
 
 const apart = (a: Circle, b: Circle): number => Math.hypot(a.x - b.x, a.y - b.y) - a.radiusPx - b.radiusPx
 /** Returns whether a circle overlaps a cluster's name. Bold glyphs are 0.6 times as wide as they are high. */
-const touchesName = (one: Circle, name: Spot, highPx: number): boolean =>
+const touchesName = (one: Circle, name: Point, highPx: number): boolean =>
   Math.max(0, Math.abs(one.x - name.x) - 0.3 * highPx * Math.max(...CLUSTER_NAMES.map(({ length }) => length))) ** 2 +
     Math.max(0, Math.abs(one.y - name.y) - highPx / 3) ** 2 <
   one.radiusPx ** 2
@@ -31,20 +31,21 @@ describe.each(['lobby', 'round'] as const)('projector layout in the %s', phase =
     const wrong: string[] = []
     for (let clusters = 1; clusters <= CLUSTERS_MAX; clusters++)
       for (let nodes = 3; nodes <= 7; nodes++) {
-        const places = islandPlaces(clusters, sea, phase === 'lobby' ? 1 : undefined)
-        const named: { name: Spot; highPx: number; circles: Circle[] }[] = places.map((place: Place) => {
+        const places = layOutGrid(clusters, sea, phase === 'lobby' ? 1 : undefined)
+        const named: { name: Point; highPx: number; circles: Circle[] }[] = places.map((place: Cell) => {
           if (phase === 'lobby') {
-            const { spots, radiusPx, nameY } = ringOf(nodes, place)
+            const { points: spots, radiusPx, nameY } = layOutRing(nodes, place)
             return {
               name: { x: place.x, y: place.y + nameY },
               highPx: Math.max(15, 0.8 * radiusPx),
               circles: spots.map(({ x, y }) => ({ x: place.x + x, y: place.y + y, radiusPx })),
             }
           }
-          const { spots, radiusPx, height } = rimOf(nodes, place)
-          const highPx = Math.max(18, 28 * sizeIn(place))
+          const { points: spots, radiusPx, height } = layOutArc(nodes, place)
+          const highPx = Math.max(18, 28 * cellScale(place))
           // During a round, a cluster's content is centred in its cell.
-          const top = place.y - (height + 1.35 * (highPx + Math.max(32, 64 * sizeIn(place))) + 28 * sizeIn(place)) / 2
+          const top =
+            place.y - (height + 1.35 * (highPx + Math.max(32, 64 * cellScale(place))) + 28 * cellScale(place)) / 2
           return {
             name: { x: place.x, y: top + height + 0.6 * highPx },
             highPx,
@@ -66,7 +67,7 @@ describe.each(['lobby', 'round'] as const)('projector layout in the %s', phase =
 test('fits seven violations for a single cluster and one for each of twelve', () => {
   const sentences = Array.from({ length: 7 }, () => 'B voted for A in term 1, and then for C in the same term.')
   const fittingCount = (clusters: number): number =>
-    howManyFit(sentences, islandPlaces(clusters, { width: 1366, height: 580 })[0] ?? { width: 0, height: 0 })
+    countFittingSentences(sentences, layOutGrid(clusters, { width: 1366, height: 580 })[0] ?? { width: 0, height: 0 })
   expect([fittingCount(1), fittingCount(12)]).toEqual([7, 1])
   expect(fittingCount(8)).toBeGreaterThan(1)
 })

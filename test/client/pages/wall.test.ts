@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { firstView } from '#client/pages/report/document.tsx'
-import { Island, Wrong, wrongIn } from '#client/pages/wall/island.tsx'
+import { initialView } from '#client/pages/report/document.tsx'
+import { ClusterCard, ProblemList, listProblems } from '#client/pages/wall/island.tsx'
 import { Scores } from '#client/pages/play/round/scores.tsx'
 import type { NamedSeat } from '#shared/report/names.ts'
 import { scenarios } from '#shared/missions/index.ts'
@@ -27,8 +27,8 @@ const rendered = (its: Partial<ProjectorCluster>): string => {
     violations: [],
     ...its,
   }
-  const given = { cluster, place, mission: undefined }
-  return JSON.stringify([Island({ ...given, open: true, over: true }), Wrong(given)])
+  const given = { cluster, cell: place, mission: undefined }
+  return JSON.stringify([ClusterCard({ ...given, showsScore: true, isOver: true }), ProblemList(given)])
 }
 
 test('says when no invariant was exercised, on the projector and on student pages', () => {
@@ -63,7 +63,7 @@ test('lists each violated invariant and missed objective before repeated violati
     atMs,
     values: { node: 'B', term: 1, nodes: ['A', 'C'] },
   })
-  const rendered = wrongIn(
+  const rendered = listProblems(
     {
       violations: [broke('one-vote', 90), broke('one-vote', 80), broke('election-safety', 70)],
       metrics: { leaderless: 85, 'split-votes': 9 },
@@ -76,6 +76,6 @@ test('lists each violated invariant and missed objective before repeated violati
 
 test("opens the report at the student's own seat only for the own-seat link", () => {
   const seats = ['A', 'B'].map(node => ({ seat: { node }, name: null, isOwn: node === 'B' })) as unknown as NamedSeat[]
-  expect(firstView('#own', seats)).toEqual({ node: 'B' })
-  expect([firstView('', seats), firstView('#own', seats.slice(0, 1))]).toEqual(['cluster', 'cluster'])
+  expect(initialView('#own', seats)).toEqual({ node: 'B' })
+  expect([initialView('', seats), initialView('#own', seats.slice(0, 1))]).toEqual(['cluster', 'cluster'])
 })

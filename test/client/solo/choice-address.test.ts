@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { choiceIn, searchOf } from '#client/solo/choice-address.ts'
+import { parseSoloChoice, formatSoloChoice } from '#client/solo/choice-address.ts'
 import type { SoloChoice } from '#client/solo/solo-game.ts'
 import { scenarios } from '#shared/missions/index.ts'
 
@@ -15,19 +15,19 @@ test.each(Object.values(scenarios).map(mission => [mission.id, mission] as const
       chaos: false,
       hidden: true,
     }
-    expect(choiceIn(searchOf(choice), scenarios)).toEqual(choice)
+    expect(parseSoloChoice(formatSoloChoice(choice), scenarios)).toEqual(choice)
   },
 )
 
 test('omits missing and invalid parameters', () => {
-  expect(choiceIn('?mission=heartbeat&seed=7', scenarios)).toEqual({ mission: scenarios['heartbeat'], seed: 7 })
-  expect(choiceIn('?mission=none&level=L9&nodes=5&minutes=999&seed=0', scenarios)).toEqual({})
-  expect(choiceIn('?mission=heartbeat&nodes=99', scenarios)).toEqual({ mission: scenarios['heartbeat'] })
+  expect(parseSoloChoice('?mission=heartbeat&seed=7', scenarios)).toEqual({ mission: scenarios['heartbeat'], seed: 7 })
+  expect(parseSoloChoice('?mission=none&level=L9&nodes=5&minutes=999&seed=0', scenarios)).toEqual({})
+  expect(parseSoloChoice('?mission=heartbeat&nodes=99', scenarios)).toEqual({ mission: scenarios['heartbeat'] })
 })
 
 test('takes the size and duration from a start position, and ignores an unknown one', () => {
   const at = (position: string) =>
-    choiceIn(`?mission=replicated-log&nodes=3&hidden=yes&position=${position}`, scenarios)
+    parseSoloChoice(`?mission=replicated-log&nodes=3&hidden=yes&position=${position}`, scenarios)
   expect(at('figure-7')).toMatchObject({ position: 'figure-7', nodes: 7, minutes: 3, hidden: false })
   expect(at('toString')).toEqual({ mission: scenarios['replicated-log'], nodes: 3, hidden: true })
 })

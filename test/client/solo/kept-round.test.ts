@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { deskOf } from '#client/model/student/actions.ts'
-import { searchOf } from '#client/solo/choice-address.ts'
+import { buildActionPanel } from '#client/model/student/actions.ts'
+import { formatSoloChoice } from '#client/solo/choice-address.ts'
 import { saveRound, resumeRound } from '#client/solo/kept-round.ts'
 import { startSolo } from '#client/solo/solo-game.ts'
-import type { Solo, SoloChoice } from '#client/solo/solo-game.ts'
+import type { SoloGame, SoloChoice } from '#client/solo/solo-game.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { firstOf } from '../../draws.ts'
 import { engineMissions } from '../../missions.ts'
@@ -34,34 +34,36 @@ const choiceOf = (id: string, seed: number): SoloChoice => ({
   hidden: true,
 })
 
-async function reloaded(solo: Solo): Promise<Solo> {
+async function reloaded(solo: SoloGame): Promise<SoloGame> {
   solo.link.pause(true)
   saveRound(solo)
   solo.game.close()
-  const next = resumeRound(searchOf(solo.choice), scenarios)!
+  const next = resumeRound(formatSoloChoice(solo.choice), scenarios)!
   await vi.advanceTimersByTimeAsync(0)
   next.link.pause(false)
   return next
 }
 
 /** Presses the first button that needs no form, ignoring its warning. */
-function press({ game: { student, hands }, choice }: Solo): void {
+function press({ game: { student, controller: hands }, choice }: SoloGame): void {
   if (student.crash.value !== null) return
   const self = { ...student.seat.value!.self, clockMs: student.clockMs() }
-  const { tickets, dock } = deskOf(choice.mission, self, choice.level, hands.picked.value, 'B')
-  const key = [...tickets.flatMap(({ choices }) => choices), ...dock].find(({ asks }) => asks.length === 0)
+  const { tickets, dock } = buildActionPanel(choice.mission, self, choice.level, hands.selection.value, 'B')
+  const key = [...tickets.flatMap(({ buttons: choices }) => choices), ...dock].find(
+    ({ openFields: asks }) => asks.length === 0,
+  )
   if (key !== undefined) hands.press({ ...key, warning: null })
 }
 
 test.each(Object.keys(engineMissions))('%s: reloads do not change a round', async id => {
-  const play = async (between: (solo: Solo) => Promise<Solo>) => {
+  const play = async (between: (solo: SoloGame) => Promise<SoloGame>) => {
     let solo = startSolo({ ...choiceOf(id, 3), hidden: HIDING.includes(id) })
     for (let turn = 0; turn < 10; turn++) {
       await vi.advanceTimersByTimeAsync(31_000)
       press(solo)
       if (RELOADED_AFTER.includes(turn)) solo = await between(solo)
     }
-    expect(solo.over.value).toBe(true)
+    expect(solo.isOver.value).toBe(true)
     expect(solo.link.inputs.some(({ kind }) => kind === 'act')).toBe(true)
     return [solo.link.inputs, solo.link.sim.digest(), solo.score(), solo.quality()]
   }
@@ -71,16 +73,17 @@ test.each(Object.keys(engineMissions))('%s: reloads do not change a round', asyn
 test('a reload during a pause preserves its duration and the held button', async () => {
   for (let seed = 1; seed < 40; seed++) {
     let solo = startSolo(choiceOf('heartbeat', seed))
-    while (!solo.over.value && (solo.game.student.asleepMs() ?? 0) < 5_000) await vi.advanceTimersByTimeAsync(1_000)
-    if (solo.over.value) continue
-    const soFarMs = solo.game.student.asleepMs()
+    while (!solo.isOver.value && (solo.game.student.pausedForMs() ?? 0) < 5_000)
+      await vi.advanceTimersByTimeAsync(1_000)
+    if (solo.isOver.value) continue
+    const soFarMs = solo.game.student.pausedForMs()
     press(solo)
     solo = await reloaded(solo)
     press(solo)
-    expect(solo.game.student.asleepMs()).toBe(soFarMs)
+    expect(solo.game.student.pausedForMs()).toBe(soFarMs)
     expect(solo.link.sim.world.nodes[0]?.backlog.filter(({ kind }) => kind === 'act')).toHaveLength(1)
     // Heartbeats are queued at the node too, but the page does not learn of them.
-    expect(solo.game.hands.waiting()).toEqual([{ kind: 'suspect', peer: 'B' }])
+    expect(solo.game.controller.queuedActions()).toEqual([{ kind: 'suspect', peer: 'B' }])
     return
   }
   expect.fail('no plan paused A')
@@ -91,11 +94,14 @@ test('does not resume for another URL, another version or damaged data', () => {
   const solo = startSolo(choice)
   solo.game.close()
   saveRound(solo)
-  expect(resumeRound(searchOf({ ...choice, seed: 2 }), scenarios)).toBeNull()
+  expect(resumeRound(formatSoloChoice({ ...choice, seed: 2 }), scenarios)).toBeNull()
   stored = stored.slice(0, -20)
-  expect(resumeRound(searchOf(choice), scenarios)).toBeNull()
-  saveRound({ ...solo, soFar: () => ({ entries: [], header: { ...solo.soFar().header, scenarioVersion: 1 } }) })
-  expect(resumeRound(searchOf(choice), scenarios)).toBeNull()
+  expect(resumeRound(formatSoloChoice(choice), scenarios)).toBeNull()
+  saveRound({
+    ...solo,
+    partialRecording: () => ({ entries: [], header: { ...solo.partialRecording().header, scenarioVersion: 1 } }),
+  })
+  expect(resumeRound(formatSoloChoice(choice), scenarios)).toBeNull()
 })
 
 test.each(['bank', 'till'])('practice as the %s assigns that role for any seed, also after a reload', async role => {

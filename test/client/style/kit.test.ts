@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { bandRows } from '#client/model/timeline.ts'
+import { assignBandRows } from '#client/model/timeline.ts'
 import { top } from '../../tools/top.ts'
 import { cleanCode } from '#shared/classroom/class-code.ts'
 
@@ -57,7 +57,7 @@ test('reduces a pasted code to six valid characters', () => {
 
 test('bands share a row only if they do not overlap', () => {
   expect(
-    bandRows([
+    assignBandRows([
       { fromMs: 0, toMs: 10 },
       { fromMs: 5, toMs: 20 },
       { fromMs: 10, toMs: 12 },

@@ -1,18 +1,18 @@
 import { createRequire } from 'node:module'
 import type { CompatData, Identifier } from '@mdn/browser-compat-data'
 import type { BrowserContext } from 'playwright-core'
-import { OLDEST } from '#client/boot/oldest.ts'
+import { BROWSER_VERSIONS_MIN } from '#client/boot/oldest.ts'
 
 /** Whether any of the oldest supported browsers lacks a feature entirely. */
 const isTooNew = ({ __compat }: Identifier): boolean =>
   __compat !== undefined &&
-  (Object.keys(OLDEST) as (keyof typeof OLDEST)[]).some(
+  (Object.keys(BROWSER_VERSIONS_MIN) as (keyof typeof BROWSER_VERSIONS_MIN)[]).some(
     browser =>
       ![__compat.support[browser] ?? []]
         .flat()
         .some(
           ({ version_added: since, flags, prefix }) =>
-            !flags && !prefix && parseFloat(String(since).replace('≤', '')) <= OLDEST[browser],
+            !flags && !prefix && parseFloat(String(since).replace('≤', '')) <= BROWSER_VERSIONS_MIN[browser],
         ),
   )
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { fetchClassWork, markPiece, pieceWriter } from '#client/link/api/work.ts'
+import { fetchClassWork, gradeSubmission, createPieceWriter } from '#client/link/api/work.ts'
 import { STUDENTS_MAX } from '#shared/classroom/limits.ts'
 import { needs } from '../../needs.ts'
 import { joinAt } from '../../server/harness/classroom.ts'
@@ -16,7 +16,7 @@ describe.skipIf(needs('chromium'))('grading a whole class', () => {
     routeFetchTo(() => at.served.url)
     const { instructor, students } = await classAtWork(at.served.url, STUDENTS)
     for (const [n, student] of students.entries())
-      await sure(pieceWriter(student, ITEM, 0).handIn(aSheet(`Sheet ${n}.`)))
+      await sure(createPieceWriter(student, ITEM, 0).submit(aSheet(`Sheet ${n}.`)))
     const page = await at.visit(`/marks?class=${instructor.code}#${instructor.key}`)
     await page.getByText('Sheet 0.').waitFor()
     const beganMs = performance.now()
@@ -37,10 +37,14 @@ describe.skipIf(needs('chromium'))('grading a whole class', () => {
     routeFetchTo(() => at.served.url)
     const { instructor, students } = await classAtWork(at.served.url, 1)
     const { code } = instructor
-    await sure(pieceWriter(students[0]!, ITEM, 0).handIn(aSheet('My text')))
+    await sure(createPieceWriter(students[0]!, ITEM, 0).submit(aSheet('My text')))
     await (await joinAt(at.served.url, code, { role: 'host', secret: instructor.key })).command({ kind: 'close' })
     await sure(
-      markPiece(instructor, { student: students[0]!.id, item: ITEM }, { of: 1, level: 'target', line: 'Well put' }),
+      gradeSubmission(
+        instructor,
+        { student: students[0]!.id, item: ITEM },
+        { of: 1, level: 'target', line: 'Well put' },
+      ),
     )
     const page = await at.visit(`/host#${code}.${instructor.key}`)
     await page.getByText('The class is over').waitFor()

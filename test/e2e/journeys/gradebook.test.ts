@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { markPiece, pieceWriter } from '#client/link/api/work.ts'
+import { gradeSubmission, createPieceWriter } from '#client/link/api/work.ts'
 import { studentIdOf } from '#server/infra/secrets.ts'
 import { joinAt } from '../../server/harness/classroom.ts'
 import { playedClass } from '../../server/harness/shared-class.ts'
@@ -18,10 +18,12 @@ describe('the term table', () => {
     const token = tokens[1] ?? ''
     await joinAt(url, code, { role: 'student', name: 'Late Lia' })
     routeFetchTo(() => url)
-    await sure(pieceWriter({ code, key: tokens[0] ?? '' }, ITEM, 0).handIn(aSheet('This one waits for its mark.')))
-    await sure(pieceWriter({ code, key: token }, ITEM, 0).handIn(aSheet('Copy first, split later.')))
     await sure(
-      markPiece(
+      createPieceWriter({ code, key: tokens[0] ?? '' }, ITEM, 0).submit(aSheet('This one waits for its mark.')),
+    )
+    await sure(createPieceWriter({ code, key: token }, ITEM, 0).submit(aSheet('Copy first, split later.')))
+    await sure(
+      gradeSubmission(
         { code, key: secret },
         { student: studentIdOf(token), item: ITEM },
         { of: 1, level: 'target', line: '' },

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { fetchClassWork, pieceWriter } from '#client/link/api/work.ts'
+import { fetchClassWork, createPieceWriter } from '#client/link/api/work.ts'
 import { aSheet } from '../../server/harness/sheet.ts'
 import { classAtWork, ITEM, routeFetchTo, sure } from '../../server/work/class-at-work.ts'
 import { site } from '../browser.ts'
@@ -10,8 +10,8 @@ describe('the grading page', () => {
   test('grades with one key, saves a comment, and refuses to grade a worksheet that has changed', async () => {
     routeFetchTo(() => at.served.url)
     const { instructor, students } = await classAtWork(at.served.url, 3)
-    const writers = students.map(student => pieceWriter(student, ITEM, 0))
-    const handIn = (n: number, text: string) => sure(writers[n]!.handIn(aSheet(text)))
+    const writers = students.map(student => createPieceWriter(student, ITEM, 0))
+    const handIn = (n: number, text: string) => sure(writers[n]!.submit(aSheet(text)))
     const marks = async () => {
       const { pieces } = await sure(fetchClassWork(instructor))
       return students.map(({ id }) => pieces.find(({ student }) => student === id)?.grade)

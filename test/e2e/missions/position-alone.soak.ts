@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { STEADY_MS } from '#client/model/student/selection.ts'
+import { SHORTCUT_GUARD_MS } from '#client/model/student/selection.ts'
 import { countedInFigure8, mission } from '../../shared/missions/replicated-log/counting.ts'
 import { site } from '../browser.ts'
 import { takeUp } from '../student/played-so-far.ts'
@@ -26,7 +26,7 @@ test('a student who committed the old entry in Figure 8 truncates it, and the de
   await takeUp(page, mission, recording, cutAtMs - 1)
   await page.getByRole('button', { name: 'Go on' }).click()
   await cut.waitFor()
-  await page.waitForTimeout(STEADY_MS)
+  await page.waitForTimeout(SHORTCUT_GUARD_MS)
   await cut.click()
   await cut.waitFor({ state: 'detached' })
   await page.getByRole('button', { name: /^End/ }).click()

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { STEADY_MS } from '#client/model/student/selection.ts'
+import { SHORTCUT_GUARD_MS } from '#client/model/student/selection.ts'
 import { needs } from '../../needs.ts'
 import { done, joinAt, openAt, until } from '../../server/harness/classroom.ts'
 import { fitsAt, low, site } from '../browser.ts'
@@ -29,7 +29,7 @@ describe.skipIf(needs('chromium'))('a start position in a class', () => {
       if ((await commit.count()) > 0) await ada.keyboard.press('6')
       return (await commit.count()) === 0
     }
-    await expect.poll(isCommitted, { timeout: 30_000, interval: STEADY_MS }).toBe(true)
+    await expect.poll(isCommitted, { timeout: 30_000, interval: SHORTCUT_GUARD_MS }).toBe(true)
     await done(instructor.command({ kind: 'end' }))
     for (const page of [ada, instructorView]) {
       await page.getByRole('heading', { name: /Is it committed\?/ }).waitFor()

@@ -3,10 +3,10 @@ import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { formatClock } from '#shared/i18n/format.ts'
-import { chartOf, NO_FILTER } from '#client/model/diagram/chart.ts'
-import { matching, searchTexts } from '#client/model/diagram/search.ts'
-import { fitted, following, whole, within, zoomed } from '#client/model/diagram/view.ts'
-import { byWorst, roundSteps } from '#client/model/replay/replay.ts'
+import { createChart, NO_FILTER } from '#client/model/diagram/chart.ts'
+import { searchFacts, buildSearchIndex } from '#client/model/diagram/search.ts'
+import { defaultRange, pageToPosition, fullRange, clampRange, zoomRange } from '#client/model/diagram/view.ts'
+import { violationIndicesBySeverity, buildReplayRound } from '#client/model/replay/replay.ts'
 import { recordRound } from '#shared/recording/play-headless.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { replay } from '#shared/recording/replay.ts'
@@ -18,7 +18,7 @@ import { misfits } from '../../shots/fits.ts'
 import { site } from '../browser.ts'
 
 const round = runToCompletion(
-  roundSteps(
+  buildReplayRound(
     replay(
       recordRound(scenarios['quorum-store']!, {
         seed: 5,
@@ -30,11 +30,11 @@ const round = runToCompletion(
     ),
   ),
 )
-const chart = chartOf(round, 'true')
-const logical = chartOf(round, 'logical')
+const chart = createChart(round, 'true')
+const logical = createChart(round, 'logical')
 /** The B key jumps to the first violation, whereas the page opens at the worst. */
 const walk = round.violations[0]!
-const worst = round.violations[byWorst(round)[0]!]!
+const worst = round.violations[violationIndicesBySeverity(round)[0]!]!
 
 describe.skipIf(needs('chromium'))('the space-time diagram', () => {
   const own = site('diagram')
@@ -55,13 +55,13 @@ describe.skipIf(needs('chromium'))('the space-time diagram', () => {
 
   test('zooms, pans and resets by keyboard, and draws the messages in the visible range', async () => {
     const page = await opened()
-    const view = fitted(chart.axis, walk, walk.atMs)
+    const view = defaultRange(chart.axis, walk, walk.atMs)
     await page.keyboard.press('b')
     await expect.poll(() => stretch(page)).toBe(formatRange(view))
     expect(Number(await drawn(page, 'messages'))).toBe(chart.lines(view, NO_FILTER, Infinity)?.length)
     await page.locator('.diagram-plot').focus()
     await page.keyboard.press('+')
-    const near = zoomed(chart.axis, view, 1 / 1.5, walk.atMs)
+    const near = zoomRange(chart.axis, view, 1 / 1.5, walk.atMs)
     await expect.poll(() => stretch(page)).toBe(formatRange(near))
     await expect
       .poll(async () => Number(await drawn(page, 'messages')))
@@ -72,19 +72,22 @@ describe.skipIf(needs('chromium'))('the space-time diagram', () => {
       .poll(() => stretch(page))
       .toBe(
         formatRange(
-          within(chart.axis, { from: near.from - (near.to - near.from) / 4, to: near.to - (near.to - near.from) / 4 }),
+          clampRange(chart.axis, {
+            from: near.from - (near.to - near.from) / 4,
+            to: near.to - (near.to - near.from) / 4,
+          }),
         ),
       )
     expect(await fact(page)).toBe(before)
     await page.keyboard.press('9')
-    await expect.poll(() => stretch(page)).toBe(formatRange(whole(chart.axis)))
+    await expect.poll(() => stretch(page)).toBe(formatRange(fullRange(chart.axis)))
     await page.keyboard.press('0')
     await expect.poll(() => stretch(page)).toBe(formatRange(view))
     // An unmodified arrow key still steps, and the view follows the cursor.
     await page.keyboard.press('ArrowLeft')
     await expect.poll(() => fact(page)).toBe(`fact ${walk.n - 1}`)
     await page.keyboard.press('Home')
-    await expect.poll(() => stretch(page)).toBe(formatRange(following(chart.axis, view, 0)))
+    await expect.poll(() => stretch(page)).toBe(formatRange(pageToPosition(chart.axis, view, 0)))
   })
 
   test('switches to logical time and highlights the causal past and future of the current fact', async () => {
@@ -93,7 +96,7 @@ describe.skipIf(needs('chromium'))('the space-time diagram', () => {
     await page.locator('.diagram-plot').focus()
     await page.keyboard.press('t')
     await expect.poll(() => drawn(page, 'axis')).toBe('logical')
-    await expect.poll(() => stretch(page)).toBe(formatRange(fitted(logical.axis, walk, 0)))
+    await expect.poll(() => stretch(page)).toBe(formatRange(defaultRange(logical.axis, walk, 0)))
     await page.keyboard.press('t')
     await expect.poll(() => drawn(page, 'axis')).toBe('true')
     expect(await drawn(page, 'lit')).toBe('')
@@ -110,7 +113,7 @@ describe.skipIf(needs('chromium'))('the space-time diagram', () => {
 
   test('filters by node and message type, and searches, by keyboard', async () => {
     const page = await opened()
-    const view = fitted(chart.axis, worst, 0)
+    const view = defaultRange(chart.axis, worst, 0)
     await expect.poll(() => stretch(page)).toBe(formatRange(view))
     await page.locator('.diagram-plot').focus()
     await page.keyboard.press('Tab')
@@ -125,7 +128,10 @@ describe.skipIf(needs('chromium'))('the space-time diagram', () => {
       .toBe(chart.lines(view, { nodes: new Set(['A']), kinds: new Set(['query']) }, Infinity)?.length)
     await page.keyboard.press('/')
     await page.keyboard.type('customer 1 write')
-    const found = matching(runToCompletion(searchTexts(round.replayed.facts, round.mission)), 'customer 1 write')
+    const found = searchFacts(
+      runToCompletion(buildSearchIndex(round.replayed.facts, round.mission)),
+      'customer 1 write',
+    )
     expect(found.length).toBeGreaterThan(2)
     await expect
       .poll(() => page.locator('.diagram-search output').getAttribute('data-matches'))
@@ -142,12 +148,12 @@ describe.skipIf(needs('chromium'))('the space-time diagram', () => {
     await expect.poll(() => page.locator('.diagram-search input').inputValue()).toBe('')
     // Focus returns to the diagram, so its shortcuts work again.
     await page.keyboard.press('9')
-    await expect.poll(() => stretch(page)).toBe(formatRange(whole(chart.axis)))
+    await expect.poll(() => stretch(page)).toBe(formatRange(fullRange(chart.axis)))
   })
 
   test('zooms at the pointer, pans by dragging, and shows and selects a fact with the mouse', async () => {
     const page = await opened()
-    const view = fitted(chart.axis, worst, 0)
+    const view = defaultRange(chart.axis, worst, 0)
     await expect.poll(() => stretch(page)).toBe(formatRange(view))
     const box = (await page.locator('.diagram-plot').boundingBox())!
     const left = 52
@@ -209,7 +215,7 @@ describe.skipIf(needs('chromium'))('the space-time diagram', () => {
 
   test('describes the visible range for screen readers', async () => {
     const page = await opened()
-    const view = fitted(chart.axis, worst, 0)
+    const view = defaultRange(chart.axis, worst, 0)
     const lines = chart.lines(view, NO_FILTER, Infinity) ?? []
     const count = new Set(lines.map(({ line }) => `${line.sent} ${line.again}`)).size
     await expect

@@ -1,5 +1,5 @@
 import type { Page } from 'playwright-core'
-import { searchOf } from '#client/solo/choice-address.ts'
+import { formatSoloChoice } from '#client/solo/choice-address.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
@@ -17,7 +17,16 @@ export async function takeUp(
     seed,
     settings: { level, nodes, durationMs, position },
   } = header
-  const search = searchOf({ mission, seed, level, nodes, minutes: durationMs / 60_000, chaos: true, hidden, position })
+  const search = formatSoloChoice({
+    mission,
+    seed,
+    level,
+    nodes,
+    minutes: durationMs / 60_000,
+    chaos: true,
+    hidden,
+    position,
+  })
   const text = encodeRecording({
     header,
     entries: entries.filter(entry => entry.t === 'input' && entry.input.atMs <= untilMs),

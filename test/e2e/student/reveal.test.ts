@@ -4,7 +4,7 @@ import { done } from '../../server/harness/classroom.ts'
 import { needs } from '../../needs.ts'
 import { barriers } from '../../shots/axe.ts'
 import { fitsAt, laptop, low, site } from '../browser.ts'
-import { STEADY_MS } from '#client/model/student/selection.ts'
+import { SHORTCUT_GUARD_MS } from '#client/model/student/selection.ts'
 import { annAt } from './ann.ts'
 import { sit } from '../../shared/reveal/students.ts'
 import { takeUp } from './played-so-far.ts'
@@ -22,7 +22,7 @@ describe.skipIf(needs('chromium'))("the student's debrief", () => {
     await done(instructor.command({ kind: 'speed', speed: 4 }))
     await page.locator('.bet').getByText('Dead, slow, or cut off?').waitFor()
     await done(instructor.command({ kind: 'pause' }))
-    await page.waitForTimeout(STEADY_MS)
+    await page.waitForTimeout(SHORTCUT_GUARD_MS)
     await page.keyboard.press('z')
     await page.getByText('Your bet: “Cut off”.').waitFor()
     await page.reload()

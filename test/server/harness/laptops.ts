@@ -3,8 +3,8 @@ import { fork } from 'node:child_process'
 import type { ChildProcess } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { connect } from '#client/link/room/connection.ts'
-import type { Link } from '#client/link/room/connection.ts'
-import { dialAt } from '#client/link/room/join-room.ts'
+import type { RoomConnection } from '#client/link/room/connection.ts'
+import { createDialer } from '#client/link/room/join-room.ts'
 import { Air } from './air.ts'
 
 /**
@@ -106,7 +106,7 @@ class Laptop {
   readonly report: StudentReport
   /** Stands in for the browser window, which dispatches `online` after a network change. */
   readonly #browser = new EventTarget()
-  #link: Link | null = null
+  #link: RoomConnection | null = null
   #token: string | null = null
   #value: number
   #wasLive = false
@@ -150,7 +150,7 @@ class Laptop {
           this.#returningMs = null
         },
       },
-      dialAt(() => this.#air.url),
+      createDialer(() => this.#air.url),
     )
     this.#link = link
     link.state.subscribe(state => {
@@ -161,7 +161,7 @@ class Laptop {
     void this.#click(link)
   }
 
-  async #click(link: Link): Promise<void> {
+  async #click(link: RoomConnection): Promise<void> {
     while (this.#link === link) {
       await wait(this.#clickMs * (0.5 + Math.random()))
       if (link.lobby.value?.phase !== 'round' || link.lobby.value.paused || this.#link !== link) continue

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { connect } from '#client/link/room/connection.ts'
-import type { Link } from '#client/link/room/connection.ts'
-import { dialAt } from '#client/link/room/join-room.ts'
+import type { RoomConnection } from '#client/link/room/connection.ts'
+import { createDialer } from '#client/link/room/join-room.ts'
 import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { done, joinAt, openAt, serve, startRound, until } from '../harness/classroom.ts'
 import type { Served, TestPage } from '../harness/classroom.ts'
@@ -143,7 +143,7 @@ describe('reconnecting after the server was killed', () => {
   let folder: string
   let programs: Programs
   let laptops: Laptops | null = null
-  let instructor: Link | null = null
+  let instructor: RoomConnection | null = null
   beforeEach(() => {
     folder = mkdtempSync(join(tmpdir(), 'netsplit-back-'))
     programs = new Programs(folder)
@@ -164,7 +164,7 @@ describe('reconnecting after the server was killed', () => {
       code,
       () => ({ role: 'host', secret, device: 'desk' }),
       {},
-      dialAt(() => url),
+      createDialer(() => url),
     ))
     const command = async (...all: Parameters<typeof link.request<'command'>>[1]['command'][]): Promise<void> => {
       for (const one of all) expect(await link.request('command', { command: one })).toEqual({ ok: true })

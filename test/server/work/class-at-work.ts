@@ -1,7 +1,7 @@
 import { vi } from 'vitest'
 import type { ApiResult } from '#client/link/api/http.ts'
 import { enrol } from '#client/link/api/work.ts'
-import type { Access } from '#client/link/api/access.ts'
+import type { ClassAccess } from '#client/link/api/access.ts'
 import type { WorkItem } from '#shared/wire/work.ts'
 import { openAt } from '../harness/classroom.ts'
 
@@ -25,11 +25,14 @@ export async function sure<T>(pending: Promise<ApiResult<T>>): Promise<T> {
   return result.value
 }
 
-export interface Writer extends Access {
+export interface Writer extends ClassAccess {
   id: string
 }
 
-export async function classAtWork(url: string, count: number): Promise<{ instructor: Access; students: Writer[] }> {
+export async function classAtWork(
+  url: string,
+  count: number,
+): Promise<{ instructor: ClassAccess; students: Writer[] }> {
   const { code, secret } = await openAt(url)
   const students: Writer[] = []
   for (let n = 1; n <= count; n++) {

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import * as api from '#client/link/api/homework.ts'
 import { fetchOwnWork } from '#client/link/api/own-work.ts'
-import { fetchClassWork, enrol, pieceWriter, putIn } from '#client/link/api/work.ts'
-import type { Access } from '#client/link/api/access.ts'
+import { fetchClassWork, enrol, createPieceWriter, importSubmission } from '#client/link/api/work.ts'
+import type { ClassAccess } from '#client/link/api/access.ts'
 import type { ExerciseSpec } from '#shared/classroom/exercises.ts'
 import { encodeAttempt } from '#shared/lesson/homework/code/solution.ts'
 import { findCodeOwner } from '#shared/lesson/homework/owner.ts'
@@ -33,9 +33,9 @@ const wanted: ExerciseSpec = {
 
 async function withHomework() {
   const { instructor, students } = await classAtWork(served.url, 2)
-  const exercise = await sure(api.setExercise(instructor, wanted))
+  const exercise = await sure(api.createExercise(instructor, wanted))
   const task = taskOf('election', exercise)
-  const handIn = (who: Access, content: string) => pieceWriter(who, roundItemOf(exercise), 0).handIn(content)
+  const handIn = (who: ClassAccess, content: string) => createPieceWriter(who, roundItemOf(exercise), 0).submit(content)
   return { instructor, ada: students[0]!, ben: students[1]!, exercise, task, handIn }
 }
 
@@ -51,7 +51,9 @@ test('replays a submission, refusing a forged result or an easier seed, and time
   ] as const) {
     const refused = { ok: false, reason: expect.stringContaining(why) }
     expect(await handIn(ada, content)).toMatchObject(refused)
-    expect(await putIn(instructor, roundItemOf(exercise), { who: { name: 'Eve' }, content })).toMatchObject(refused)
+    expect(await importSubmission(instructor, roundItemOf(exercise), { who: { name: 'Eve' }, content })).toMatchObject(
+      refused,
+    )
   }
   await sure(handIn(ada, encodeAttempt(task, solution)))
   const { pieces } = await sure(fetchClassWork(instructor))
@@ -64,18 +66,18 @@ test('only an instructor creates, changes or withdraws homework, and only with v
   const { instructor, ada, exercise, task, handIn } = await withHomework()
   const { id } = exercise
   const refused = [
-    api.setExercise(ada, wanted),
-    api.changeExercise(ada, id, { dueAtMs: 2 }),
+    api.createExercise(ada, wanted),
+    api.updateExercise(ada, id, { dueAtMs: 2 }),
     api.withdrawExercise(ada, id),
     api.fetchPasses(ada, id),
-    api.changeExercise(instructor, id, { dueAtMs: 2, seed: 8 } as { dueAtMs: number }),
+    api.updateExercise(instructor, id, { dueAtMs: 2, seed: 8 } as { dueAtMs: number }),
     ...[{ mission: 'constructor' }, { nodes: 99 }, { minutes: 600 }, { role: 'king' }, { sheets: ['stamps'] }].map(
-      odd => api.setExercise(instructor, { ...wanted, ...odd }),
+      odd => api.createExercise(instructor, { ...wanted, ...odd }),
     ),
   ]
   expect((await Promise.all(refused)).filter(({ ok }) => ok)).toEqual([])
-  await sure(api.withdrawExercise(instructor, (await sure(api.setExercise(instructor, wanted))).id))
-  await sure(api.changeExercise(instructor, id, { dueAtMs: 2 }))
+  await sure(api.withdrawExercise(instructor, (await sure(api.createExercise(instructor, wanted))).id))
+  await sure(api.updateExercise(instructor, id, { dueAtMs: 2 }))
   await sure(handIn(ada, encodeAttempt(task, solve(task).solution)))
   expect(await api.withdrawExercise(instructor, id)).toMatchObject({
     ok: false,
@@ -88,10 +90,10 @@ test("a typed name gives no access to another student's work, even after the cla
   const { instructor, ada, ben, exercise } = await withHomework()
   const instructorView = await joinAt(served.url, instructor.code, { role: 'host', secret: instructor.key })
   await done(instructorView.command({ kind: 'close' }))
-  const other = await sure(api.setExercise(instructor, wanted))
+  const other = await sure(api.createExercise(instructor, wanted))
   const { students } = await sure(fetchClassWork(instructor))
   const passes = await sure(api.fetchPasses(instructor, exercise.id))
-  const passOf = async (who: Access, id = exercise.id) => (await sure(api.fetchOwnPass(who, id))).pass
+  const passOf = async (who: ClassAccess, id = exercise.id) => (await sure(api.fetchOwnPass(who, id))).pass
   const ownerAs = (name: string, pass: number | null) => findCodeOwner({ name, pass }, students, passes)
   expect(ownerAs('Student 1', await passOf(ada))).toMatchObject({ is: 'seat', student: { id: ada.id } })
   expect(ownerAs('Student 1', await passOf(ben))).toMatchObject({ is: 'seat', student: { id: ben.id } })

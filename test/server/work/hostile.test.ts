@@ -4,7 +4,7 @@ import { request } from 'node:http'
 import type { IncomingMessage } from 'node:http'
 import { join } from 'node:path'
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
-import { changeExercise, openExercise, setExercise } from '#client/link/api/homework.ts'
+import { updateExercise, fetchExercise, createExercise } from '#client/link/api/homework.ts'
 import { fetchClassRetention, setClassRetention, eraseClass, eraseNames } from '#client/link/api/retention.ts'
 import * as api from '#client/link/api/work.ts'
 import { fetchOwnWork } from '#client/link/api/own-work.ts'
@@ -37,7 +37,7 @@ const wanted: ExerciseSpec = {
 
 async function withHomework(state: 'open' | 'ended' = 'open') {
   const { instructor, students } = await classAtWork(served.url, 2)
-  const exercise = await sure(setExercise(instructor, wanted))
+  const exercise = await sure(createExercise(instructor, wanted))
   if (state === 'ended')
     await done(
       (await joinAt(served.url, instructor.code, { role: 'host', secret: instructor.key })).command({ kind: 'close' }),
@@ -55,7 +55,7 @@ test.for([
 ] as const)('concurrent enrolments do not keep a closed class from erasing %s', async ([what, erase]) => {
   const { instructor, ada } = await withHomework('ended')
   const marker = `to go with ${what}`
-  await sure(api.pieceWriter(ada, ITEM, 0).handIn(aSheet(marker)))
+  await sure(api.createPieceWriter(ada, ITEM, 0).submit(aSheet(marker)))
   expect(isOnDisk(marker)).toBe(true)
   const enrolments = Array.from({ length: 20 }, () => api.enrol(instructor.code, 'Eve'))
   await enrolments[0]
@@ -87,7 +87,7 @@ test('refuses a submission for an occasion that the class never had', async () =
     ...['r1', 'hnone', 'whenever'].map(occasion => ({ ...ITEM, occasion })),
     sheetItemOf(exercise, ITEM.name),
   ]
-  for (const item of odd) expect((await api.pieceWriter(eve, item, 0).handIn(aSheet('text'))).ok).toBe(false)
+  for (const item of odd) expect((await api.createPieceWriter(eve, item, 0).submit(aSheet('text'))).ok).toBe(false)
 })
 
 test.for(['open', 'ended'] as const)(
@@ -95,11 +95,11 @@ test.for(['open', 'ended'] as const)(
   async state => {
     const { instructor, ada, eve } = await withHomework(state)
     const marker = `invented in an ${state} class`
-    await sure(api.pieceWriter(ada, ITEM, 0).handIn(aSheet('mine')))
-    await sure(api.pieceWriter(eve, ITEM, 0).save(aSheet(marker)))
+    await sure(api.createPieceWriter(ada, ITEM, 0).submit(aSheet('mine')))
+    await sure(api.createPieceWriter(eve, ITEM, 0).save(aSheet(marker)))
     expect(isOnDisk(marker)).toBe(true)
-    expect((await api.takeOff(eve, [ada.id])).ok).toBe(false)
-    await sure(api.takeOff(instructor, [eve.id, 'gone-before']))
+    expect((await api.removeStudents(eve, [ada.id])).ok).toBe(false)
+    await sure(api.removeStudents(instructor, [eve.id, 'gone-before']))
     await sure(api.enrol(instructor.code, 'Zoe'))
     const { students, pieces } = await sure(api.fetchClassWork(instructor))
     expect([students.map(({ name }) => name), pieces.length, isOnDisk(marker)]).toEqual([
@@ -113,13 +113,13 @@ test.for(['open', 'ended'] as const)(
 test('retains a class until a week after its homework is due', async () => {
   const { instructor, exercise } = await withHomework()
   const dueAtMs = Date.now() + 100 * DAY_MS
-  await sure(changeExercise(instructor, exercise.id, { dueAtMs }))
+  await sure(updateExercise(instructor, exercise.id, { dueAtMs }))
   for (const retention of [
     await fetchClassRetention(instructor.code, instructor.key),
     await setClassRetention(instructor.code, instructor.key, 'usual'),
   ])
     expect(retention).toMatchObject({ value: { retention: 'usual', deletedAtMs: dueAtMs + 7 * DAY_MS } })
-  await sure(setExercise(instructor, { ...wanted, dueAtMs: dueAtMs + DAY_MS }))
+  await sure(createExercise(instructor, { ...wanted, dueAtMs: dueAtMs + DAY_MS }))
   expect((await sure(fetchClassRetention(instructor.code, instructor.key))).deletedAtMs).toBe(dueAtMs + 8 * DAY_MS)
 })
 
@@ -129,7 +129,7 @@ test('stores nothing from a write in flight when its student is removed from a c
   const headers = { authorization: `Bearer ${eve.key}`, 'content-type': 'application/json', expect: '100-continue' }
   const slow = request(`${served.url}/api/classes/${eve.code}/work/own/${itemKey(ITEM)}`, { method: 'PUT', headers })
   await once(slow, 'continue')
-  await sure(api.takeOff(instructor, [eve.id]))
+  await sure(api.removeStudents(instructor, [eve.id]))
   slow.end(JSON.stringify({ base: 0, writer: 'slow', count: 1, content: marker, handIn: false }))
   const [answer] = (await once(slow, 'response')) as [IncomingMessage]
   expect([answer.resume().statusCode, isOnDisk(marker)]).toEqual([422, false])
@@ -139,6 +139,6 @@ test('stores nothing from a write in flight when its student is removed from a c
 test('a valid token opens homework even if its network has exceeded the limit on failed attempts', async () => {
   const { ada, exercise } = await withHomework()
   for (let n = 0; n < 60; n++) await fetchOwnWork({ ...ada, key: 'guess' })
-  expect((await openExercise({ ...ada, key: '' }, exercise.id)).ok).toBe(false)
-  await sure(openExercise(ada, exercise.id))
+  expect((await fetchExercise({ ...ada, key: '' }, exercise.id)).ok).toBe(false)
+  await sure(fetchExercise(ada, exercise.id))
 })

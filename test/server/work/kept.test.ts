@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { fetchClassWork, pieceWriter } from '#client/link/api/work.ts'
+import { fetchClassWork, createPieceWriter } from '#client/link/api/work.ts'
 import { hashSecret, newSeatToken } from '#server/infra/secrets.ts'
 import { newClass } from '#shared/classroom/class-record.ts'
 import { serve } from '../harness/classroom.ts'
@@ -45,7 +45,7 @@ test('a submission wakes a dormant class', async () => {
   routeFetchTo(() => served.url)
   // The 200 older classes fill the memory, so the newest is dormant.
   expect(served.running.restored).toBe(200)
-  await sure(pieceWriter({ code: 'ASK222', key: token }, ITEM, 0).handIn(aSheet('done')))
+  await sure(createPieceWriter({ code: 'ASK222', key: token }, ITEM, 0).submit(aSheet('done')))
   expect((await sure(fetchClassWork({ code: 'ASK222', key: 'key' }))).pieces).toHaveLength(1)
   await served.stop()
 })

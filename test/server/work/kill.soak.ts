@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as rest } from 'node:timers/promises'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { fetchSubmission, pieceWriter } from '#client/link/api/work.ts'
+import { fetchSubmission, createPieceWriter } from '#client/link/api/work.ts'
 import { openSqliteStore } from '#server/store/sqlite.ts'
 import { needs } from '../../needs.ts'
 import { Programs } from '../harness/program.ts'
@@ -42,7 +42,7 @@ async function handInAll(url: () => string, die: (acknowledged: string[]) => Pro
     students.map(async (student, n) => {
       await rest((Math.floor(n / TOGETHER) * TOGETHER * WITHIN_MS) / STUDENTS)
       const fromMs = performance.now()
-      expect((await sure(pieceWriter(student, ITEM, 0).handIn(aSheet(`Sheet ${n}`)))).outcome).toBe('kept')
+      expect((await sure(createPieceWriter(student, ITEM, 0).submit(aSheet(`Sheet ${n}`)))).outcome).toBe('kept')
       longestMs = Math.max(longestMs, performance.now() - fromMs)
       if (acknowledged.push(student.id) === 2 * TOGETHER + 1) dying = die(acknowledged)
     }),

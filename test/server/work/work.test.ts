@@ -43,7 +43,7 @@ async function withAda(students = 1) {
     instructor,
     ada,
     all,
-    page: api.pieceWriter(ada, ITEM, 0),
+    page: api.createPieceWriter(ada, ITEM, 0),
     hers: { student: ada.id, item: ITEM },
     pieces: async () => (await sure(api.fetchClassWork(instructor))).pieces,
     instructorView: () => joinAt(served.url, instructor.code, { role: 'host', secret: instructor.key }),
@@ -54,7 +54,7 @@ test('a draft is private, and the instructor sees only the submitted content', a
   const { instructor, ada, page, hers, pieces } = await withAda()
   await sure(page.save(aSheet('half a thought')))
   expect([await pieces(), (await api.fetchSubmission(instructor, hers)).ok]).toEqual([[], false])
-  await sure(page.handIn(aSheet('done')))
+  await sure(page.submit(aSheet('done')))
   await sure(page.save(aSheet('second thoughts')))
   expect(await sure(api.fetchSubmission(instructor, hers))).toMatchObject({
     content: aSheet('done'),
@@ -65,22 +65,22 @@ test('a draft is private, and the instructor sees only the submitted content', a
 
 test('a stale draft from a second laptop overwrites nothing and receives the newer version', async () => {
   const { ada, page } = await withAda()
-  const old = api.pieceWriter(ada, ITEM, 0)
+  const old = api.createPieceWriter(ada, ITEM, 0)
   await sure(page.save(aSheet('new')))
-  for (const write of [() => old.save(aSheet('old')), () => old.handIn(aSheet('older'))])
+  for (const write of [() => old.save(aSheet('old')), () => old.submit(aSheet('older'))])
     expect(await sure(write())).toMatchObject({
       outcome: 'newer',
       piece: { revision: 1, content: aSheet('new'), handed: null },
     })
-  expect((await sure(api.pieceWriter(ada, ITEM, 1).save(aSheet('read first')))).outcome).toBe('kept')
+  expect((await sure(api.createPieceWriter(ada, ITEM, 1).save(aSheet('read first')))).outcome).toBe('kept')
   expect((await sure(page.save(aSheet('now this one is old')))).outcome).toBe('newer')
 })
 
 test('a write whose reply is lost is applied once and causes no conflict', async () => {
   const { page } = await withAda()
   answersToLose = 2
-  expect(await page.save(aSheet('one'))).toMatchObject({ ok: false, passing: true })
-  expect(await sure(page.handIn(aSheet('two')))).toMatchObject({
+  expect(await page.save(aSheet('one'))).toMatchObject({ ok: false, isTransient: true })
+  expect(await sure(page.submit(aSheet('two')))).toMatchObject({
     outcome: 'kept',
     piece: { revision: 2, handed: { n: 1 } },
   })
@@ -91,27 +91,29 @@ test('a grade refers to the submission that was graded', async () => {
   const { instructor, ada, page, hers, pieces } = await withAda()
   const standing = async () => (await pieces()).map(gradingStatusOf)
   const mark = { of: 1, level: 'target', line: 'Name the cost.' } as const
-  await sure(page.handIn(aSheet('first')))
-  await sure(api.markPiece(instructor, hers, mark))
-  await sure(page.handIn(aSheet('first')))
+  await sure(page.submit(aSheet('first')))
+  await sure(api.gradeSubmission(instructor, hers, mark))
+  await sure(page.submit(aSheet('first')))
   expect(await standing()).toEqual(['marked'])
-  await sure(page.handIn(aSheet('second')))
-  expect((await sure(api.markPiece(instructor, hers, { ...mark, level: 'excellent' }))).outcome).toBe('changed')
+  await sure(page.submit(aSheet('second')))
+  expect((await sure(api.gradeSubmission(instructor, hers, { ...mark, level: 'excellent' }))).outcome).toBe('changed')
   expect(await standing()).toEqual(['changed'])
   expect((await sure(fetchOwnWork(ada))).pieces).toMatchObject([{ mark, handed: { n: 2 } }])
-  await sure(api.markPiece(instructor, hers, { of: 2, level: null, line: '' }))
+  await sure(api.gradeSubmission(instructor, hers, { of: 2, level: null, line: '' }))
   expect(await standing()).toEqual(['unmarked'])
 })
 
 test('refuses an invalid or wrong worksheet and a look-alike name, without enrolling anyone', async () => {
   const { instructor, ada, page, pieces } = await withAda()
-  expect(await page.handIn({ sheet: 'explain' })).toMatchObject({
+  expect(await page.submit({ sheet: 'explain' })).toMatchObject({
     ok: false,
     reason: expect.stringContaining('no worksheet'),
   })
-  expect((await api.pieceWriter(ada, { ...ITEM, name: 'stamps' }, 0).handIn(aSheet('text'))).ok).toBe(false)
-  expect((await api.putIn(instructor, ITEM, { who: { name: 'Eve' }, content: 7 })).ok).toBe(false)
-  expect(await api.putIn(instructor, ITEM, { who: { name: 'student 1' }, content: aSheet('text') })).toMatchObject({
+  expect((await api.createPieceWriter(ada, { ...ITEM, name: 'stamps' }, 0).submit(aSheet('text'))).ok).toBe(false)
+  expect((await api.importSubmission(instructor, ITEM, { who: { name: 'Eve' }, content: 7 })).ok).toBe(false)
+  expect(
+    await api.importSubmission(instructor, ITEM, { who: { name: 'student 1' }, content: aSheet('text') }),
+  ).toMatchObject({
     reason: expect.stringContaining('like this one: Student 1'),
   })
   expect([await pieces(), (await sure(api.fetchClassWork(instructor))).students.length]).toEqual([[], 1])
@@ -121,13 +123,14 @@ test('a closed class accepts work and grades, and new names only from its instru
   const { instructor, page, hers, pieces, instructorView } = await withAda()
   await (await instructorView()).command({ kind: 'close' })
   await expect.poll(async () => (await store.readClass(instructor.code))?.open).toBe(false)
-  await sure(page.handIn(aSheet('from home')))
-  await sure(api.markPiece(instructor, hers, { of: 1, level: 'minimum', line: '' }))
+  await sure(page.submit(aSheet('from home')))
+  await sure(api.gradeSubmission(instructor, hers, { of: 1, level: 'minimum', line: '' }))
   expect(await api.enrol(instructor.code, 'Eve')).toMatchObject({ ok: false, reason: 'This class has ended.' })
-  const byMail = () => sure(api.putIn(instructor, ITEM, { who: { name: ' Zoe ' }, content: aSheet('by mail') }))
+  const byMail = () =>
+    sure(api.importSubmission(instructor, ITEM, { who: { name: ' Zoe ' }, content: aSheet('by mail') }))
   const first = await byMail()
   expect([await byMail(), first.submission.by, (await pieces()).length]).toEqual([first, 'instructor', 2])
-  const { token } = await sure(api.renewSeat(instructor, first.student))
+  const { token } = await sure(api.renewSeatToken(instructor, first.student))
   expect((await sure(fetchOwnWork({ ...instructor, key: token }))).student.name).toBe('Zoe')
 })
 
@@ -135,7 +138,7 @@ test("a renewed token gives access to the student's work, and invalidates the ol
   const { instructor, ada, page } = await withAda()
   const old = await joinAt(served.url, instructor.code, { role: 'student', name: 'Ada', token: ada.key })
   await sure(page.save(aSheet('mine')))
-  const { token } = await sure(api.renewSeat(instructor, ada.id))
+  const { token } = await sure(api.renewSeatToken(instructor, ada.id))
   expect((await sure(api.fetchOwnPiece({ ...ada, key: token }, ITEM))).content).toEqual(aSheet('mine'))
   expect((await api.fetchOwnPiece(ada, ITEM)).ok).toBe(false)
   expect((await until('the old page to be closed', () => old.closed)).code).toBe(CLOSE_CODES.removed)
@@ -153,7 +156,7 @@ test('work is deleted with its student, with the names and with the class', asyn
   const left = async (code: string) => (await store.listWork(code, null)).length
   for (const erase of [eraseNames, eraseClass]) {
     const { instructor, ada, all, instructorView } = await withAda(2)
-    for (const one of all) await sure(api.pieceWriter(one, ITEM, 0).handIn(aSheet('mine')))
+    for (const one of all) await sure(api.createPieceWriter(one, ITEM, 0).submit(aSheet('mine')))
     await done((await instructorView()).command({ kind: 'remove', student: ada.id }))
     expect(await left(instructor.code)).toBe(1)
     await sure(erase(instructor.code, instructor.key))
@@ -166,7 +169,7 @@ test("the first submission extends a class's retention to 180 days", async () =>
   const days = async () => (await sure(fetchClassRetention(instructor.code, instructor.key))).retentionDays
   await sure(page.save(aSheet('draft')))
   expect(await days()).toBe(30)
-  await sure(page.handIn(aSheet('done')))
+  await sure(page.submit(aSheet('done')))
   expect(await days()).toBe(180)
 })
 

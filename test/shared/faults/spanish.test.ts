@@ -3,7 +3,7 @@ import { faultRegistry } from '#shared/faults/index.ts'
 import { spanishFaults } from '#shared/faults/spanish.ts'
 import type { Fault, FaultField, FaultPreset } from '#shared/sim/model/fault.ts'
 import { resolveSelectors } from '#shared/chaos/targets.ts'
-import { choicesFor, defaultFormValues } from '#client/model/faults/form.ts'
+import { nodeFaultOptions, defaultFormValues } from '#client/model/faults/form.ts'
 import { englishIn, putIn } from '../../english.ts'
 import { definitions } from './defined/index.ts'
 
@@ -73,7 +73,7 @@ describe.each(Object.entries(faultRegistry))('%s in Spanish', (type, fault: Faul
   test('gives the same form values in both languages', () => {
     const sent = (one: Fault): unknown[] => [
       defaultFormValues(one),
-      ...choicesFor({ [type]: one }, 'B', cast.ids).map(({ title: _title, ...rest }) => rest),
+      ...nodeFaultOptions({ [type]: one }, 'B', cast.ids).map(({ title: _title, ...rest }) => rest),
     ]
     expect(sent(there)).toEqual(sent(fault))
   })

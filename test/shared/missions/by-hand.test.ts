@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { dialsOf } from '#client/model/student/sliders.ts'
-import type { Dial } from '#client/model/student/desk.ts'
+import { buildSliders } from '#client/model/student/sliders.ts'
+import type { Slider } from '#client/model/student/desk.ts'
 import { faults } from '#shared/faults/index.ts'
 import { createMetricFolds, metricValues, foldMissionMetrics } from '#shared/analysis/figures.ts'
 import { createSettings } from '#shared/recording/header.ts'
@@ -38,12 +38,12 @@ function atL3(mission: Mission, seed = 4, sink: (fact: Fact) => void = () => und
 /** The third of them, who leads no election at first: a leader has no timeout to set. */
 const SEAT = 2
 /** The sliders that their page shows once B is picked. */
-const dials = (mission: Mission, sim: Simulation): Dial[] => dialsOf(mission, sim.self(SEAT), 'B')
+const dials = (mission: Mission, sim: Simulation): Slider[] => buildSliders(mission, sim.self(SEAT), 'B')
 const act = (sim: Simulation, action: object): void =>
   sim.submit({ kind: 'act', atMs: sim.world.nowMs, seat: SEAT, action: action as RecordedAction })
-const move = (sim: Simulation, { name, action }: Dial, value: number): void => act(sim, { ...action, [name]: value })
+const move = (sim: Simulation, { name, action }: Slider, value: number): void => act(sim, { ...action, [name]: value })
 /** What the number is now, whether or not it has a slider at the moment. */
-const valueOf = (mission: Mission, sim: Simulation, { name, action }: Dial): number | undefined => {
+const valueOf = (mission: Mission, sim: Simulation, { name, action }: Slider): number | undefined => {
   const specs: { readonly [kind: string]: ActionSpec<MissionTypes, MissionTypes['action']> } = mission.actions
   return specs[action.kind]?.currentValues?.(sim.self(SEAT), 'B')[name]
 }
@@ -56,9 +56,9 @@ describe.each(Object.keys(scenarios))('numbers of %s', id => {
     expect(ids).not.toEqual([])
     for (const one of ids) {
       const sim = atL3(mission)
-      const dial = dials(mission, sim).find(each => each.id === one) as Dial
-      const wanted = Math.min(dial.max, Math.max(dial.min, dial.now > dial.min ? dial.min : dial.max))
-      expect(wanted).not.toBe(dial.now)
+      const dial = dials(mission, sim).find(each => each.id === one) as Slider
+      const wanted = Math.min(dial.max, Math.max(dial.min, dial.value > dial.min ? dial.min : dial.max))
+      expect(wanted).not.toBe(dial.value)
       move(sim, dial, wanted)
       sim.runUntil(2 * MINUTE_MS)
       expect([one, valueOf(mission, sim, dial)]).toEqual([one, wanted])
@@ -90,29 +90,29 @@ describe('a number that a rule sets too', () => {
     (id, name, wanted) => {
       const mission = missionOf(id)
       const sim = atL3(mission)
-      const dial = (): Dial => dials(mission, sim).find(one => one.id === name) as Dial
-      expect(dial().handBack).toEqual([])
+      const dial = (): Slider => dials(mission, sim).find(one => one.id === name) as Slider
+      expect(dial().restoreActions).toEqual([])
       move(sim, dial(), wanted)
       sim.runUntil(3 * MINUTE_MS)
-      const { now, handBack } = dial()
+      const { value: now, restoreActions: handBack } = dial()
       expect(now).toBe(wanted)
       expect(handBack).not.toEqual([])
       for (const action of handBack ?? []) act(sim, action)
       sim.runUntil(4 * MINUTE_MS)
-      expect(dial().now).not.toBe(wanted)
-      expect(dial().handBack).toEqual([])
+      expect(dial().value).not.toBe(wanted)
+      expect(dial().restoreActions).toEqual([])
     },
   )
 
   test('is set for one peer alone: the timeouts of the others go on following their gaps', () => {
     const mission = missionOf('heartbeat')
     const sim = atL3(mission)
-    const dial = dials(mission, sim).find(({ id }) => id === 'set-timeout B timeoutMs') as Dial
+    const dial = dials(mission, sim).find(({ id }) => id === 'set-timeout B timeoutMs') as Slider
     move(sim, dial, 33_000)
     const tuned = new Set<number>()
     for (let minute = 2; minute < 12; minute++) {
       sim.runUntil(minute * MINUTE_MS)
-      tuned.add(dialsOf(mission, sim.self(SEAT), 'A')[0]?.now ?? 0)
+      tuned.add(buildSliders(mission, sim.self(SEAT), 'A')[0]?.value ?? 0)
       expect(valueOf(mission, sim, dial)).toBe(33_000)
     }
     expect(tuned.size).toBeGreaterThan(1)

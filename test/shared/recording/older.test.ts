@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { loadId } from '#client/pages/replay/load.ts'
-import type { Loading } from '#client/pages/replay/load.ts'
+import { loadRecordingById } from '#client/pages/replay/load.ts'
+import type { LoadState } from '#client/pages/replay/load.ts'
 import { runReplay } from '#server/cli/commands/replay.ts'
 import { describeFact } from '#shared/describe/facts.ts'
 import { describeFact as enEspanol } from '#shared/describe/facts-es.ts'
@@ -94,14 +94,14 @@ test('old refusals are translated in a new replay, and shown as stored from cach
 })
 
 test("the replay page uses the server's cached facts, and simulates if there are none", async () => {
-  const load = async (facts: string | null): Promise<Loading> => {
+  const load = async (facts: string | null): Promise<LoadState> => {
     vi.stubGlobal('fetch', async (url: string) =>
       url.endsWith('/facts')
         ? new Response(facts, { status: facts === null ? 404 : 200 })
         : new Response(refusedInSpanish),
     )
-    const states: Loading[] = []
-    await loadId('x', now => states.push(now), new AbortController().signal)
+    const states: LoadState[] = []
+    await loadRecordingById('x', now => states.push(now), new AbortController().signal)
     return states.at(-1)!
   }
   expect(await load(cachedFactsInSpanish)).toMatchObject({

@@ -8,11 +8,11 @@ import type { Recording } from '#shared/recording/format.ts'
 import type { Debrief } from '#shared/reveal/reveal.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { selectKeyMoments } from '#shared/reveal/chief-moments.ts'
-import { dealt, undealtOf } from '#client/solo/solo-game.ts'
+import { findPlayableChoice, createPracticeRound } from '#client/solo/solo-game.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { gapsOf, sit } from './students.ts'
-import { headlineOf, describeMoment } from '#client/localized/reveal-words.ts'
-import { hiddenOf } from '#client/solo/hidden-idea.ts'
+import { getDebriefHeadline, describeMoment } from '#client/localized/reveal-words.ts'
+import { chooseHiddenMisconception } from '#client/solo/hidden-idea.ts'
 import { highlightSteps } from '#shared/reveal/highlight.ts'
 import { isUnsound } from '#shared/reveal/moments.ts'
 import { nodeIds } from '#shared/sim/create.ts'
@@ -90,9 +90,9 @@ describe('debrief', () => {
     const lost = replay(recorded(heartbeat, 70_000, cutA)).facts.filter(
       ({ kind, atMs }) => kind === 'lost' && atMs <= 39_000,
     ).length
-    expect(headlineOf(worst!)).toEqual(['They were not gone.', 'You were.'])
+    expect(getDebriefHeadline(worst!)).toEqual(['They were not gone.', 'You were.'])
     expect(worst).toMatchObject({ atMs: 39_000, partition: { sinceMs: 10_000, lost } })
-    expect(headlineOf(last)).toEqual(['It was as you thought.'])
+    expect(getDebriefHeadline(last)).toEqual(['It was as you thought.'])
   })
 
   test('flags only the peer about which the node was wrong', () => {
@@ -193,8 +193,16 @@ describe.each(Object.entries(engineMissions))('%s', (id, mission) => {
   })
 
   test.each(firstOf([1, 2], 1))('seed %i: only the peer with the misconception leaves clues, at least two', first => {
-    const choice = dealt({ mission, seed: first, level: 'L2', nodes: 5, minutes: 3, chaos: true, hidden: true })!
-    const { node, belief } = hiddenOf(undealtOf(choice))!
+    const choice = findPlayableChoice({
+      mission,
+      seed: first,
+      level: 'L2',
+      nodes: 5,
+      minutes: 3,
+      chaos: true,
+      hidden: true,
+    })!
+    const { node, misconception: belief } = chooseHiddenMisconception(createPracticeRound(choice))!
     const botLogs = watchBotLogs(mission, 0)
     sit(mission, {
       seed: choice.seed,
@@ -212,7 +220,15 @@ describe.each(Object.entries(engineMissions))('%s', (id, mission) => {
 
 test('generates no round if no misconception could show in it', () => {
   expect(
-    dealt({ mission: election, seed: 1, level: 'L2', nodes: 3, minutes: 0.25, chaos: false, hidden: true }),
+    findPlayableChoice({
+      mission: election,
+      seed: 1,
+      level: 'L2',
+      nodes: 3,
+      minutes: 0.25,
+      chaos: false,
+      hidden: true,
+    }),
   ).toBeNull()
 })
 

@@ -14,7 +14,7 @@ import { missionSteps } from '#shared/chaos/mission-plan.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import { pendingTasks } from '#shared/analysis/decisions/open-questions.ts'
 import { runPlanUntil } from '#shared/chaos/run-plan.ts'
-import { watchBets } from '#client/model/student/bets.ts'
+import { createBetScheduler } from '#client/model/student/bets.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
 import { findPosition } from '#shared/sim/model/shown/position.ts'
 
@@ -106,7 +106,7 @@ export function sit(
   const inputs: Input[] = []
   const students = seats.map(seat => ({
     seat,
-    bets: watchBets(mission, 0, () => durationMs),
+    bets: createBetScheduler(mission, 0, () => durationMs),
     dueMs: new Map<string, SimMs>(),
     things: [] as Thing[],
   }))
@@ -132,7 +132,7 @@ export function sit(
     const { seat, bets, things } = student
     const node = sim.world.nodes[seat]!
     const self = node.isUp && node.pausedAtMs === null ? sim.self(seat) : null
-    const what = bets.see(level, self, atMs)
+    const what = bets.update(level, self, atMs)
     if (what !== null) things.push({ atMs, what })
     if (self === null || slips === 'idle') return
     const prompt = bets.currentPrompt()

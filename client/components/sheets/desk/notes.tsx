@@ -5,19 +5,19 @@ import { Button } from '../../controls.tsx'
 import { FilledSheet } from '../filled-sheet.tsx'
 
 /** Shows the student's grade and the instructor's comment. */
-export function OwnMark({ head: { mark, handed } }: { head: OwnPieceSummary }) {
+export function OwnGrade({ head: { mark, handed } }: { head: OwnPieceSummary }) {
   if (mark === null) return null
   return (
     <p class="ws-mark">
-      {texts.mark.title} <b>{texts.mark.levels[mark.level]}</b>
-      {mark.of !== handed?.n && <span class="quiet"> ({texts.mark.earlier})</span>}
+      {texts.grade.title} <b>{texts.grade.levels[mark.level]}</b>
+      {mark.of !== handed?.n && <span class="quiet"> ({texts.grade.earlier})</span>}
       {mark.line !== '' && <q dir="auto">{mark.line}</q>}
     </p>
   )
 }
 
 /** Resolves an edit conflict: shows the other version of the worksheet and lets the student choose one. */
-export function Rival({ work, onChoose }: { work: SheetWork; onChoose: (which: 'own' | 'rival') => void }) {
+export function ConflictNotice({ work, onChoose }: { work: SheetWork; onChoose: (which: 'own' | 'rival') => void }) {
   const t = texts.rival
   return (
     <section class="ws-rival">

@@ -1,18 +1,18 @@
 import './printed-sheet.css'
 import { sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
-import { stopOf, getCourseEntryText } from '../../../localized/course.ts'
+import { findCourseEntry, getCourseEntryText } from '../../../localized/course.ts'
 import { getSheetText } from '../../../localized/sheets.ts'
 import { language } from '../../../texts/language.ts'
 import { texts } from '../../../texts/sheet.ts'
 import { Wordmark } from '../../stage/brand.tsx'
 import { FilledSheet } from '../filled-sheet.tsx'
-import { Lines } from '../parts/fields.tsx'
+import { RuledLines } from '../parts/fields.tsx'
 import { Rubric } from '../rubric.tsx'
 
 /** Returns a mission's topic name, or its id if this version does not know the mission. */
 export function missionName(id: string): string {
-  const stop = stopOf(id)
+  const stop = findCourseEntry(id)
   return stop === undefined ? id : getCourseEntryText(stop).name
 }
 
@@ -28,8 +28,8 @@ export function PrintedSheet({ work, name = '' }: { work: SheetWork; name?: stri
       <h2>{sheetTitle(sheet, language)}</h2>
       <p>{getSheetText(sheet).task}</p>
       <div class="ws-signed">
-        <Lines label={texts.paper.name} text={name} />
-        <Lines label={texts.paper.date} text="" />
+        <RuledLines label={texts.paper.name} text={name} />
+        <RuledLines label={texts.paper.date} text="" />
       </div>
       <FilledSheet work={work} />
       <Rubric sheet={sheet} />

@@ -6,52 +6,52 @@ import { isBlank } from '#shared/lesson/sheets/sheet-work.ts'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 import { getSheetText } from '../../../localized/sheets.ts'
-import type { SheetKeeper } from '../../../model/sheets/keeper.ts'
+import type { SheetSync } from '../../../model/sheets/keeper.ts'
 import { language } from '../../../texts/language.ts'
 import { texts } from '../../../texts/sheet.ts'
 import { Button } from '../../controls.tsx'
-import { Sheet as Dialog } from '../../sheet.tsx'
-import { NotYours } from '../parts/origin.tsx'
-import { Counted, Rubric } from '../rubric.tsx'
+import { Dialog } from '../../sheet.tsx'
+import { ExampleBadge } from '../parts/origin.tsx'
+import { RubricCounts, Rubric } from '../rubric.tsx'
 import { SheetForm } from '../sheet-form.tsx'
 import { Corrections } from './corrections.tsx'
 import { Example } from './example.tsx'
-import { describeSubmission, HandIn } from './hand-in.tsx'
-import { OwnMark, Rival } from './notes.tsx'
+import { describeSubmission, SubmitButton } from './hand-in.tsx'
+import { OwnGrade, ConflictNotice } from './notes.tsx'
 import { useSheetSync } from './use-kept.ts'
 
 /** Shows where the answers are saved and whether they were submitted. Only submission and errors are announced. */
-function Standing({ keeper }: { keeper: SheetKeeper }) {
-  const { saveState, head, trouble, handIn, isAhead } = keeper
-  const handed = head.value === null ? '' : describeSubmission(head.value, isAhead.value)
+function SaveStatus({ store }: { store: SheetSync }) {
+  const { saveState, summary, errorText, submitState, isDirty } = store
+  const submissionText = summary.value === null ? '' : describeSubmission(summary.value, isDirty.value)
   return (
     <p class="ws-standing">
-      <b role="status">{handIn.value === 'failed' ? texts.handIn.failed : handed}</b>{' '}
+      <b role="status">{submitState.value === 'failed' ? texts.handIn.failed : submissionText}</b>{' '}
       <span class={saveState.value === 'nowhere' ? 'is-unsafe' : undefined}>{texts.kept[saveState.value]}</span>{' '}
-      <span role="status">{trouble.value}</span>
+      <span role="status">{errorText.value}</span>
     </p>
   )
 }
 
-export interface SheetDeskProps {
-  keeper: SheetKeeper
+export interface SheetEditorProps {
+  store: SheetSync
   /** The worksheet that a reset produces. */
-  fresh: SheetWork
+  initialWork: SheetWork
   /** Notices, shown below the task. */
   children?: ComponentChildren
 }
 
 /** The worksheet editor: task, form, rubric, counts, example, saving, submission and grade. */
-export function SheetDesk({ keeper, fresh, children }: SheetDeskProps) {
-  useSheetSync(keeper)
+export function SheetEditor({ store, initialWork, children }: SheetEditorProps) {
+  useSheetSync(store)
   const [isConfirming, setConfirming] = useState(false)
   /** The form's key, so that a reset discards the form's own state. */
-  const [begun, setBegun] = useState(0)
-  const [work, head, rival] = [keeper.work.value, keeper.head.value, keeper.rival.value]
+  const [resetCount, setResetCount] = useState(0)
+  const [work, head, conflictingWork] = [store.work.value, store.summary.value, store.conflict.value]
   const close = (): void => setConfirming(false)
-  const beginAgain = (): void => {
-    keeper.change(fresh)
-    setBegun(begun + 1)
+  const reset = (): void => {
+    store.change(initialWork)
+    setResetCount(resetCount + 1)
     close()
   }
   return (
@@ -62,25 +62,27 @@ export function SheetDesk({ keeper, fresh, children }: SheetDeskProps) {
           <p class="quiet">{getSheetText(work.sheet).task}</p>
           {work.from === null && (
             <small>
-              <NotYours /> {getSheetText(work.sheet).prefillDescription} {texts.noneFound}
+              <ExampleBadge /> {getSheetText(work.sheet).prefillDescription} {texts.noneFound}
             </small>
           )}
         </div>
         {children}
-        <div role="status">{head !== null && <OwnMark head={head} />}</div>
-        <Corrections keeper={keeper} />
-        {rival !== null && <Rival work={rival} onChoose={which => keeper.choose(which)} />}
-        <SheetForm key={begun} work={work} onChange={next => keeper.change(next)} />
+        <div role="status">{head !== null && <OwnGrade head={head} />}</div>
+        <Corrections store={store} />
+        {conflictingWork !== null && (
+          <ConflictNotice work={conflictingWork} onChoose={which => store.resolveConflict(which)} />
+        )}
+        <SheetForm key={resetCount} work={work} onChange={next => store.change(next)} />
         <section class="ws-asked" aria-label={texts.rubric}>
           <Rubric sheet={work.sheet} />
         </section>
       </div>
       <div class="ws-foot">
         <div>
-          <Counted work={work} />
-          <Standing keeper={keeper} />
+          <RubricCounts work={work} />
+          <SaveStatus store={store} />
         </div>
-        {(!isBlank(work) || JSON.stringify(work.given) !== JSON.stringify(fresh.given)) && (
+        {(!isBlank(work) || JSON.stringify(work.given) !== JSON.stringify(initialWork.given)) && (
           <button type="button" class="link" onClick={() => setConfirming(true)}>
             {texts.anew.button}
           </button>
@@ -89,12 +91,12 @@ export function SheetDesk({ keeper, fresh, children }: SheetDeskProps) {
           {texts.glossary}
         </a>
         <Example sheet={work.sheet} />
-        {head !== null && <HandIn keeper={keeper} head={head} />}
+        {head !== null && <SubmitButton store={store} head={head} />}
       </div>
       {isConfirming && (
         <Dialog title={texts.anew.button} closeLabel={texts.close} onClose={close}>
           <p>{texts.anew.what}</p>
-          <Button onClick={beginAgain}>{texts.anew.do}</Button>
+          <Button onClick={reset}>{texts.anew.do}</Button>
         </Dialog>
       )}
     </div>

@@ -1,35 +1,35 @@
 import { useEffect } from 'preact/hooks'
-import type { SheetKeeper } from '../../../model/sheets/keeper.ts'
+import type { SheetSync } from '../../../model/sheets/keeper.ts'
 
 /** How often a submitted worksheet in a visible tab polls for its grade. */
-const MARK_EVERY_MS = 30_000
+const GRADE_POLL_INTERVAL_MS = 30_000
 
 /** Saves the worksheet when the page is hidden, and refreshes it when the page becomes visible. */
-export function useSheetSync(keeper: SheetKeeper): void {
+export function useSheetSync(store: SheetSync): void {
   useEffect(() => {
-    const listening = new AbortController()
-    const { signal } = listening
-    const stopWatching = keeper.watchTabs()
+    const controller = new AbortController()
+    const { signal } = controller
+    const stopWatching = store.watchTabs()
     const timer = setInterval(() => {
-      if (!document.hidden && keeper.head.value?.handed) void keeper.refresh()
-    }, MARK_EVERY_MS)
-    document.addEventListener('visibilitychange', () => void (document.hidden ? keeper.save() : keeper.refresh()), {
+      if (!document.hidden && store.summary.value?.handed) void store.refresh()
+    }, GRADE_POLL_INTERVAL_MS)
+    document.addEventListener('visibilitychange', () => void (document.hidden ? store.save() : store.refresh()), {
       signal,
     })
-    addEventListener('online', () => void keeper.save(), { signal })
+    addEventListener('online', () => void store.save(), { signal })
     addEventListener(
       'beforeunload',
       event => {
-        const isSafe = !keeper.isAhead.value || keeper.isInBrowser.value
-        if (!isSafe || keeper.handIn.value === 'on-its-way') event.preventDefault()
+        const isSafe = !store.isDirty.value || store.isInBrowser.value
+        if (!isSafe || store.submitState.value === 'on-its-way') event.preventDefault()
       },
       { signal },
     )
     return () => {
-      listening.abort()
+      controller.abort()
       stopWatching()
       clearInterval(timer)
-      void keeper.save()
+      void store.save()
     }
-  }, [keeper])
+  }, [store])
 }

@@ -4,10 +4,10 @@ import { texts } from '../../../texts/sheet.ts'
 import { Icon } from '../../icon.tsx'
 
 /** Puts the problem on the left and the student's work on the right. Stacks them on narrow screens. */
-export function Halves({ given, children }: { given: ComponentChildren; children: ComponentChildren }) {
+export function TwoColumns({ problem, children }: { problem: ComponentChildren; children: ComponentChildren }) {
   return (
     <div class="ws-halves">
-      <div class="ws-given">{given}</div>
+      <div class="ws-given">{problem}</div>
       <div class="ws-own">{children}</div>
     </div>
   )
@@ -31,7 +31,7 @@ const NEARLY_FULL_CHARS = 20
 /** A text field that warns when it is nearly full. */
 export function TextField({ label, isLabelHidden = false, hint, value, charsMax, rows = 1, onInput }: TextFieldProps) {
   const id = useId()
-  const left = charsMax - value.length
+  const charsLeft = charsMax - value.length
   const field = {
     id,
     value,
@@ -50,14 +50,14 @@ export function TextField({ label, isLabelHidden = false, hint, value, charsMax,
       </label>
       {rows === 1 ? <input type="text" autocomplete="off" {...field} /> : <textarea rows={rows} {...field} />}
       <small class="ws-left" aria-live="polite">
-        {left <= Math.min(NEARLY_FULL_CHARS, charsMax / 5) && texts.charsLeft(left)}
+        {charsLeft <= Math.min(NEARLY_FULL_CHARS, charsMax / 5) && texts.charsLeft(charsLeft)}
       </small>
     </div>
   )
 }
 
 /** Shows text on ruled lines. In print there are at least `lines` of them to write on. */
-export function Lines({ label, text, lines = 1 }: { label?: string; text: string; lines?: number }) {
+export function RuledLines({ label, text, lines = 1 }: { label?: string; text: string; lines?: number }) {
   return (
     <div class="ws-lines" style={{ '--lines': lines }}>
       {label !== undefined && <small>{label} </small>}
@@ -67,7 +67,7 @@ export function Lines({ label, text, lines = 1 }: { label?: string; text: string
 }
 
 /** A read-only checkbox for print. */
-export function Tick({ isTicked, children }: { isTicked: boolean; children: ComponentChildren }) {
+export function PaperCheckbox({ isTicked, children }: { isTicked: boolean; children: ComponentChildren }) {
   return (
     <span class={isTicked ? 'ws-tick is-ticked' : 'ws-tick'}>
       <span class="ws-box">{isTicked && <Icon name="check" />}</span>

@@ -12,7 +12,7 @@ export const OriginContext = createContext<SheetOrigin | null>(null)
 export const useOwnNode = (): string | null => useContext(OriginContext)?.node ?? null
 
 /** Links to an instant in the round's replay. Renders nothing if the server has no recording. */
-export function SeeIt({ atMs }: { atMs: number }) {
+export function ReplayLink({ atMs }: { atMs: number }) {
   const recording = useContext(OriginContext)?.recording ?? null
   if (recording === null) return null
   return (
@@ -29,4 +29,4 @@ export function SeeIt({ atMs }: { atMs: number }) {
 }
 
 /** Labels a part that uses example data instead of the student's round. */
-export const NotYours = () => <small class="ws-not-yours">{texts.notYours}</small>
+export const ExampleBadge = () => <small class="ws-not-yours">{texts.notYours}</small>

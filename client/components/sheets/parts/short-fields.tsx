@@ -14,7 +14,7 @@ export interface NumberFieldProps {
 /** An integer field that ignores non-digits. The value is null while the field is empty or below `min`. */
 export function NumberField({ label, hint, value, min = 0, max, onInput }: NumberFieldProps) {
   const digitsMax = String(max).length
-  const take = ({ currentTarget: field }: { currentTarget: HTMLInputElement }): void => {
+  const handleInput = ({ currentTarget: field }: { currentTarget: HTMLInputElement }): void => {
     const digits = field.value.replaceAll(/\D/g, '').slice(0, digitsMax)
     const number = digits === '' || Number(digits) < min ? null : Number(digits)
     // If the number is unchanged there is no re-render, so remove stray characters here.
@@ -30,7 +30,7 @@ export function NumberField({ label, hint, value, min = 0, max, onInput }: Numbe
       aria-label={label}
       placeholder={hint}
       value={value ?? ''}
-      onInput={take}
+      onInput={handleInput}
     />
   )
 }
@@ -47,17 +47,17 @@ export interface ChoiceFieldProps<Value> {
 
 /** An optional choice from a list. A value that is not in the list appears as no selection. */
 export function ChoiceField<Value>({ label, hint, options, value, onInput }: ChoiceFieldProps<Value>) {
-  const chosen = options.findIndex(([one]) => one === value)
+  const selectedIndex = options.findIndex(([optionValue]) => optionValue === value)
   return (
     <select
-      class={chosen < 0 ? 'ws-input ws-select is-empty' : 'ws-input ws-select'}
+      class={selectedIndex < 0 ? 'ws-input ws-select is-empty' : 'ws-input ws-select'}
       aria-label={label}
-      value={chosen}
+      value={selectedIndex}
       onChange={({ currentTarget }) => onInput(options[Number(currentTarget.value)]?.[0] ?? null)}
     >
       <option value={-1}>{hint}</option>
-      {options.map(([, text], place) => (
-        <option key={place} value={place}>
+      {options.map(([, text], index) => (
+        <option key={index} value={index}>
           {text}
         </option>
       ))}

@@ -2,13 +2,13 @@ import type { ComponentType } from 'preact'
 import type { SheetId } from '#shared/lesson/sheets/ids.ts'
 import type { SheetText, Worksheet } from '#shared/lesson/sheets/worksheet.ts'
 
-export interface PaperProps<Given, Answers, Text> {
-  given: Given
+export interface PaperProps<Problem, Answers, Text> {
+  problem: Problem
   answers: Answers
   text: Text
 }
 
-export interface FormProps<Given, Answers, Text> extends PaperProps<Given, Answers, Text> {
+export interface FormProps<Problem, Answers, Text> extends PaperProps<Problem, Answers, Text> {
   /** Called on every keystroke with all answers, which match the worksheet's schema. */
   onChange: (answers: Answers) => void
 }
@@ -18,12 +18,12 @@ export interface FormProps<Given, Answers, Text> extends PaperProps<Given, Answe
  * on A4 (680 px wide), where blank answers leave lines to write on. The editor provides the title, task, rubric, counts
  * and saving.
  */
-interface Bodies<Given, Answers, Text> {
-  Form: ComponentType<FormProps<Given, Answers, Text>>
-  Paper: ComponentType<PaperProps<Given, Answers, Text> & { isMarking: boolean }>
+interface SheetComponents<Problem, Answers, Text> {
+  Form: ComponentType<FormProps<Problem, Answers, Text>>
+  Paper: ComponentType<PaperProps<Problem, Answers, Text> & { isGrading: boolean }>
 }
 
-export interface SheetView extends Bodies<unknown, unknown, SheetText> {
+export interface SheetView extends SheetComponents<unknown, unknown, SheetText> {
   id: SheetId
 }
 
@@ -31,9 +31,9 @@ export interface SheetView extends Bodies<unknown, unknown, SheetText> {
  * Associates components with their worksheet. Erasing the types is safe, because a view only receives work that its
  * worksheet has validated.
  */
-export function viewOf<Given, Answers, Text extends SheetText>(
-  { id }: Worksheet<Given, Answers, Text>,
-  bodies: Bodies<NoInfer<Given>, NoInfer<Answers>, NoInfer<Text>>,
+export function defineSheetView<Problem, Answers, Text extends SheetText>(
+  { id }: Worksheet<Problem, Answers, Text>,
+  components: SheetComponents<NoInfer<Problem>, NoInfer<Answers>, NoInfer<Text>>,
 ): SheetView {
-  return { id, ...bodies } as SheetView
+  return { id, ...components } as SheetView
 }

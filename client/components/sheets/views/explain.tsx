@@ -4,44 +4,44 @@ import type { Prefill } from '#shared/lesson/sheets/explain/shape.ts'
 import { explain } from '#shared/lesson/sheets/explain/sheet.ts'
 import { NODE_IDS } from '#shared/sim/model/types.ts'
 import { NodeGlyph } from '../../stage/glyphs.tsx'
-import { Halves, Lines, TextField } from '../parts/fields.tsx'
-import { SeeIt, useOwnNode } from '../parts/origin.tsx'
-import { viewOf } from '../parts/view.ts'
+import { TwoColumns, RuledLines, TextField } from '../parts/fields.tsx'
+import { ReplayLink, useOwnNode } from '../parts/origin.tsx'
+import { defineSheetView } from '../parts/view.ts'
 
-function RoundMetrics({ given, t }: { given: Prefill; t: ExplainText }) {
-  if (given.kind === 'shards') {
-    const [first] = given.unserved.toSorted((a, b) => a.atMs - b.atMs)
+function RoundMetrics({ problem, t }: { problem: Prefill; t: ExplainText }) {
+  if (problem.kind === 'shards') {
+    const [first] = problem.unserved.toSorted((a, b) => a.atMs - b.atMs)
     return (
       <>
-        <p>{t.shards(given.nodes, given.ranges)}</p>
+        <p>{t.shards(problem.nodes, problem.ranges)}</p>
         <p>
-          {t.unserved(given.unserved.map(({ range }) => String(range)))} {first && <SeeIt atMs={first.atMs} />}
+          {t.unserved(problem.unserved.map(({ range }) => String(range)))} {first && <ReplayLink atMs={first.atMs} />}
         </p>
       </>
     )
   }
-  const { nodes, readMs, writeMs, partition: cut } = given
+  const { nodes, readMs, writeMs, partition } = problem
   return (
     <>
       <p>{t.replicas(nodes)}</p>
       {readMs !== null && <p>{t.read(readMs)}</p>}
       {writeMs !== null && <p>{t.write(writeMs)}</p>}
-      {cut !== null && (
+      {partition !== null && (
         <p>
-          {t.partition(cut.outOfReach, nodes)} <SeeIt atMs={cut.atMs} />
+          {t.partition(partition.outOfReach, nodes)} <ReplayLink atMs={partition.atMs} />
         </p>
       )}
     </>
   )
 }
 
-function Round(props: { given: Prefill; t: ExplainText }) {
-  const own = useOwnNode()
+function RoundSummary(props: { problem: Prefill; t: ExplainText }) {
+  const ownNode = useOwnNode()
   return (
     <>
       <div class="ws-nodes">
-        {NODE_IDS.slice(0, props.given.nodes).map(node => (
-          <NodeGlyph key={node} letter={node} own={node === own} sizePx={52} />
+        {NODE_IDS.slice(0, props.problem.nodes).map(node => (
+          <NodeGlyph key={node} letter={node} isOwn={node === ownNode} sizePx={52} />
         ))}
       </div>
       <RoundMetrics {...props} />
@@ -49,9 +49,9 @@ function Round(props: { given: Prefill; t: ExplainText }) {
   )
 }
 
-export const explainView = viewOf(explain, {
-  Form: ({ given, answers, text, onChange }) => (
-    <Halves given={<Round given={given} t={text} />}>
+export const explainView = defineSheetView(explain, {
+  Form: ({ problem, answers, text, onChange }) => (
+    <TwoColumns problem={<RoundSummary problem={problem} t={text} />}>
       <TextField
         label={text.product}
         hint={text.productHint}
@@ -67,12 +67,12 @@ export const explainView = viewOf(explain, {
         rows={10}
         onInput={text => onChange({ ...answers, text })}
       />
-    </Halves>
+    </TwoColumns>
   ),
-  Paper: ({ given, answers, text }) => (
-    <Halves given={<Round given={given} t={text} />}>
-      <Lines label={`${text.product}:`} text={answers.product} />
-      <Lines text={answers.text} lines={17} />
-    </Halves>
+  Paper: ({ problem, answers, text }) => (
+    <TwoColumns problem={<RoundSummary problem={problem} t={text} />}>
+      <RuledLines label={`${text.product}:`} text={answers.product} />
+      <RuledLines text={answers.text} lines={17} />
+    </TwoColumns>
   ),
 })

@@ -2,24 +2,24 @@ import { formatClock } from '#shared/i18n/format.ts'
 import type { PartitionText } from '#shared/lesson/sheets/partition-table/en.ts'
 import type { Prefill, ReplicaState } from '#shared/lesson/sheets/partition-table/shape.ts'
 import { NodeGlyph } from '../../stage/glyphs.tsx'
-import { Rift } from '../../stage/rift.tsx'
-import { NotYours, SeeIt, useOwnNode } from '../parts/origin.tsx'
+import { PartitionGlyph } from '../../stage/rift.tsx'
+import { ExampleBadge, ReplayLink, useOwnNode } from '../parts/origin.tsx'
 
 /** One state of the partition table: its time, the replicas on each side of the partition, and what had happened. */
-export function GivenState({ state, t }: { state: ReplicaState; t: PartitionText }) {
+export function PartitionState({ state, t }: { state: ReplicaState; t: PartitionText }) {
   const node = useOwnNode()
-  const own = state.isExample ? null : node
+  const ownNode = state.isExample ? null : node
   const isNewest = (value: string | null): boolean => value !== null && value === state.newest
-  const side = (copies: ReplicaState['far']) =>
-    copies.map(copy => (
+  const renderSide = (replicas: ReplicaState['far']) =>
+    replicas.map(replica => (
       <span
-        key={copy.node}
+        key={replica.node}
         class="pt-copy"
         role="img"
-        aria-label={t.replica(copy.node, copy.value) + (isNewest(copy.value) ? `, ${t.newest}` : '')}
+        aria-label={t.replica(replica.node, replica.value) + (isNewest(replica.value) ? `, ${t.newest}` : '')}
       >
-        <NodeGlyph letter={copy.node} own={copy.node === own} sizePx={58} />
-        <span class={isNewest(copy.value) ? 'mono is-newest' : 'mono'}>{copy.value ?? '–'}</span>
+        <NodeGlyph letter={replica.node} isOwn={replica.node === ownNode} sizePx={58} />
+        <span class={isNewest(replica.value) ? 'mono is-newest' : 'mono'}>{replica.value ?? '–'}</span>
       </span>
     ))
   return (
@@ -31,30 +31,30 @@ export function GivenState({ state, t }: { state: ReplicaState; t: PartitionText
             {t.valuesOf} <b class="mono">{state.key}</b>
           </small>
           <small>{`R ${state.readQuorum}, W ${state.writeQuorum}`}</small>
-          {state.isExample ? node !== null && <NotYours /> : <SeeIt atMs={state.atMs} />}
+          {state.isExample ? node !== null && <ExampleBadge /> : <ReplayLink atMs={state.atMs} />}
         </p>
         <div class="pt-copies">
-          {side(state.far)}
-          {state.kind === 'healed' ? <span class="pt-seam" /> : <Rift heightPx={60} label={t.partition} />}
-          {side(state.near)}
+          {renderSide(state.far)}
+          {state.kind === 'healed' ? <span class="pt-seam" /> : <PartitionGlyph heightPx={60} label={t.partition} />}
+          {renderSide(state.near)}
         </div>
       </div>
       <p class="pt-told">
         {t
-          .describeState(state, own)
+          .describeState(state, ownNode)
           .split('*')
-          .map((part, at) => (at % 2 === 0 ? part : <b key={at}>{part}</b>))}
+          .map((part, index) => (index % 2 === 0 ? part : <b key={index}>{part}</b>))}
       </p>
     </div>
   )
 }
 
 /** Explains how to read the pictures, and why some rows of a student's worksheet are examples. */
-export function Legend({ given: { states }, t }: { given: Prefill; t: PartitionText }) {
-  const own = states.filter(({ isExample }) => !isExample).length
+export function Legend({ problem: { states }, t }: { problem: Prefill; t: PartitionText }) {
+  const ownRowCount = states.filter(({ isExample }) => !isExample).length
   return (
     <small class="pt-legend">
-      {t.legend} {own > 0 && own < states.length && t.tooFew(own)}
+      {t.legend} {ownRowCount > 0 && ownRowCount < states.length && t.tooFew(ownRowCount)}
     </small>
   )
 }

@@ -13,37 +13,37 @@ import type { Answers, Prefill, Row } from '#shared/lesson/sheets/partition-tabl
 import { partitionTable } from '#shared/lesson/sheets/partition-table/sheet.ts'
 import { hasContent } from '#shared/lesson/sheets/prose.ts'
 import { setTabItem, getTabItem } from '../../../link/storage/tab.ts'
-import { useKeys } from '../../hooks/use-keys.ts'
+import { useShortcutKeys } from '../../hooks/use-keys.ts'
 import { Icon } from '../../icon.tsx'
-import { Lines, TextField, Tick } from '../parts/fields.tsx'
-import { viewOf } from '../parts/view.ts'
+import { RuledLines, TextField, PaperCheckbox } from '../parts/fields.tsx'
+import { defineSheetView } from '../parts/view.ts'
 import type { FormProps, PaperProps } from '../parts/view.ts'
-import { GivenState, Legend } from './partition-state.tsx'
+import { PartitionState, Legend } from './partition-state.tsx'
 
-const isDone = ({ verdict: mark, explanation: how }: Row): boolean => mark !== null && hasContent(how)
+const isDone = ({ verdict, explanation }: Row): boolean => verdict !== null && hasContent(explanation)
 
 /** Returns a CSS selector for a row, or for a part of it. */
-const inRow = (at: number, part: string): string => `[data-row="${at}"]${part}`
-const FIELD = ' .pt-answer textarea'
+const rowSelector = (index: number, part: string): string => `[data-row="${index}"]${part}`
+const FIELD_SELECTOR = ' .pt-answer textarea'
 
 /** Returns the row in which a reload interrupted typing, or null. */
-function brokenOffIn(rows: readonly Row[]): number | null {
-  const at = Number(getTabItem('typing-row') ?? -1)
-  return hasContent(rows[at]?.explanation ?? '') ? at : null
+function findInterruptedRow(rows: readonly Row[]): number | null {
+  const index = Number(getTabItem('typing-row') ?? -1)
+  return hasContent(rows[index]?.explanation ?? '') ? index : null
 }
 
 interface AnswerProps {
   row: Row
-  isHot: boolean
+  isActive: boolean
   t: PartitionText
-  onMark: (mark: Row['verdict']) => void
-  onHow: (how: string) => void
+  onChoose: (mark: Row['verdict']) => void
+  onExplain: (how: string) => void
   onOpen: () => void
 }
 
 /** The right half of a row. A finished, inactive row is shown as plain text. */
-function Answer({ row, isHot, t, onMark, onHow, onOpen }: AnswerProps) {
-  if (!isHot && row.verdict !== null && isDone(row))
+function Answer({ row, isActive, t, onChoose, onExplain, onOpen }: AnswerProps) {
+  if (!isActive && row.verdict !== null && isDone(row))
     return (
       <div class="pt-answer is-done">
         <p>
@@ -60,17 +60,17 @@ function Answer({ row, isHot, t, onMark, onHow, onOpen }: AnswerProps) {
   return (
     <div class="pt-answer">
       <div class="pt-marks">
-        {VERDICTS.map((mark, at) => (
+        {VERDICTS.map((mark, index) => (
           <button
             key={mark}
             type="button"
-            class={isHot ? 'key key-hot' : 'key'}
+            class={isActive ? 'key key-hot' : 'key'}
             aria-pressed={row.verdict === mark}
-            aria-keyshortcuts={isHot ? String(at + 1) : undefined}
-            onClick={() => onMark(mark)}
+            aria-keyshortcuts={isActive ? String(index + 1) : undefined}
+            onClick={() => onChoose(mark)}
           >
             <span class="key-cap" aria-hidden="true">
-              {row.verdict === mark ? <Icon name="check" /> : isHot && at + 1}
+              {row.verdict === mark ? <Icon name="check" /> : isActive && index + 1}
             </span>
             {t.verdicts[mark]}
           </button>
@@ -83,7 +83,7 @@ function Answer({ row, isHot, t, onMark, onHow, onOpen }: AnswerProps) {
         value={row.explanation}
         charsMax={EXPLANATION_CHARS_MAX}
         rows={3}
-        onInput={onHow}
+        onInput={onExplain}
       />
     </div>
   )
@@ -92,56 +92,58 @@ function Answer({ row, isHot, t, onMark, onHow, onOpen }: AnswerProps) {
 /**
  * One row is active. The keys 1 and 2 answer it and focus its text field, and Enter moves to the next unfinished row.
  */
-function Form({ given, answers: { rows }, text, onChange }: FormProps<Prefill, Answers, PartitionText>) {
-  const [brokenOff] = useState(() => brokenOffIn(rows))
-  const [hot, setHot] = useState(brokenOff ?? rows.findIndex(row => !isDone(row)))
+function Form({ problem, answers: { rows }, text, onChange }: FormProps<Prefill, Answers, PartitionText>) {
+  const [interruptedRow] = useState(() => findInterruptedRow(rows))
+  const [activeRow, setActiveRow] = useState(interruptedRow ?? rows.findIndex(row => !isDone(row)))
   /** The element to focus after the next render. */
-  const [focus, setFocus] = useState(brokenOff === null ? null : { on: inRow(brokenOff, FIELD) })
+  const [focus, setFocus] = useState(
+    interruptedRow === null ? null : { selector: rowSelector(interruptedRow, FIELD_SELECTOR) },
+  )
   const table = useRef<HTMLDivElement>(null)
   useLayoutEffect(() => {
-    if (focus !== null) table.current?.querySelector<HTMLElement>(focus.on)?.focus()
+    if (focus !== null) table.current?.querySelector<HTMLElement>(focus.selector)?.focus()
   }, [focus])
-  const set = (at: number, part: Partial<Row>): void =>
-    onChange({ rows: rows.map((row, n) => (n === at ? { ...row, ...part } : row)) })
-  const go = (at: number, part: string): void => {
+  const updateRow = (index: number, part: Partial<Row>): void =>
+    onChange({ rows: rows.map((row, n) => (n === index ? { ...row, ...part } : row)) })
+  const focusRow = (index: number, part: string): void => {
     setTabItem('typing-row', null)
-    setHot(at)
-    setFocus({ on: at < 0 ? '.pt-row:last-of-type' : inRow(at, part) })
+    setActiveRow(index)
+    setFocus({ selector: index < 0 ? '.pt-row:last-of-type' : rowSelector(index, part) })
   }
-  const markRow = (at: number, mark: Row['verdict']): void => {
-    set(at, { verdict: mark })
-    go(at, FIELD)
+  const chooseInRow = (index: number, verdict: Row['verdict']): void => {
+    updateRow(index, { verdict })
+    focusRow(index, FIELD_SELECTOR)
   }
-  useKeys(event => {
+  useShortcutKeys(event => {
     const mark = VERDICTS[Number(event.key) - 1]
-    if (mark === undefined || rows[hot] === undefined) return
+    if (mark === undefined || rows[activeRow] === undefined) return
     event.preventDefault()
-    markRow(hot, mark)
+    chooseInRow(activeRow, mark)
   })
-  const goOn = (event: KeyboardEvent, at: number): void => {
+  const handleEnter = (event: KeyboardEvent, index: number): void => {
     const isPlain = !(event.ctrlKey || event.metaKey || event.shiftKey || event.isComposing)
     if (event.key !== 'Enter' || !isPlain || !(event.target instanceof HTMLTextAreaElement)) return
     event.preventDefault()
-    const open = rows.flatMap((row, n) => (isDone(row) ? [] : [n]))
-    go(rows[at]?.verdict === null ? at : (open.find(n => n > at) ?? open[0] ?? -1), '')
+    const unfinished = rows.flatMap((row, n) => (isDone(row) ? [] : [n]))
+    focusRow(rows[index]?.verdict === null ? index : (unfinished.find(n => n > index) ?? unfinished[0] ?? -1), '')
   }
   return (
     <div class="pt-table" ref={table}>
-      <Legend given={given} t={text} />
-      {rows.map((row, at) => {
-        const state = given.states[at]
+      <Legend problem={problem} t={text} />
+      {rows.map((row, index) => {
+        const state = problem.states[index]
         return (
           <section
-            key={at}
-            class={at === hot ? 'pt-row is-hot' : isDone(row) ? 'pt-row' : 'pt-row is-open'}
+            key={index}
+            class={index === activeRow ? 'pt-row is-hot' : isDone(row) ? 'pt-row' : 'pt-row is-open'}
             role="group"
-            aria-label={text.row(at + 1)}
-            data-row={at}
+            aria-label={text.row(index + 1)}
+            data-row={index}
             tabIndex={-1}
-            onFocusIn={() => isDone(row) || setHot(at)}
-            onKeyDown={event => goOn(event, at)}
+            onFocusIn={() => isDone(row) || setActiveRow(index)}
+            onKeyDown={event => handleEnter(event, index)}
           >
-            <b class="pt-number">{at + 1}</b>
+            <b class="pt-number">{index + 1}</b>
             {state === undefined ? (
               <div class="pt-state is-added">
                 <TextField
@@ -149,43 +151,43 @@ function Form({ given, answers: { rows }, text, onChange }: FormProps<Prefill, A
                   hint={text.stateHint}
                   value={row.state}
                   charsMax={STATE_CHARS_MAX}
-                  onInput={text => set(at, { state: text })}
+                  onInput={text => updateRow(index, { state: text })}
                 />
                 <button
                   type="button"
                   class="link"
                   onClick={() => {
-                    onChange({ rows: rows.filter((_, n) => n !== at) })
-                    go(-1, '')
+                    onChange({ rows: rows.filter((_, n) => n !== index) })
+                    focusRow(-1, '')
                   }}
                 >
                   {text.remove}
                 </button>
               </div>
             ) : (
-              <GivenState state={state} t={text} />
+              <PartitionState state={state} t={text} />
             )}
             <Answer
               row={row}
-              isHot={at === hot}
+              isActive={index === activeRow}
               t={text}
-              onMark={mark => markRow(at, mark)}
-              onHow={how => {
-                setTabItem('typing-row', String(at))
-                set(at, { explanation: how })
+              onChoose={mark => chooseInRow(index, mark)}
+              onExplain={explanation => {
+                setTabItem('typing-row', String(index))
+                updateRow(index, { explanation })
               }}
-              onOpen={() => go(at, FIELD)}
+              onOpen={() => focusRow(index, FIELD_SELECTOR)}
             />
           </section>
         )
       })}
-      {rows.length < PREFILLED_ROWS + ROWS_ADDED_MAX && rows.every(({ verdict: mark }) => mark !== null) && (
+      {rows.length < PREFILLED_ROWS + ROWS_ADDED_MAX && rows.every(({ verdict }) => verdict !== null) && (
         <button
           type="button"
           class="link"
           onClick={() => {
             onChange({ rows: [...rows, EMPTY_ROW] })
-            go(rows.length, ' input')
+            focusRow(rows.length, ' input')
           }}
         >
           {text.add}
@@ -196,30 +198,34 @@ function Form({ given, answers: { rows }, text, onChange }: FormProps<Prefill, A
 }
 
 function Paper({
-  given,
+  problem,
   answers,
   text,
-  isMarking,
-}: PaperProps<Prefill, Answers, PartitionText> & { isMarking: boolean }) {
+  isGrading,
+}: PaperProps<Prefill, Answers, PartitionText> & { isGrading: boolean }) {
   return (
     <div>
-      <Legend given={given} t={text} />
-      {answers.rows.map((row, at) => {
-        const state = given.states[at]
+      <Legend problem={problem} t={text} />
+      {answers.rows.map((row, index) => {
+        const state = problem.states[index]
         return (
-          <div key={at} class="pt-line">
-            <b class="pt-number">{at + 1}</b>
-            {state === undefined ? <Lines text={row.state} lines={3} /> : <GivenState state={state} t={text} />}
+          <div key={index} class="pt-line">
+            <b class="pt-number">{index + 1}</b>
+            {state === undefined ? (
+              <RuledLines text={row.state} lines={3} />
+            ) : (
+              <PartitionState state={state} t={text} />
+            )}
             <div>
               <div class="pt-ticks">
                 {VERDICTS.map(mark => (
-                  <Tick key={mark} isTicked={row.verdict === mark}>
+                  <PaperCheckbox key={mark} isTicked={row.verdict === mark}>
                     {text.verdicts[mark]}
-                  </Tick>
+                  </PaperCheckbox>
                 ))}
               </div>
-              <Lines label={text.how} text={row.explanation} lines={4} />
-              {isMarking && state !== undefined && (
+              <RuledLines label={text.how} text={row.explanation} lines={4} />
+              {isGrading && state !== undefined && (
                 <small class="pt-model">
                   <b>{text.modelTitle}</b> {text.modelAnswers[state.kind]}
                 </small>
@@ -232,4 +238,4 @@ function Paper({
   )
 }
 
-export const partitionTableView = viewOf(partitionTable, { Form, Paper })
+export const partitionTableView = defineSheetView(partitionTable, { Form, Paper })

@@ -5,34 +5,35 @@ import type { ReflectionText } from '#shared/lesson/sheets/reflection/en.ts'
 import { REFLECTION_QUESTIONS, TEXT_CHARS_MAX } from '#shared/lesson/sheets/reflection/shape.ts'
 import type { Prefill } from '#shared/lesson/sheets/reflection/shape.ts'
 import { reflection } from '#shared/lesson/sheets/reflection/sheet.ts'
-import { missionNow } from '../../../localized/missions.ts'
+import { getMissionIfLoaded } from '../../../localized/missions.ts'
 import { NodeGlyph } from '../../stage/glyphs.tsx'
-import { Halves, Lines, TextField, Tick } from '../parts/fields.tsx'
-import { SeeIt } from '../parts/origin.tsx'
-import { viewOf } from '../parts/view.ts'
+import { TwoColumns, RuledLines, TextField, PaperCheckbox } from '../parts/fields.tsx'
+import { ReplayLink } from '../parts/origin.tsx'
+import { defineSheetView } from '../parts/view.ts'
 
 function Moment({
-  given: { atMs, incident: what, node, nodeState: was, lastHeard: heard },
+  problem: { atMs, incident, node, nodeState, lastHeard },
   t,
 }: {
-  given: Prefill
+  problem: Prefill
   t: ReflectionText
 }) {
   return (
     <>
       <p>
-        <b>{t.moment}</b> <span class="mono quiet">{formatClock(atMs, 'm:ss')}</span> <SeeIt atMs={atMs} />
+        <b>{t.moment}</b> <span class="mono quiet">{formatClock(atMs, 'm:ss')}</span> <ReplayLink atMs={atMs} />
       </p>
-      {what.kind === 'left' ? (
-        <p>{t.left(what.at)}</p>
+      {incident.kind === 'left' ? (
+        <p>{t.left(incident.at)}</p>
       ) : (
         <p>
-          {t.violation} <b>{missionNow(what.mission)?.invariants[what.invariant]?.statement ?? what.invariant}</b>
+          {t.violation}{' '}
+          <b>{getMissionIfLoaded(incident.mission)?.invariants[incident.invariant]?.statement ?? incident.invariant}</b>
         </p>
       )}
-      <p class="quiet">{t.was[was](node)}</p>
+      <p class="quiet">{t.was[nodeState](node)}</p>
       <ul class="ws-heard">
-        {heard.map(({ peer, agoMs }) => (
+        {lastHeard.map(({ peer, agoMs }) => (
           <li key={peer}>
             <NodeGlyph letter={peer} label={peer} sizePx={48} />
             <small>{t.ago(agoMs)}</small>
@@ -43,14 +44,14 @@ function Moment({
   )
 }
 
-export const reflectionView = viewOf(reflection, {
-  Form: function Form({ given, answers, text, onChange }) {
+export const reflectionView = defineSheetView(reflection, {
+  Form: function Form({ problem, answers, text, onChange }) {
     const group = useId()
     return (
-      <Halves given={<Moment given={given} t={text} />}>
+      <TwoColumns problem={<Moment problem={problem} t={text} />}>
         <fieldset class="ws-questions">
           <legend>{text.question}</legend>
-          {REFLECTION_QUESTIONS.map((question, at) => (
+          {REFLECTION_QUESTIONS.map((question, index) => (
             <label key={question}>
               <input
                 type="radio"
@@ -59,7 +60,7 @@ export const reflectionView = viewOf(reflection, {
                 onChange={() => onChange({ ...answers, question })}
               />
               <span>
-                {at + 1}. {text.questions[question]}
+                {index + 1}. {text.questions[question]}
               </span>
             </label>
           ))}
@@ -72,20 +73,20 @@ export const reflectionView = viewOf(reflection, {
           rows={6}
           onInput={text => onChange({ ...answers, text })}
         />
-      </Halves>
+      </TwoColumns>
     )
   },
-  Paper: ({ given, answers, text }) => (
-    <Halves given={<Moment given={given} t={text} />}>
+  Paper: ({ problem, answers, text }) => (
+    <TwoColumns problem={<Moment problem={problem} t={text} />}>
       {REFLECTION_QUESTIONS.map(
-        (question, at) =>
+        (question, index) =>
           (answers.question ?? question) === question && (
-            <Tick key={question} isTicked={answers.question === question}>
-              {at + 1}. {text.questions[question]}
-            </Tick>
+            <PaperCheckbox key={question} isTicked={answers.question === question}>
+              {index + 1}. {text.questions[question]}
+            </PaperCheckbox>
           ),
       )}
-      <Lines text={answers.text} lines={12} />
-    </Halves>
+      <RuledLines text={answers.text} lines={12} />
+    </TwoColumns>
   ),
 })

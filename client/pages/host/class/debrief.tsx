@@ -2,19 +2,19 @@ import { findFirstCause, pickReplay } from '#shared/analysis/worst-first.ts'
 import type { Par } from '#shared/report/par.ts'
 import { ViolationItem, Button, Icon, Verdict } from '../../../components/index.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
-import type { ClusterSeen } from '../../../model/cluster/cockpit.ts'
-import { evidence } from '../../../model/replay/evidence.ts'
-import { formatMetric, objectiveText, sumText } from '../../../model/cluster/figure-words.ts'
-import { isTried, safetyText } from '../../../model/cluster/standing-words.ts'
+import type { ObservedCluster } from '../../../model/cluster/cockpit.ts'
+import { describeEvidence } from '../../../model/replay/evidence.ts'
+import { formatMetric, formatObjective, sumText } from '../../../model/cluster/figure-words.ts'
+import { isAnyExercised, formatSafety } from '../../../model/cluster/standing-words.ts'
 import { texts } from '../../../texts/cockpit.ts'
 import { texts as common } from '../../../texts/common.ts'
 import { texts as directTexts } from '../../../texts/direct.ts'
-import { picked } from '../lesson/ask/picked.ts'
+import { initialQuestion } from '../lesson/ask/picked.ts'
 import { ProjectorCards } from '../lesson/wall-cards.tsx'
 import { InstructorBar } from './lobby.tsx'
-import { followFacts } from '../state/session.ts'
-import type { Session } from '../state/session.ts'
-import { Setup } from '../setup/setup.tsx'
+import { subscribeToFacts } from '../state/session.ts'
+import type { InstructorSession } from '../state/session.ts'
+import { SetupForm } from '../setup/setup.tsx'
 import { texts as instructorTexts } from '../../../texts/host.ts'
 import { formatClock, formatSecondsWithUnit } from '#shared/i18n/format.ts'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
@@ -23,7 +23,7 @@ import { usePars } from '../../../components/hooks/use-pars.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 import { findPosition } from '#shared/sim/model/shown/position.ts'
 import type { StartPosition } from '#shared/sim/model/shown/position.ts'
-import { missionNow } from '../../../localized/missions.ts'
+import { getMissionIfLoaded } from '../../../localized/missions.ts'
 
 const t = instructorTexts.debrief
 const questionText = directTexts.poll
@@ -31,21 +31,21 @@ const questionText = directTexts.poll
 const VIOLATIONS_MAX = 60
 
 /** The debrief page: violations, metrics, replay links, discussion questions, and the setup of the next round. */
-export function Debrief({ session, lobby }: { session: Session; lobby: LobbyView }) {
+export function Debrief({ session, lobby }: { session: InstructorSession; lobby: LobbyView }) {
   // While the server is reloading the round, the facts that this page holds may be incomplete.
-  const seen = lobby.readback === '' ? session.classView.value : null
-  followFacts(session)
-  const replayOf = (cluster: number): string | null =>
-    session.recordings.value?.recordings.find(one => one.cluster === cluster)?.id ?? null
+  const classView = lobby.readback === '' ? session.classView.value : null
+  subscribeToFacts(session)
+  const recordingIdOf = (cluster: number): string | null =>
+    session.recordings.value?.recordings.find(item => item.cluster === cluster)?.id ?? null
   const ids = (session.recordings.value?.round === lobby.round ? session.recordings.value.recordings : []).map(
     ({ id }) => id,
   )
   const pars = usePars(ids)
   const mission = session.mission()
   // Use the recordings: the lobby switches to the next mission and start position as soon as they are chosen.
-  const start = session.recordings.value
-  const played = start === null ? null : missionNow(start.mission)
-  const position = findPosition(played, start?.position)
+  const roundRecordings = session.recordings.value
+  const playedMission = roundRecordings === null ? null : getMissionIfLoaded(roundRecordings.mission)
+  const position = findPosition(playedMission, roundRecordings?.position)
   const questions = mission?.lesson.questions ?? []
   const question = session.question.value
   return (
@@ -54,17 +54,17 @@ export function Debrief({ session, lobby }: { session: Session; lobby: LobbyView
       <main>
         <section class="debrief-main" aria-label={t.what}>
           <h1>{t.round(lobby.round, session.mission()?.title ?? '')}</h1>
-          {played !== null && position !== undefined
-            ? ids.length > 0 && <OfPosition mission={played} position={position} ids={ids} />
+          {playedMission !== null && position !== undefined
+            ? ids.length > 0 && <LazyPositionSummary mission={playedMission} position={position} ids={ids} />
             : mission !== null && ids.length > 0 && <LazyProjectorCaption lobby={lobby} mission={mission} ids={ids} />}
-          {seen === null ? (
+          {classView === null ? (
             <p role="status">{common.readback[lobby.readback || 'reading']}</p>
           ) : (
             <>
-              <WatchThis session={session} replayOf={replayOf} pars={pars} />
-              <MetricsTable session={session} replayOf={replayOf} pars={pars} />
-              {mission?.counterfactual !== undefined && <OfAllClusters mission={mission} ids={ids} />}
-              <Broken session={session} replayOf={replayOf} />
+              <SuggestedReplay session={session} recordingIdOf={recordingIdOf} pars={pars} />
+              <MetricsTable session={session} recordingIdOf={recordingIdOf} pars={pars} />
+              {mission?.counterfactual !== undefined && <LazyCounterfactual mission={mission} ids={ids} />}
+              <ViolationList session={session} recordingIdOf={recordingIdOf} />
             </>
           )}
         </section>
@@ -81,24 +81,24 @@ export function Debrief({ session, lobby }: { session: Session; lobby: LobbyView
             </Button>
           )}
           <ol>
-            {questions.map(one => {
-              const found = evidence(
-                one.facts,
-                seen?.clusters ?? [],
+            {questions.map(item => {
+              const evidenceText = describeEvidence(
+                item.facts,
+                classView?.clusters ?? [],
                 cluster => cluster.clock.at(performance.now()),
                 metric => formatMetric(metric, texts.none),
               )
               return (
-                <li key={one.question}>
-                  {one.question}
-                  {found !== null && <small>{found}</small>}
+                <li key={item.question}>
+                  {item.question}
+                  {evidenceText !== null && <small>{evidenceText}</small>}
                   {question === null && (
                     <button
                       type="button"
                       class="link"
-                      aria-label={`${questionText.this}: ${one.question}`}
+                      aria-label={`${questionText.this}: ${item.question}`}
                       onClick={() => {
-                        picked.value = one.question
+                        initialQuestion.value = item.question
                         session.sheet.value = 'ask'
                       }}
                     >
@@ -109,11 +109,11 @@ export function Debrief({ session, lobby }: { session: Session; lobby: LobbyView
               )
             })}
           </ol>
-          <ProjectorCards session={session} missionId={(played ?? mission)?.id ?? lobby.missionId} />
+          <ProjectorCards session={session} missionId={(playedMission ?? mission)?.id ?? lobby.missionId} />
         </section>
         <section class="next" aria-label={instructorTexts.setup.title}>
           <h2>{instructorTexts.setup.title}</h2>
-          <Setup session={session} lobby={lobby} />
+          <SetupForm session={session} lobby={lobby} />
           <Button
             kind="primary"
             iconAfter="right"
@@ -134,61 +134,63 @@ export function Debrief({ session, lobby }: { session: Session; lobby: LobbyView
  * simulation.
  */
 function LazyProjectorCaption({
-  lobby: { shown },
+  lobby: { shown: projected },
   ...props
 }: {
   lobby: LobbyView
   mission: Mission
   ids: readonly string[]
 }) {
-  const part = shown?.slide.kind === 'result' && shown.slide.part !== 'clusters' ? shown.slide.part : null
-  const parts = useLoaded(() => (part === null ? undefined : import('../session/wall-words.tsx')), [part === null])
-  return parts && part && <parts.ProjectorCaption {...props} part={part} />
+  const part = projected?.slide.kind === 'result' && projected.slide.part !== 'clusters' ? projected.slide.part : null
+  const module = useLoaded(() => (part === null ? undefined : import('../session/wall-words.tsx')), [part === null])
+  return module && part && <module.ProjectorCaption {...props} part={part} />
 }
 
 /** Shows the mission's counterfactual for the whole class. Loaded on demand because it needs the simulation. */
-function OfAllClusters(props: { mission: Mission; ids: readonly string[] }) {
-  const parts = useLoaded(() => import('../../../components/class/counterfactual.tsx'), [])
-  return parts && <parts.CounterfactualOfRounds {...props} />
+function LazyCounterfactual(props: { mission: Mission; ids: readonly string[] }) {
+  const module = useLoaded(() => import('../../../components/class/counterfactual.tsx'), [])
+  return module && <module.CounterfactualOfRounds {...props} />
 }
 
 /**
  * Shows the question of a start position and how the clusters answered it. Loaded on demand because it needs the
  * simulation.
  */
-function OfPosition(props: { mission: Mission; position: StartPosition; ids: readonly string[] }) {
-  const parts = useLoaded(() => import('../../../components/position/closing.tsx'), [])
-  return parts && <parts.ClassClosing {...props} />
+function LazyPositionSummary(props: { mission: Mission; position: StartPosition; ids: readonly string[] }) {
+  const module = useLoaded(() => import('../../../components/position/closing.tsx'), [])
+  return module && <module.ClassClosing {...props} />
 }
 
 interface ResultProps {
-  session: Session
+  session: InstructorSession
   /** Returns the id of a cluster's recording, or null while it is being saved. */
-  replayOf: (cluster: number) => string | null
+  recordingIdOf: (cluster: number) => string | null
   /** Score of correct bots under the same faults, by recording id. */
   pars: ReadonlyMap<string, Par>
 }
 
-function Broken({ session, replayOf }: Omit<ResultProps, 'pars'>) {
-  const seen = session.classView.value
-  const feed = seen?.feed(VIOLATIONS_MAX) ?? []
-  const broken = seen?.clusters.reduce((sum, one) => sum + one.score().violations, 0) ?? 0
+function ViolationList({ session, recordingIdOf }: Omit<ResultProps, 'pars'>) {
+  const classView = session.classView.value
+  const feed = classView?.feed(VIOLATIONS_MAX) ?? []
+  const violationCount = classView?.clusters.reduce((sum, cluster) => sum + cluster.score().violations, 0) ?? 0
   return (
     <>
       <h2>
-        {t.broken} <span class="quiet">{broken === 0 ? '' : texts.judge.feedOf(broken)}</span>
+        {t.broken} <span class="quiet">{violationCount === 0 ? '' : texts.checker.feedOf(violationCount)}</span>
       </h2>
       <div class="debrief-feed">
         {feed.length === 0 && (
-          <p class="quiet">{isTried(seen?.clusters ?? []) ? texts.judge.empty : texts.judge.untried}</p>
+          <p class="quiet">
+            {isAnyExercised(classView?.clusters ?? []) ? texts.checker.empty : texts.checker.notExercised}
+          </p>
         )}
         {feed.map(item => {
-          const id = replayOf(item.cluster)
+          const id = recordingIdOf(item.cluster)
           return (
             <div key={`${item.cluster} ${item.n}`} class="debrief-breach">
               <ViolationItem
                 invariant={item.invariant}
-                severity={texts.judge.severities[item.severity]}
+                severity={texts.checker.severities[item.severity]}
                 time={`${item.clusterName} ${formatClock(item.atMs)}`}
                 sentence={item.sentence}
               />
@@ -209,55 +211,58 @@ function Broken({ session, replayOf }: Omit<ResultProps, 'pars'>) {
 }
 
 /** Links to the most instructive moment of any cluster's replay, with the reason for choosing it. */
-function WatchThis({ session, replayOf, pars }: ResultProps) {
-  const seen = session.classView.value
-  const nowMs = (one: ClusterSeen): number => one.clock.at(performance.now())
+function SuggestedReplay({ session, recordingIdOf, pars }: ResultProps) {
+  const classView = session.classView.value
+  const nowMs = (candidate: ObservedCluster): number => candidate.clock.at(performance.now())
   const isAtPosition = session.recordings.value?.position !== undefined
-  const found = pickReplay(
-    (seen?.clusters ?? []).map(one => {
-      const par = pars.get(replayOf(one.cluster) ?? '')
-      const leaderless = one.leaderless(nowMs(one))
+  const highlight = pickReplay(
+    (classView?.clusters ?? []).map(candidate => {
+      const par = pars.get(recordingIdOf(candidate.cluster) ?? '')
+      const leaderless = candidate.leaderless(nowMs(candidate))
       return {
-        cluster: one.cluster,
-        violations: one.above.violations,
+        cluster: candidate.cluster,
+        violations: candidate.observer.violations,
         // A start position can begin with a leader whose election appears in no fact.
         leaderless: isAtPosition && leaderless?.fromMs === 0 ? null : leaderless,
-        overPar: par === undefined ? null : one.earned(nowMs(one)).total - par.total,
+        overPar: par === undefined ? null : candidate.earned(nowMs(candidate)).total - par.total,
       }
     }),
   )
-  const cluster = seen?.clusters.find(one => one.cluster === found?.cluster)
-  const id = found === null ? null : replayOf(found.cluster)
-  if (found === null || cluster === undefined || id === null) return null
-  const cause = isAtPosition ? findFirstCause(cluster.above.violations, n => cluster.fact(n)) : null
-  const { atMs } = cause ?? found
+  const cluster = classView?.clusters.find(candidate => candidate.cluster === highlight?.cluster)
+  const id = highlight === null ? null : recordingIdOf(highlight.cluster)
+  if (highlight === null || cluster === undefined || id === null) return null
+  const cause = isAtPosition ? findFirstCause(cluster.observer.violations, n => cluster.fact(n)) : null
+  const { atMs } = cause ?? highlight
   const violation =
-    cause?.violation ?? (found.why === 'breach' ? cluster.above.violations.find(({ n }) => n === found.n) : undefined)
-  const why =
-    found.why === 'breach'
+    cause?.violation ??
+    (highlight.why === 'breach' ? cluster.observer.violations.find(({ n }) => n === highlight.n) : undefined)
+  const reason =
+    highlight.why === 'breach'
       ? (session.mission()?.invariants[violation?.invariant ?? '']?.sentence(violation?.values ?? {}) ?? '')
-      : found.why === 'leaderless'
-        ? t.noLeader(formatSecondsWithUnit(found.forMs, 'running'))
-        : t.offPar(found.overPar)
+      : highlight.why === 'leaderless'
+        ? t.noLeader(formatSecondsWithUnit(highlight.forMs, 'running'))
+        : t.offPar(highlight.overPar)
   return (
     <p class="debrief-show">
       <a
         class="button"
-        href={pathTo(`/replay/${id}#${found.why === 'breach' && cause === null ? `breach=${found.n}` : `t=${atMs}`}`)}
+        href={pathTo(
+          `/replay/${id}#${highlight.why === 'breach' && cause === null ? `breach=${highlight.n}` : `t=${atMs}`}`,
+        )}
         target="_blank"
         rel="noreferrer"
       >
         <Icon name="play" /> <span>{t.show(cluster.name, formatClock(atMs, 'm:ss'))}</span>
       </a>{' '}
-      {why}
+      {reason}
     </p>
   )
 }
 
-function MetricsTable({ session, replayOf, pars }: ResultProps) {
+function MetricsTable({ session, recordingIdOf, pars }: ResultProps) {
   const clusters = session.classView.value?.clusters ?? []
-  const hasRequests = clusters.some(one => one.hasClients)
-  const named = clusters[0]?.missionMetrics(clusters[0].clock.at(performance.now())) ?? []
+  const hasRequests = clusters.some(cluster => cluster.hasClients)
+  const metricColumns = clusters[0]?.missionMetrics(clusters[0].clock.at(performance.now())) ?? []
   return (
     <table class="debrief-figures">
       <thead>
@@ -267,10 +272,10 @@ function MetricsTable({ session, replayOf, pars }: ResultProps) {
               {title}
             </th>
           ))}
-          {named.map(metric => (
+          {metricColumns.map(metric => (
             <th scope="col" key={metric.id}>
               {metric.title}
-              {objectiveText(metric) !== null && <small>{objectiveText(metric)}</small>}
+              {formatObjective(metric) !== null && <small>{formatObjective(metric)}</small>}
             </th>
           ))}
           <th scope="col">{t.replay}</th>
@@ -281,7 +286,7 @@ function MetricsTable({ session, replayOf, pars }: ResultProps) {
         {clusters.map(cluster => {
           const score = cluster.score()
           const earned = cluster.earned(cluster.clock.at(performance.now()))
-          const id = replayOf(cluster.cluster)
+          const id = recordingIdOf(cluster.cluster)
           const par = pars.get(id ?? '')
           return (
             <tr key={cluster.name}>
@@ -291,7 +296,7 @@ function MetricsTable({ session, replayOf, pars }: ResultProps) {
                 {par !== undefined && <small title={t.parNote(par.low, par.high)}> {t.par(par.total)}</small>}
                 {earned.total !== earned.right && <small class="debrief-sum">{sumText(earned)}</small>}
               </td>
-              <td>{safetyText(score.safety)}</td>
+              <td>{formatSafety(score.safety)}</td>
               {hasRequests && (
                 <>
                   <td>{score.onTimePercent === null ? t.none : `${score.onTimePercent}%`}</td>

@@ -1,8 +1,8 @@
-import { Icon, QrCode, spaced } from '../../../components/index.ts'
-import { bare, isLocal, joinUrl, origins, ownAddress } from '../../../link/api/origins.ts'
+import { Icon, QrCode, formatClassCode } from '../../../components/index.ts'
+import { stripProtocol, isLoopbackHost, joinUrl, origins, getPublicUrl } from '../../../link/api/origins.ts'
 import { texts as directTexts } from '../../../texts/direct.ts'
 import { texts } from '../../../texts/host.ts'
-import type { Session } from '../state/session.ts'
+import type { InstructorSession } from '../state/session.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 import { StorageWarning } from '../../../components/class/held-list.tsx'
 
@@ -10,20 +10,20 @@ import { StorageWarning } from '../../../components/class/held-list.tsx'
 const OTHER_ORIGINS_MAX = 2
 
 /** Shows the join address, class code and QR code, large enough to project. */
-export function JoinPanel({ session }: { session: Session }) {
+export function JoinPanel({ session }: { session: InstructorSession }) {
   const { code } = session
   const projectorKey = session.links.value?.projector
-  const [first = ownAddress(), ...others] = origins.value
-  const [open, address, type] = texts.join.open(bare(first))
-  const preflight = `${bare(first)}/preflight`
+  const [primaryOrigin = getPublicUrl(), ...otherOrigins] = origins.value
+  const [prefix, address, suffix] = texts.join.open(stripProtocol(primaryOrigin))
+  const preflightUrl = `${stripProtocol(primaryOrigin)}/preflight`
   return (
     <section class="join-panel" aria-label={texts.join.label}>
       <StorageWarning />
       <p class="join-at">
-        {open} <b class="mono">{address}</b> {type}
+        {prefix} <b class="mono">{address}</b> {suffix}
       </p>
       <p class="join-code mono" aria-label={texts.join.code([...code].join(' '))}>
-        {spaced(code)}
+        {formatClassCode(code)}
       </p>
       <QrCode text={joinUrl(code)} sizePx={216} label={texts.join.camera} />
       {projectorKey !== undefined && (
@@ -32,18 +32,18 @@ export function JoinPanel({ session }: { session: Session }) {
           <span>{directTexts.share.openProjector}</span>
         </a>
       )}
-      {others.length > 0 && (
+      {otherOrigins.length > 0 && (
         <p class="join-local" role="note">
-          {texts.join.others(others.slice(0, OTHER_ORIGINS_MAX).map(bare).join(', '))}
+          {texts.join.others(otherOrigins.slice(0, OTHER_ORIGINS_MAX).map(stripProtocol).join(', '))}
         </p>
       )}
       <p class="join-local">
         {texts.join.trouble}{' '}
         <a class="link" href={pathTo('/preflight')} target="_blank" rel="noopener">
-          {preflight}
+          {preflightUrl}
         </a>
       </p>
-      {isLocal(new URL(first).hostname) && (
+      {isLoopbackHost(new URL(primaryOrigin).hostname) && (
         <p class="join-local" role="note">
           {texts.lobby.local}
         </p>

@@ -1,39 +1,39 @@
-import { Button, LinkBadge, TopBar, spaced } from '../../../components/index.ts'
-import { MarksLink } from '../../../components/class/marks-link.tsx'
+import { Button, ConnectionBadge, TopBar, formatClassCode } from '../../../components/index.ts'
+import { GradesLink } from '../../../components/class/marks-link.tsx'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import { JoinPanel } from './join-panel.tsx'
 import { Roster } from './roster.tsx'
 import { ProjectorCards } from '../lesson/wall-cards.tsx'
 import { RunbookList } from '../lesson/runbook-panel.tsx'
-import type { Session } from '../state/session.ts'
-import { SessionKey } from '../session/strip.tsx'
+import type { InstructorSession } from '../state/session.ts'
+import { SessionPlansButton } from '../session/strip.tsx'
 import { texts as directTexts } from '../../../texts/direct.ts'
-import { planRuns } from '../faults/plans.ts'
-import { describeFaultPlan, Setup } from '../setup/setup.tsx'
-import { switchTheme, theme } from '../state/theme.ts'
+import { autoRunPlan } from '../faults/plans.ts'
+import { describeFaultPlan, SetupForm } from '../setup/setup.tsx'
+import { toggleTheme, theme } from '../state/theme.ts'
 import { rulesAt } from '#shared/missions/said-at.ts'
 import { texts } from '../../../texts/host.ts'
 import { texts as voteTexts } from '../../../texts/vote.ts'
-import { picked } from '../lesson/ask/picked.ts'
+import { initialQuestion } from '../lesson/ask/picked.ts'
 import { findPosition } from '#shared/sim/model/shown/position.ts'
 
 /** Round-trip time above which the connection is shown as slow. */
-const slowMs = 400
+const SLOW_RTT_MS = 400
 
 /** Top bar between rounds. */
-export function InstructorBar({ session, lobby }: { session: Session; lobby: LobbyView }) {
+export function InstructorBar({ session, lobby }: { session: InstructorSession; lobby: LobbyView }) {
   const { link } = session
   const rttMs = link.rttMs.value
   return (
     <TopBar
       left={
         <>
-          <SessionKey session={session} />
+          <SessionPlansButton session={session} />
           {lobby.phase !== 'debrief' && <b>{lobby.title}</b>}
           <span class="quiet">{lobby.round === 0 ? texts.bar.before : texts.bar.round(lobby.round)}</span>
           {lobby.phase === 'debrief' && (
             <span class="quiet">
-              <span class="topbar-words">{texts.bar.code}</span> <b class="mono">{spaced(lobby.code)}</b>
+              <span class="topbar-words">{texts.bar.code}</span> <b class="mono">{formatClassCode(lobby.code)}</b>
             </span>
           )}
         </>
@@ -44,7 +44,7 @@ export function InstructorBar({ session, lobby }: { session: Session; lobby: Lob
             kind={session.question.value === null ? 'quiet' : 'plain'}
             icon="help"
             onClick={() => {
-              picked.value = ''
+              initialQuestion.value = ''
               session.sheet.value = 'ask'
             }}
           >
@@ -79,12 +79,12 @@ export function InstructorBar({ session, lobby }: { session: Session; lobby: Lob
           >
             {directTexts.share.title}
           </Button>
-          <MarksLink code={session.code} secret={session.secret} kind="button button-quiet" />
-          <LinkBadge
-            state={link.state.value !== 'live' ? 'gone' : (rttMs ?? 0) > slowMs ? 'slow' : 'fine'}
+          <GradesLink code={session.code} secret={session.secret} kind="button button-quiet" />
+          <ConnectionBadge
+            state={link.state.value !== 'live' ? 'gone' : (rttMs ?? 0) > SLOW_RTT_MS ? 'slow' : 'fine'}
             latencyMs={rttMs}
           />
-          <Button kind="quiet" onClick={switchTheme}>
+          <Button kind="quiet" onClick={toggleTheme}>
             {theme.value === 'dark' ? texts.bar.light : texts.bar.dark}
           </Button>
           <Button
@@ -102,7 +102,7 @@ export function InstructorBar({ session, lobby }: { session: Session; lobby: Lob
 }
 
 /** Page for the lobby and briefing phases: join code, roster, and the setup or briefing of the next round. */
-export function LobbyPage({ session, lobby }: { session: Session; lobby: LobbyView }) {
+export function LobbyPage({ session, lobby }: { session: InstructorSession; lobby: LobbyView }) {
   return (
     <div class="host-lobby">
       <InstructorBar session={session} lobby={lobby} />
@@ -117,7 +117,7 @@ export function LobbyPage({ session, lobby }: { session: Session; lobby: LobbyVi
         ) : (
           <section class="next" aria-label={texts.setup.title}>
             <h2>{texts.setup.title}</h2>
-            <Setup session={session} lobby={lobby} />
+            <SetupForm session={session} lobby={lobby} />
             <Button
               kind="primary"
               iconAfter="right"
@@ -136,19 +136,19 @@ export function LobbyPage({ session, lobby }: { session: Session; lobby: LobbyVi
 }
 
 /** Shows the briefing and rules that the students see, and the button that starts the round. */
-function Briefing({ session, lobby }: { session: Session; lobby: LobbyView }) {
+function Briefing({ session, lobby }: { session: InstructorSession; lobby: LobbyView }) {
   const mission = session.mission()
   if (mission === null) return null
   const position = findPosition(mission, lobby.position)
   const { brief } = position ?? mission.lesson
-  const back = (): void => {
+  const backToSetup = (): void => {
     void session.command({
       kind: 'set-up',
       scenario: lobby.missionId,
       level: lobby.level,
       clusterSize: lobby.clusterSize,
       minutes: lobby.minutes,
-      sameLuck: lobby.sameLuck,
+      sameLuck: lobby.sameSeed,
       chosen: lobby.chosen,
       position: lobby.position,
     })
@@ -158,7 +158,7 @@ function Briefing({ session, lobby }: { session: Session; lobby: LobbyView }) {
       <div class="next-head">
         <h2>{(position ?? mission).title}</h2>
         <span class="quiet">{lobby.level}</span>
-        <button type="button" class="link" onClick={back}>
+        <button type="button" class="link" onClick={backToSetup}>
           {texts.setup.change}
         </button>
       </div>
@@ -174,7 +174,7 @@ function Briefing({ session, lobby }: { session: Session; lobby: LobbyView }) {
         kind="primary"
         icon="play"
         onClick={() => {
-          void session.command({ kind: 'start', chaos: planRuns.value })
+          void session.command({ kind: 'start', chaos: autoRunPlan.value })
         }}
       >
         {texts.setup.start}

@@ -1,35 +1,35 @@
 import { useState } from 'preact/hooks'
 import { Button, FogPanel, Notice, TopBar } from '../../../components/index.ts'
-import { HeldList } from '../../../components/class/held-list.tsx'
-import { MarksLink } from '../../../components/class/marks-link.tsx'
-import { openClass } from '../../../link/room/connection.ts'
-import { holdClass } from '../../../link/storage/held-classes.ts'
-import { readHash } from '../../../link/room/host-link.ts'
+import { SavedClassList } from '../../../components/class/held-list.tsx'
+import { GradesLink } from '../../../components/class/marks-link.tsx'
+import { createClass } from '../../../link/room/connection.ts'
+import { saveClass } from '../../../link/storage/held-classes.ts'
+import { parseInstructorHash } from '../../../link/room/host-link.ts'
 import { texts } from '../../../texts/host.ts'
 import { texts as privacy } from '../../../texts/privacy.ts'
 import { texts as sessionTexts } from '../../../texts/session.ts'
 import { linkedSession } from '../session/from-link.ts'
-import { deleted } from './end.tsx'
-import { loaded } from '../faults/plans.ts'
+import { lastDeletedTitle } from './end.tsx'
+import { loadedPlan } from '../faults/plans.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 
-const titleLengthMax = 60
+const TITLE_LENGTH_MAX = 60
 
 /** Start page: opens a new class or returns to an existing one. */
 export function OpenClass() {
   const [title, setTitle] = useState<string>(texts.open.defaultName)
   const [busy, setBusy] = useState(false)
-  const [failure, setFailure] = useState<string | null>(null)
+  const [errorText, setErrorText] = useState<string | null>(null)
   const submit = async (): Promise<void> => {
     if (busy) return
     setBusy(true)
-    setFailure(null)
+    setErrorText(null)
     try {
-      const opened = await openClass(title.trim() === '' ? texts.open.defaultName : title.trim())
-      const isStored = holdClass({ ...opened, title: title.trim() === '' ? texts.open.defaultName : title.trim() })
-      location.hash = isStored ? opened.code : `${opened.code}.${opened.secret}`
+      const newClass = await createClass(title.trim() === '' ? texts.open.defaultName : title.trim())
+      const isStored = saveClass({ ...newClass, title: title.trim() === '' ? texts.open.defaultName : title.trim() })
+      location.hash = isStored ? newClass.code : `${newClass.code}.${newClass.secret}`
     } catch (error) {
-      setFailure(error instanceof Error ? error.message : String(error))
+      setErrorText(error instanceof Error ? error.message : String(error))
     }
     setBusy(false)
   }
@@ -51,7 +51,7 @@ export function OpenClass() {
               <input
                 class="field"
                 value={title}
-                maxLength={titleLengthMax}
+                maxLength={TITLE_LENGTH_MAX}
                 onInput={event => setTitle(event.currentTarget.value)}
               />
             </label>
@@ -59,11 +59,13 @@ export function OpenClass() {
               {texts.open.button}
             </Button>
           </form>
-          <Carried />
+          <PendingPlanNotice />
           {linkedSession.value !== null && <Notice kind="info">{sessionTexts.choose.comesAlong}</Notice>}
-          {failure !== null && <Notice kind="error">{failure}</Notice>}
-          {deleted.value !== null && <Notice kind="info">{privacy.classes.gone(deleted.value)}</Notice>}
-          <HeldList Beside={MarksLink} />
+          {errorText !== null && <Notice kind="error">{errorText}</Notice>}
+          {lastDeletedTitle.value !== null && (
+            <Notice kind="info">{privacy.classes.gone(lastDeletedTitle.value)}</Notice>
+          )}
+          <SavedClassList ExtraLink={GradesLink} />
           <p>
             <a href={pathTo('/privacy')}>{privacy.retention.more}</a>
           </p>
@@ -74,27 +76,27 @@ export function OpenClass() {
 }
 
 /** Announces a fault plan from the URL that will be used once a class is opened. */
-function Carried() {
-  const one = loaded.value
-  return one === null ? null : (
-    <Notice kind={one.plan === null ? 'error' : 'info'}>
-      {one.plan === null ? one.error : texts.plans.comesAlong(one.plan.title)}
+function PendingPlanNotice() {
+  const pending = loadedPlan.value
+  return pending === null ? null : (
+    <Notice kind={pending.plan === null ? 'error' : 'info'}>
+      {pending.plan === null ? pending.error : texts.plans.comesAlong(pending.plan.title)}
     </Notice>
   )
 }
 
 /** Asks for the instructor link of a class whose secret this browser does not have. */
 export function NoSecret({ code }: { code: string }) {
-  const [given, setGiven] = useState('')
-  const [wrong, setWrong] = useState(false)
-  const [classWord, shown] = texts.noSecret.classOf(code)
+  const [input, setInput] = useState('')
+  const [isInvalid, setIsInvalid] = useState(false)
+  const [classLabel, formattedCode] = texts.noSecret.classOf(code)
   const submit = (): void => {
-    const read = readHash(given.slice(given.lastIndexOf('#') + 1).trim())
-    if (read === null || read.secret === null) {
-      setWrong(true)
+    const parsed = parseInstructorHash(input.slice(input.lastIndexOf('#') + 1).trim())
+    if (parsed === null || parsed.secret === null) {
+      setIsInvalid(true)
       return
     }
-    location.hash = `${read.code}.${read.secret}`
+    location.hash = `${parsed.code}.${parsed.secret}`
   }
   return (
     <div class="host-open">
@@ -103,7 +105,7 @@ export function NoSecret({ code }: { code: string }) {
         <main class="host-card">
           <h1>{texts.noSecret.title}</h1>
           <p>
-            {classWord} <b class="mono">{shown}</b>. {texts.noSecret.description}
+            {classLabel} <b class="mono">{formattedCode}</b>. {texts.noSecret.description}
           </p>
           <form
             onSubmit={event => {
@@ -117,10 +119,10 @@ export function NoSecret({ code }: { code: string }) {
                 class="field mono"
                 type="password"
                 autocomplete="off"
-                value={given}
+                value={input}
                 onInput={event => {
-                  setGiven(event.currentTarget.value)
-                  setWrong(false)
+                  setInput(event.currentTarget.value)
+                  setIsInvalid(false)
                 }}
               />
             </label>
@@ -128,7 +130,7 @@ export function NoSecret({ code }: { code: string }) {
               {texts.noSecret.button}
             </Button>
           </form>
-          {wrong && <Notice kind="error">{texts.noSecret.wrong}</Notice>}
+          {isInvalid && <Notice kind="error">{texts.noSecret.wrong}</Notice>}
           <p>
             <a href={pathTo('/host')}>{texts.noSecret.another}</a>
           </p>

@@ -2,51 +2,59 @@ import { useEffect, useRef, useState } from 'preact/hooks'
 import { NOTICE_LENGTH_MAX } from '#shared/wire/messages.ts'
 import { STAND_IN_OPTIONS_S } from '#shared/classroom/limits.ts'
 import { NAME_UNITS_MAX } from '#shared/classroom/names.ts'
-import { Button, NodeGlyph, Segmented, Sheet } from '../../../components/index.ts'
+import { Button, NodeGlyph, Segmented, Dialog } from '../../../components/index.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import { texts } from '../../../texts/direct.ts'
-import { RemoveAlike } from './roster.tsx'
-import type { Session } from '../state/session.ts'
+import { RemoveSameAddressButton } from './roster.tsx'
+import type { InstructorSession } from '../state/session.ts'
 
 const t = texts.people
 type Seat = LobbyView['clusters'][number]['seats'][number]
-interface Seated {
+interface LocatedSeat {
   seat: Seat
   cluster: number
-  at: number
+  seatIndex: number
 }
 
 /** Lists all students by cluster. Selecting one opens the actions for that student. Available in every phase. */
 export function PeopleSheet({
   session,
   lobby,
-  first = null,
+  initialStudent = null,
 }: {
-  session: Session
+  session: InstructorSession
   lobby: LobbyView
-  first?: string | null
+  initialStudent?: string | null
 }) {
   const [filter, setFilter] = useState('')
-  const [chosen, setChosen] = useState<string | null>(first)
-  const all = lobby.clusters.flatMap(({ seats }, cluster) => seats.map((seat, at): Seated => ({ seat, cluster, at })))
-  const students = all.filter(({ seat }) => seat.student !== '')
-  const one = students.find(({ seat }) => seat.student === chosen)
-  const found = students.filter(({ seat }) => seat.name.toLowerCase().includes(filter.trim().toLowerCase()))
+  const [selectedId, setSelectedId] = useState<string | null>(initialStudent)
+  const allSeats = lobby.clusters.flatMap(({ seats }, cluster) =>
+    seats.map((seat, seatIndex): LocatedSeat => ({ seat, cluster, seatIndex })),
+  )
+  const students = allSeats.filter(({ seat }) => seat.student !== '')
+  const selected = students.find(({ seat }) => seat.student === selectedId)
+  const matches = students.filter(({ seat }) => seat.name.toLowerCase().includes(filter.trim().toLowerCase()))
   const isIdle = (cluster: number, seat: number): boolean =>
-    session.idle.value.some(each => each.cluster === cluster && each.seat === seat)
+    session.idle.value.some(idleSeat => idleSeat.cluster === cluster && idleSeat.seat === seat)
   return (
-    <Sheet
-      title={one === undefined ? t.title : one.seat.name}
+    <Dialog
+      title={selected === undefined ? t.title : selected.seat.name}
       closeLabel={texts.close}
       onClose={() => {
         session.sheet.value = null
       }}
     >
-      {one !== undefined ? (
-        <Student key={one.seat.student} session={session} lobby={lobby} one={one} onBack={() => setChosen(null)} />
+      {selected !== undefined ? (
+        <StudentDetails
+          key={selected.seat.student}
+          session={session}
+          lobby={lobby}
+          selected={selected}
+          onBack={() => setSelectedId(null)}
+        />
       ) : (
         <>
-          <Message session={session} student={null} label={t.all} />
+          <NoticeForm session={session} student={null} label={t.all} />
           <div class="people-choice">
             <span>
               <b>{t.standIn.label}</b> <small>{t.standIn.description}</small>
@@ -77,11 +85,15 @@ export function PeopleSheet({
             <span>{t.filter}</span>
             <input class="field" type="search" value={filter} onInput={event => setFilter(event.currentTarget.value)} />
           </label>
-          {students.length === 0 ? <p class="quiet">{t.empty}</p> : found.length === 0 && <p class="quiet">{t.none}</p>}
+          {students.length === 0 ? (
+            <p class="quiet">{t.empty}</p>
+          ) : (
+            matches.length === 0 && <p class="quiet">{t.none}</p>
+          )}
           <ul class="people">
-            {found.map(({ seat, cluster, at }) => (
+            {matches.map(({ seat, cluster, seatIndex }) => (
               <li key={seat.student}>
-                <button type="button" class="seat" onClick={() => setChosen(seat.student)}>
+                <button type="button" class="seat" onClick={() => setSelectedId(seat.student)}>
                   <NodeGlyph
                     letter={seat.node}
                     shape={seat.playedBy === 'student' ? 'circle' : 'square'}
@@ -90,7 +102,8 @@ export function PeopleSheet({
                   />
                   <b>{seat.name}</b>
                   <small>
-                    {lobby.clusters[cluster]?.name}, {isIdle(cluster, at) ? <strong>{t.idle}</strong> : stateOf(seat)}
+                    {lobby.clusters[cluster]?.name},{' '}
+                    {isIdle(cluster, seatIndex) ? <strong>{t.idle}</strong> : formatPresence(seat)}
                   </small>
                 </button>
               </li>
@@ -98,49 +111,49 @@ export function PeopleSheet({
           </ul>
         </>
       )}
-    </Sheet>
+    </Dialog>
   )
 }
 
-const stateOf = (seat: Seat): string => (!seat.here ? t.away : seat.playedBy === 'bot' ? t.bot : t.here)
+const formatPresence = (seat: Seat): string => (!seat.here ? t.away : seat.playedBy === 'bot' ? t.bot : t.here)
 
-function Student({
+function StudentDetails({
   session,
   lobby,
-  one: { seat, cluster, at },
+  selected: { seat, cluster, seatIndex },
   onBack,
 }: {
-  session: Session
+  session: InstructorSession
   lobby: LobbyView
-  one: Seated
+  selected: LocatedSeat
   onBack: () => void
 }) {
-  const back = useRef<HTMLDivElement>(null)
+  const containerRef = useRef<HTMLDivElement>(null)
   // The list that had the focus has been unmounted.
   useEffect(() => {
-    back.current?.querySelector('button')?.focus()
+    containerRef.current?.querySelector('button')?.focus()
   }, [])
   const [name, setName] = useState(seat.name)
-  const [sure, setSure] = useState(false)
-  const places = lobby.clusters.flatMap(({ name: title, seats }, index) =>
-    seats.map((other, place) => ({
-      value: `${index}.${place}`,
+  const [isConfirming, setIsConfirming] = useState(false)
+  const seatOptions = lobby.clusters.flatMap(({ name: title, seats }, index) =>
+    seats.map((other, targetSeat) => ({
+      value: `${index}.${targetSeat}`,
       label: t.moveTo(title, other.node, other.name === '' || other.student === seat.student ? null : other.name),
     })),
   )
   const remove = async (): Promise<void> => {
-    if (!sure) setSure(true)
+    if (!isConfirming) setIsConfirming(true)
     else if (await session.command({ kind: 'remove', student: seat.student })) onBack()
   }
   return (
-    <div class="person" ref={back}>
+    <div class="person" ref={containerRef}>
       <Button kind="quiet" icon="left" onClick={onBack}>
         {t.back}
       </Button>
       <p class="quiet">
-        {lobby.clusters[cluster]?.name} {seat.node}, {stateOf(seat)}
+        {lobby.clusters[cluster]?.name} {seat.node}, {formatPresence(seat)}
       </p>
-      <Message session={session} student={seat.student} label={t.messageTo(seat.name)} />
+      <NoticeForm session={session} student={seat.student} label={t.messageTo(seat.name)} />
       <form
         class="person-line"
         onSubmit={event => {
@@ -157,7 +170,7 @@ function Student({
             onInput={event => setName(event.currentTarget.value)}
           />
         </label>
-        <Button type="submit" refusal={name.trim() === '' ? t.needsName : null}>
+        <Button type="submit" disabledReason={name.trim() === '' ? t.needsName : null}>
           {t.rename}
         </Button>
       </form>
@@ -165,13 +178,13 @@ function Student({
         <span>{t.move}</span>
         <select
           class="field"
-          value={`${cluster}.${at}`}
+          value={`${cluster}.${seatIndex}`}
           onChange={event => {
-            const [to = 0, place = 0] = event.currentTarget.value.split('.').map(Number)
-            void session.command({ kind: 'move', student: seat.student, cluster: to, seat: place })
+            const [targetCluster = 0, targetSeat = 0] = event.currentTarget.value.split('.').map(Number)
+            void session.command({ kind: 'move', student: seat.student, cluster: targetCluster, seat: targetSeat })
           }}
         >
-          {places.map(({ value, label }) => (
+          {seatOptions.map(({ value, label }) => (
             <option key={value} value={value}>
               {label}
             </option>
@@ -195,17 +208,25 @@ function Student({
             void remove()
           }}
         >
-          {sure ? t.reallyRemove(seat.name) : t.remove}
+          {isConfirming ? t.reallyRemove(seat.name) : t.remove}
         </Button>
-        {sure && <RemoveAlike session={session} student={seat.student} onDone={onBack} />}
+        {isConfirming && <RemoveSameAddressButton session={session} student={seat.student} onDone={onBack} />}
       </div>
-      {sure && <small role="alert">{t.workGoes}</small>}
+      {isConfirming && <small role="alert">{t.workGoes}</small>}
     </div>
   )
 }
 
 /** Sends a one-line notice to one student, or to all if `student` is null. */
-function Message({ session, student, label }: { session: Session; student: string | null; label: string }) {
+function NoticeForm({
+  session,
+  student,
+  label,
+}: {
+  session: InstructorSession
+  student: string | null
+  label: string
+}) {
   const [text, setText] = useState('')
   const [sent, setSent] = useState(false)
   const send = async (): Promise<void> => {

@@ -4,12 +4,12 @@ import { Button, NodeGlyph } from '../../../components/index.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import { NAME_UNITS_MAX } from '#shared/classroom/names.ts'
 import { texts } from '../../../texts/host.ts'
-import type { Session } from '../state/session.ts'
+import type { InstructorSession } from '../state/session.ts'
 import { texts as directTexts } from '../../../texts/direct.ts'
 
 const t = directTexts.people
 /** Cluster count above which the roster uses the compact layout. */
-const clustersWide = 6
+const COMPACT_ABOVE_CLUSTERS = 6
 
 export type Seat = LobbyView['clusters'][number]['seats'][number]
 
@@ -19,14 +19,14 @@ export function Roster({
   lobby,
   children,
 }: {
-  session: Session
+  session: InstructorSession
   lobby: LobbyView
   children?: ComponentChildren
 }) {
-  const [chosen, setChosen] = useState<string | null>(null)
+  const [selectedId, setSelectedId] = useState<string | null>(null)
   const seats = lobby.clusters.flatMap(cluster => cluster.seats)
   const students = seats.filter(seat => seat.student !== '')
-  const student = students.find(seat => seat.student === chosen) ?? null
+  const student = students.find(seat => seat.student === selectedId) ?? null
   return (
     <section class="roster" aria-label={texts.roster.label}>
       <h2>
@@ -34,10 +34,10 @@ export function Roster({
         <span class="quiet">{texts.roster.clusters(lobby.clusters.length, lobby.clusterSize)}</span>
       </h2>
       {student !== null && (
-        <SeatEditor key={student.student} session={session} seat={student} onDone={() => setChosen(null)} />
+        <SeatEditor key={student.student} session={session} seat={student} onDone={() => setSelectedId(null)} />
       )}
       <p class="quiet">{students.length === 0 ? texts.lobby.empty : texts.lobby.rename}</p>
-      <div class={lobby.clusters.length > clustersWide ? 'roster-clusters roster-many' : 'roster-clusters'}>
+      <div class={lobby.clusters.length > COMPACT_ABOVE_CLUSTERS ? 'roster-clusters roster-many' : 'roster-clusters'}>
         {lobby.clusters.map(cluster => (
           <div class="roster-cluster" key={cluster.name}>
             <h3>{cluster.name}</h3>
@@ -45,8 +45,8 @@ export function Roster({
               <SeatRow
                 key={seat.node}
                 seat={seat}
-                chosen={seat.student !== '' && seat.student === chosen}
-                onChoose={() => setChosen(seat.student === chosen ? null : seat.student)}
+                chosen={seat.student !== '' && seat.student === selectedId}
+                onChoose={() => setSelectedId(seat.student === selectedId ? null : seat.student)}
               />
             ))}
           </div>
@@ -84,15 +84,15 @@ function SeatRow({ seat, chosen, onChoose }: { seat: Seat; chosen: boolean; onCh
 }
 
 /** Renames or removes one student. */
-export function SeatEditor({ session, seat, onDone }: { session: Session; seat: Seat; onDone: () => void }) {
+export function SeatEditor({ session, seat, onDone }: { session: InstructorSession; seat: Seat; onDone: () => void }) {
   const [name, setName] = useState(seat.name)
-  const [sure, setSure] = useState(false)
+  const [isConfirming, setIsConfirming] = useState(false)
   const rename = async (): Promise<void> => {
     if (await session.command({ kind: 'rename', student: seat.student, name: name.trim() })) onDone()
   }
   const remove = async (): Promise<void> => {
-    if (!sure) {
-      setSure(true)
+    if (!isConfirming) {
+      setIsConfirming(true)
       return
     }
     if (await session.command({ kind: 'remove', student: seat.student })) onDone()
@@ -116,7 +116,7 @@ export function SeatEditor({ session, seat, onDone }: { session: Session; seat: 
         autoFocus
         onInput={event => setName(event.currentTarget.value)}
       />
-      <Button type="submit" refusal={name.trim() === '' ? t.needsName : null}>
+      <Button type="submit" disabledReason={name.trim() === '' ? t.needsName : null}>
         {t.rename}
       </Button>
       <Button
@@ -124,13 +124,13 @@ export function SeatEditor({ session, seat, onDone }: { session: Session; seat: 
           void remove()
         }}
       >
-        {sure ? t.reallyRemove(seat.name) : t.remove}
+        {isConfirming ? t.reallyRemove(seat.name) : t.remove}
       </Button>
-      {sure && <RemoveAlike session={session} student={seat.student} onDone={onDone} />}
+      {isConfirming && <RemoveSameAddressButton session={session} student={seat.student} onDone={onDone} />}
       <Button kind="quiet" icon="cross" label={directTexts.close} onClick={onDone}>
         {''}
       </Button>
-      {sure && <small role="alert">{t.workGoes}</small>}
+      {isConfirming && <small role="alert">{t.workGoes}</small>}
     </form>
   )
 }
@@ -139,13 +139,21 @@ export function SeatEditor({ session, seat, onDone }: { session: Session; seat: 
  * Removes a batch of names that joined from one IP address, such as fake names that fill the class. Behind a school's
  * shared address this could include everyone who joined later, so the first click only shows the count.
  */
-export function RemoveAlike({ session, student, onDone }: { session: Session; student: string; onDone: () => void }) {
+export function RemoveSameAddressButton({
+  session,
+  student,
+  onDone,
+}: {
+  session: InstructorSession
+  student: string
+  onDone: () => void
+}) {
   const [hasRequested, setHasRequested] = useState(false)
-  const found = session.alike.value
-  const counted = hasRequested && found?.student === student ? found : null
-  const press = async (): Promise<void> => {
-    if (counted === null) {
-      session.alike.value = null
+  const response = session.sameAddressCounts.value
+  const counts = hasRequested && response?.student === student ? response : null
+  const handleClick = async (): Promise<void> => {
+    if (counts === null) {
+      session.sameAddressCounts.value = null
       setHasRequested(true)
       session.link.requestSimilarNames(student)
     } else if (await session.command({ kind: 'remove', student, alike: true })) onDone()
@@ -154,10 +162,10 @@ export function RemoveAlike({ session, student, onDone }: { session: Session; st
     <Button
       title={t.removeAlikeNote}
       onClick={() => {
-        void press()
+        void handleClick()
       }}
     >
-      {counted === null ? t.removeAlike : t.reallyRemoveAlike(counted.names, counted.connectedCount)}
+      {counts === null ? t.removeAlike : t.reallyRemoveAlike(counts.names, counts.connectedCount)}
     </Button>
   )
 }

@@ -1,14 +1,14 @@
 import type { ComponentChildren } from 'preact'
-import { stopOf, getCourseEntryText } from '../../../localized/course.ts'
-import { Sheet } from '../../../components/index.ts'
+import { findCourseEntry, getCourseEntryText } from '../../../localized/course.ts'
+import { Dialog } from '../../../components/index.ts'
 import { RoundList } from '../../../components/class/round-list.tsx'
 import { texts as directTexts } from '../../../texts/direct.ts'
 import { texts } from '../../../texts/host.ts'
 import { RetentionControls } from './end.tsx'
-import type { Session } from '../state/session.ts'
+import type { InstructorSession } from '../state/session.ts'
 
 function missionTitle(id: string): string | undefined {
-  const stop = stopOf(id)
+  const stop = findCourseEntry(id)
   return stop === undefined ? undefined : getCourseEntryText(stop).question
 }
 
@@ -21,21 +21,21 @@ export function PlayedRounds({
   head,
   children,
 }: {
-  session: Pick<Session, 'code' | 'secret'>
+  session: Pick<InstructorSession, 'code' | 'secret'>
   head?: ComponentChildren
   children: ComponentChildren
 }) {
   return (
-    <RoundList code={session.code} secret={session.secret} missionTitle={missionTitle} head={head}>
+    <RoundList code={session.code} secret={session.secret} missionTitle={missionTitle} header={head}>
       {children}
     </RoundList>
   )
 }
 
 /** Shows the played rounds in a modal sheet, between rounds. */
-export function RoundsSheet({ session }: { session: Session }) {
+export function RoundsSheet({ session }: { session: InstructorSession }) {
   return (
-    <Sheet
+    <Dialog
       title={texts.bar.roundsTitle}
       closeLabel={directTexts.close}
       onClose={() => {
@@ -46,6 +46,6 @@ export function RoundsSheet({ session }: { session: Session }) {
         <p class="quiet">{texts.bar.noRounds}</p>
       </PlayedRounds>
       <RetentionControls session={session} />
-    </Sheet>
+    </Dialog>
   )
 }

@@ -1,21 +1,21 @@
 import { useState } from 'preact/hooks'
-import { Button, CopyLink, QrCode, Segmented, Sheet } from '../../../components/index.ts'
+import { Button, CopyLink, QrCode, Segmented, Dialog } from '../../../components/index.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
-import { joinUrl, ownAddress } from '../../../link/api/origins.ts'
+import { joinUrl, getPublicUrl } from '../../../link/api/origins.ts'
 import { texts } from '../../../texts/direct.ts'
-import type { Session } from '../state/session.ts'
+import type { InstructorSession } from '../state/session.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 
 const t = texts.share
 
 /** Shows the links of a class: for students, the projector, a co-instructor, and the instructor's own second device. */
-export function ShareSheet({ session, lobby }: { session: Session; lobby: LobbyView }) {
-  const [own, setOwn] = useState(false)
+export function ShareSheet({ session, lobby }: { session: InstructorSession; lobby: LobbyView }) {
+  const [isOwnLinkVisible, setIsOwnLinkVisible] = useState(false)
   const { code } = session
   const keys = session.links.value
-  const origin = ownAddress()
+  const origin = getPublicUrl()
   return (
-    <Sheet
+    <Dialog
       title={t.title}
       closeLabel={texts.close}
       onClose={() => {
@@ -41,7 +41,7 @@ export function ShareSheet({ session, lobby }: { session: Session; lobby: LobbyV
             </a>
           </CopyLink>
           <CopyLink label={t.co} url={`${origin}/host#${code}.${keys.coInstructor}`} />
-          {own ? (
+          {isOwnLinkVisible ? (
             <div class="share-row">
               <CopyLink label={t.own} url={`${origin}/host#${code}.${session.secret}`} />
               <QrCode text={`${origin}/host#${code}.${session.secret}`} sizePx={92} label={t.own} />
@@ -49,7 +49,7 @@ export function ShareSheet({ session, lobby }: { session: Session; lobby: LobbyV
           ) : (
             <p class="share-own">
               <b>{t.own}</b> <span class="quiet">{t.ownNote}</span>{' '}
-              <Button kind="quiet" icon="eye" onClick={() => setOwn(true)}>
+              <Button kind="quiet" icon="eye" onClick={() => setIsOwnLinkVisible(true)}>
                 {t.showOwn}
               </Button>
             </p>
@@ -75,6 +75,6 @@ export function ShareSheet({ session, lobby }: { session: Session; lobby: LobbyV
       <p class="quiet" role="status">
         {t.pages(session.instructorCount.value)}
       </p>
-    </Sheet>
+    </Dialog>
   )
 }

@@ -1,16 +1,20 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { ViolationItem, Lamp } from '../../../components/index.ts'
-import type { FeedItem, Lamp as LampSeen, ClusterSeen } from '../../../model/cluster/cockpit.ts'
-import { isTried, standingText } from '../../../model/cluster/standing-words.ts'
-import { play } from '../../../sound/index.ts'
+import { ViolationItem, InvariantStatus } from '../../../components/index.ts'
+import type {
+  ViolationFeedItem,
+  InvariantStatusView as InvariantStatusSeen,
+  ObservedCluster,
+} from '../../../model/cluster/cockpit.ts'
+import { isAnyExercised, formatInvariantStatus } from '../../../model/cluster/standing-words.ts'
+import { playSound } from '../../../sound/index.ts'
 import { texts as all } from '../../../texts/cockpit.ts'
-import { Runbook } from '../lesson/runbook-panel.tsx'
-import { followFacts, followTime } from '../state/session.ts'
-import type { InRound, Session } from '../state/session.ts'
-import { Witness, witnessOf } from './witness.tsx'
+import { RunbookPanel } from '../lesson/runbook-panel.tsx'
+import { subscribeToFacts, subscribeToTicks } from '../state/session.ts'
+import type { SessionProps, InstructorSession } from '../state/session.ts'
+import { WitnessPanel, witnessFactNumbers } from './witness.tsx'
 import { formatClock } from '#shared/i18n/format.ts'
 
-const texts = all.judge
+const texts = all.checker
 /** Maximum number of violations shown at once. The heading has the total, and the debrief lists more. */
 const FEED_ITEMS_MAX = 8
 
@@ -18,44 +22,46 @@ const FEED_ITEMS_MAX = 8
  * Side panel with the invariant statuses of the selected cluster, the violations of all clusters with their witnesses,
  * and the current runbook entry.
  */
-export function Judge({ session, lobby, cluster }: InRound & { cluster: ClusterSeen | null }) {
-  const seen = session.classView.value
-  followFacts(session)
-  const [shown, setShown] = useState<FeedItem | null>(null)
-  const place = useRef<HTMLElement>(null)
-  const feed = seen?.feed(FEED_ITEMS_MAX) ?? []
-  const total = seen?.clusters.reduce((sum, one) => sum + one.score().violations, 0) ?? 0
-  const heard = useRef(total)
+export function InvariantsPanel({ session, lobby, cluster }: SessionProps & { cluster: ObservedCluster | null }) {
+  const classView = session.classView.value
+  subscribeToFacts(session)
+  const [openItem, setOpenItem] = useState<ViolationFeedItem | null>(null)
+  const panelRef = useRef<HTMLElement>(null)
+  const feed = classView?.feed(FEED_ITEMS_MAX) ?? []
+  const total = classView?.clusters.reduce((sum, candidate) => sum + candidate.score().violations, 0) ?? 0
+  const previousTotal = useRef(total)
   useEffect(() => {
-    if (total > heard.current) play('glass')
-    heard.current = total
+    if (total > previousTotal.current) playSound('glass')
+    previousTotal.current = total
   }, [total])
-  const open = (item: FeedItem): void => {
-    const index = seen?.clusters.findIndex(one => one.cluster === item.cluster) ?? -1
+  const open = (item: ViolationFeedItem): void => {
+    const index = classView?.clusters.findIndex(candidate => candidate.cluster === item.cluster) ?? -1
     if (index >= 0) session.selected.value = index
-    setShown(item)
+    setOpenItem(item)
   }
   const close = (): void => {
-    const key = shown === null ? '' : keyOf(shown)
-    setShown(null)
-    requestAnimationFrame(() => place.current?.querySelector<HTMLElement>(`[data-breach="${key}"] button`)?.focus())
+    const key = openItem === null ? '' : keyOf(openItem)
+    setOpenItem(null)
+    requestAnimationFrame(() => panelRef.current?.querySelector<HTMLElement>(`[data-breach="${key}"] button`)?.focus())
   }
   return (
-    <section class="cockpit-judge" aria-label={texts.label} ref={place}>
-      <div class="judge-behind" inert={shown !== null}>
+    <section class="cockpit-judge" aria-label={texts.label} ref={panelRef}>
+      <div class="judge-behind" inert={openItem !== null}>
         <h2 class="panel-head">
           {texts.on(cluster?.name ?? '')}
           <span>{texts.lit}</span>
         </h2>
-        {cluster !== null && <Lamps session={session} cluster={cluster} />}
+        {cluster !== null && <InvariantList session={session} cluster={cluster} />}
         <div class="feed" aria-live="polite">
           <h2 class="panel-head">
             {texts.feed}
             <span>{total === 0 ? texts.feedAll : texts.feedOf(total)}</span>
           </h2>
-          {feed.length === 0 && <p class="quiet">{isTried(seen?.clusters ?? []) ? texts.empty : texts.untried}</p>}
+          {feed.length === 0 && (
+            <p class="quiet">{isAnyExercised(classView?.clusters ?? []) ? texts.empty : texts.notExercised}</p>
+          )}
           {feed.map(item => {
-            const facts = witnessOf(session, item).length
+            const factCount = witnessFactNumbers(session, item).length
             return (
               <div key={keyOf(item)} data-breach={keyOf(item)}>
                 <ViolationItem
@@ -63,42 +69,42 @@ export function Judge({ session, lobby, cluster }: InRound & { cluster: ClusterS
                   severity={texts.severities[item.severity]}
                   time={`${item.clusterName} ${formatClock(item.atMs)}`}
                   sentence={item.sentence}
-                  {...(facts === 0 ? {} : { witnessLabel: texts.witness(facts), onWitness: () => open(item) })}
+                  {...(factCount === 0 ? {} : { witnessLabel: texts.witness(factCount), onWitness: () => open(item) })}
                 />
               </div>
             )
           })}
         </div>
-        <Runbook session={session} lobby={lobby} cluster={cluster} />
+        <RunbookPanel session={session} lobby={lobby} cluster={cluster} />
       </div>
-      {shown !== null && <Witness key={keyOf(shown)} session={session} item={shown} onClose={close} />}
+      {openItem !== null && <WitnessPanel key={keyOf(openItem)} session={session} item={openItem} onClose={close} />}
     </section>
   )
 }
 
-const keyOf = (item: FeedItem): string => `${item.cluster} ${item.n}`
+const keyOf = (item: ViolationFeedItem): string => `${item.cluster} ${item.n}`
 
 /**
  * Invariants that only a contested election exercises. They get their own note, because "not exercised" would suggest
  * that no election took place.
  */
-const TRIED_BY_RIVALS: ReadonlySet<string> = new Set(['one-vote', 'election-safety'])
+const NEEDS_RIVAL_CANDIDATES: ReadonlySet<string> = new Set(['one-vote', 'election-safety'])
 
 /** Lists the status of each invariant of a cluster, with a countdown for pending deadlines. */
-function Lamps({ session, cluster }: { session: Session; cluster: ClusterSeen }) {
-  followTime(session)
-  followFacts(session)
+function InvariantList({ session, cluster }: { session: InstructorSession; cluster: ObservedCluster }) {
+  subscribeToTicks(session)
+  subscribeToFacts(session)
   const nowMs = cluster.clock.at(performance.now())
   return (
     <div class="lamps">
-      {cluster.lamps(nowMs).map(lamp => (
-        <LampRow
-          key={lamp.invariant}
-          lamp={lamp}
+      {cluster.invariantStatuses(nowMs).map(status => (
+        <InvariantRow
+          key={status.invariant}
+          status={status}
           note={
-            lamp.standing.state === 'untried' && TRIED_BY_RIVALS.has(lamp.invariant)
+            status.status.state === 'untried' && NEEDS_RIVAL_CANDIDATES.has(status.invariant)
               ? texts.noRival
-              : standingText(lamp.standing, nowMs)
+              : formatInvariantStatus(status.status, nowMs)
           }
         />
       ))}
@@ -107,13 +113,13 @@ function Lamps({ session, cluster }: { session: Session; cluster: ClusterSeen })
 }
 
 /** Shows an invariant's status. Expands to a plain-language description. */
-function LampRow({ lamp, note }: { lamp: LampSeen; note: string }) {
+function InvariantRow({ status, note }: { status: InvariantStatusSeen; note: string }) {
   return (
     <details class="lamp-row">
-      <summary title={lamp.description}>
-        <Lamp state={lamp.standing.state} invariant={lamp.invariant} note={note} />
+      <summary title={status.description}>
+        <InvariantStatus state={status.status.state} invariant={status.invariant} note={note} />
       </summary>
-      <p>{lamp.description}</p>
+      <p>{status.description}</p>
     </details>
   )
 }

@@ -1,26 +1,26 @@
 import { useLayoutEffect, useRef } from 'preact/hooks'
 import { latinKey } from '../../../model/student/digit-key.ts'
 
-export interface Keys {
+export interface ShortcutHandlers {
   pause(): void
   step(): void
   extend(): void
   select(index: number): void
   /** Selects the next (1) or previous (-1) cluster. */
-  turn(by: 1 | -1): void
-  people(): void
+  cycleCluster(direction: 1 | -1): void
+  openRoster(): void
   openPoll(): void
-  cut(): void
-  mark(): void
-  eyes(): void
-  catchOne(): void
+  togglePartitionMode(): void
+  bookmark(): void
+  toggleNodeView(): void
+  interceptMessage(): void
   escape(): void
 }
 
 /**
  * Returns true if a key event belongs to a dialog, a focused control or the browser, and must not trigger a shortcut.
  */
-export function isTaken(event: KeyboardEvent): boolean {
+export function isHandledElsewhere(event: KeyboardEvent): boolean {
   // An open modal sheet receives all keys.
   if (document.querySelector('dialog[open]') !== null) return true
   if (event.ctrlKey || event.metaKey || event.altKey || event.defaultPrevented) return true
@@ -35,30 +35,30 @@ export function isTaken(event: KeyboardEvent): boolean {
  * P: next, previous cluster. C: partition. K: bookmark. M: intercept a message. E: view as a node. R: roster. F: pause
  * and poll the class. +: one more minute. Escape: cancel.
  */
-export function useKeys(keys: Keys): void {
-  const latest = useRef(keys)
-  latest.current = keys
+export function useRoundShortcuts(handlers: ShortcutHandlers): void {
+  const latest = useRef(handlers)
+  latest.current = handlers
   useLayoutEffect(() => {
-    const press = (event: KeyboardEvent): void => {
-      if (isTaken(event)) return
+    const onKeyDown = (event: KeyboardEvent): void => {
+      if (isHandledElsewhere(event)) return
       const char = latinKey(event).toLowerCase()
       if (event.key === ' ' && !event.repeat) latest.current.pause()
       else if (event.key === 'ArrowRight') latest.current.step()
       else if (event.key === '+' && !event.repeat) latest.current.extend()
       else if (/^[0-9]$/.test(event.key)) latest.current.select((Number(event.key) + 9) % 10)
-      else if (char === 'n') latest.current.turn(1)
-      else if (char === 'p') latest.current.turn(-1)
-      else if (char === 'c') latest.current.cut()
-      else if (char === 'k') latest.current.mark()
-      else if (char === 'm') latest.current.catchOne()
-      else if (char === 'e') latest.current.eyes()
-      else if (char === 'r') latest.current.people()
+      else if (char === 'n') latest.current.cycleCluster(1)
+      else if (char === 'p') latest.current.cycleCluster(-1)
+      else if (char === 'c') latest.current.togglePartitionMode()
+      else if (char === 'k') latest.current.bookmark()
+      else if (char === 'm') latest.current.interceptMessage()
+      else if (char === 'e') latest.current.toggleNodeView()
+      else if (char === 'r') latest.current.openRoster()
       else if (char === 'f') latest.current.openPoll()
       else if (event.key === 'Escape') latest.current.escape()
       else return
       event.preventDefault()
     }
-    addEventListener('keydown', press)
-    return () => removeEventListener('keydown', press)
+    addEventListener('keydown', onKeyDown)
+    return () => removeEventListener('keydown', onKeyDown)
   }, [])
 }

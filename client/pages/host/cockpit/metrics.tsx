@@ -1,43 +1,48 @@
 import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
 import { Verdict } from '../../../components/index.ts'
-import type { ClusterSeen } from '../../../model/cluster/cockpit.ts'
-import { formatMetric, objectiveText } from '../../../model/cluster/figure-words.ts'
-import { safetyText } from '../../../model/cluster/standing-words.ts'
+import type { ObservedCluster } from '../../../model/cluster/cockpit.ts'
+import { formatMetric, formatObjective } from '../../../model/cluster/figure-words.ts'
+import { formatSafety } from '../../../model/cluster/standing-words.ts'
 import { texts as all } from '../../../texts/cockpit.ts'
 import { Charts } from './charts/charts.tsx'
-import { Script } from '../faults/timeline.tsx'
+import { FaultTimeline } from '../faults/timeline.tsx'
 import { SessionStrip } from '../session/strip.tsx'
-import { followFacts, followTime } from '../state/session.ts'
-import type { InRound, Session } from '../state/session.ts'
+import { subscribeToFacts, subscribeToTicks } from '../state/session.ts'
+import type { SessionProps, InstructorSession } from '../state/session.ts'
 
 const texts = all.metrics
 
 /** Shows the selected cluster's metrics and charts, the steps of the session plan, and the fault timeline. */
-export function Metrics({ session, lobby, cluster }: InRound & { cluster: ClusterSeen }) {
+export function MetricsPanel({ session, lobby, cluster }: SessionProps & { cluster: ObservedCluster }) {
   // A short window has room for either the values or the charts.
-  const [curves, setCurves] = useState(false)
+  const [showsCharts, setShowsCharts] = useState(false)
   return (
-    <div class={curves ? 'metrics is-curves' : 'metrics'}>
-      <button type="button" class="metrics-turn" aria-pressed={curves} onClick={() => setCurves(!curves)}>
-        {curves ? texts.numbers : texts.curves}
+    <div class={showsCharts ? 'metrics is-curves' : 'metrics'}>
+      <button
+        type="button"
+        class="metrics-turn"
+        aria-pressed={showsCharts}
+        onClick={() => setShowsCharts(!showsCharts)}
+      >
+        {showsCharts ? texts.numbers : texts.curves}
       </button>
-      <Numbers session={session} cluster={cluster} />
+      <MetricValues session={session} cluster={cluster} />
       <Charts session={session} cluster={cluster} />
       <SessionStrip session={session} lobby={lobby} />
-      <Script session={session} lobby={lobby} cluster={cluster} />
+      <FaultTimeline session={session} lobby={lobby} cluster={cluster} />
     </div>
   )
 }
 
-function Numbers({ session, cluster }: { session: Session; cluster: ClusterSeen }) {
-  followTime(session)
-  followFacts(session)
+function MetricValues({ session, cluster }: { session: InstructorSession; cluster: ObservedCluster }) {
+  subscribeToTicks(session)
+  subscribeToFacts(session)
   const score = cluster.score()
   const rows: { label: string; value: string; note: string | null; verdict?: ComponentChildren }[] = [
     {
       label: texts.safety,
-      value: safetyText(score.safety),
+      value: formatSafety(score.safety),
       note: score.violations === 0 ? null : texts.broken(score.violations),
     },
     ...(!cluster.hasClients
@@ -52,7 +57,7 @@ function Numbers({ session, cluster }: { session: Session; cluster: ClusterSeen 
     ...cluster.missionMetrics(cluster.clock.at(performance.now())).map(metric => ({
       label: metric.title,
       value: formatMetric(metric, all.none),
-      note: objectiveText(metric),
+      note: formatObjective(metric),
       verdict: <Verdict objective={metric.objective} value={metric.value} missedOnly />,
     })),
   ]
@@ -62,7 +67,7 @@ function Numbers({ session, cluster }: { session: Session; cluster: ClusterSeen 
         <div key={label} title={note === null ? label : `${label}: ${note}`}>
           <dt>{label}</dt>
           <dd>
-            <b class={value === all.none || value === safetyText(null) ? 'figure-none' : undefined}>{value}</b>{' '}
+            <b class={value === all.none || value === formatSafety(null) ? 'figure-none' : undefined}>{value}</b>{' '}
             {verdict}
           </dd>
         </div>

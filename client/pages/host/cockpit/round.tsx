@@ -1,93 +1,96 @@
 import { useState } from 'preact/hooks'
 import { texts } from '../../../texts/cockpit.ts'
-import { Bar, extend, step } from '../bar.tsx'
-import { catchPacket, nextPacket } from '../faults/caught-bar.tsx'
-import type { Caught } from '../faults/caught-bar.tsx'
-import { chooseFault } from '../faults/fault-commands.ts'
+import { RoundBar, extendRound, stepToNextEvent } from '../bar.tsx'
+import { interceptPacket, findNextPacketKey } from '../faults/caught-bar.tsx'
+import type { InterceptedMessage } from '../faults/caught-bar.tsx'
+import { selectFault } from '../faults/fault-commands.ts'
 import { ActiveFaults } from '../faults/faults-active.tsx'
-import { Attention } from './clusters/attention.tsx'
-import { Judge } from './judge.tsx'
-import { useKeys } from './keys.ts'
-import { Metrics } from './metrics.tsx'
-import type { MenuAt } from './node-menu.tsx'
-import { Palette } from '../faults/palette.tsx'
-import { seeAs, seeing } from '../state/see-as.ts'
+import { AttentionBar } from './clusters/attention.tsx'
+import { InvariantsPanel } from './judge.tsx'
+import { useRoundShortcuts } from './keys.ts'
+import { MetricsPanel } from './metrics.tsx'
+import type { MenuAnchor } from './node-menu.tsx'
+import { FaultPalette } from '../faults/palette.tsx'
+import { viewAsNode, activeViewpoint } from '../state/see-as.ts'
 import { selectedCluster } from '../state/session.ts'
-import type { InRound } from '../state/session.ts'
+import type { SessionProps } from '../state/session.ts'
 import { StageBox } from './stage-box.tsx'
-import type { Cutting } from './stage-box.tsx'
-import { Tiles } from './clusters/tiles.tsx'
+import type { PartitionMode } from './stage-box.tsx'
+import { ClusterTiles } from './clusters/tiles.tsx'
 
 /** The instructor view during a round, whether running or paused. */
-export function Round({ session, lobby }: InRound) {
-  const [cutting, setCutting] = useState<Cutting>(null)
-  const [menu, setMenu] = useState<MenuAt | null>(null)
-  const [caught, setCaught] = useState<Caught | null>(null)
-  const seen = session.classView.value
+export function RoundView({ session, lobby }: SessionProps) {
+  const [partitionMode, setPartitionMode] = useState<PartitionMode>(null)
+  const [menu, setMenu] = useState<MenuAnchor | null>(null)
+  const [intercepted, setIntercepted] = useState<InterceptedMessage | null>(null)
+  const classView = session.classView.value
   const cluster = selectedCluster(session)
   const select = (index: number): void => {
-    if (index < (seen?.clusters.length ?? 0)) {
+    if (index < (classView?.clusters.length ?? 0)) {
       session.selected.value = index
       setMenu(null)
-      setCutting(null)
-      setCaught(null)
+      setPartitionMode(null)
+      setIntercepted(null)
     }
   }
-  const catchOne = (key: string | null): void => {
+  const intercept = (key: string | null): void => {
     if (cluster === null) return
     if (key === null) session.showNotice(texts.caught.none)
-    else void catchPacket(session, cluster, key).then(setCaught)
+    else void interceptPacket(session, cluster, key).then(setIntercepted)
   }
-  useKeys({
+  useRoundShortcuts({
     pause: () => {
       void session.command({ kind: lobby.paused ? 'resume' : 'pause' })
     },
     step: () => {
-      if (lobby.paused) step(session)
+      if (lobby.paused) stepToNextEvent(session)
     },
-    extend: () => extend(session),
+    extend: () => extendRound(session),
     select,
-    turn: by => {
-      const count = seen?.clusters.length ?? 0
-      if (count > 0) select((session.selected.value + by + count) % count)
+    cycleCluster: direction => {
+      const count = classView?.clusters.length ?? 0
+      if (count > 0) select((session.selected.value + direction + count) % count)
     },
-    people: () => {
+    openRoster: () => {
       session.sheet.value = 'people'
     },
     openPoll: () => {
       session.sheet.value = 'ask'
     },
-    cut: () => setCutting(now => (now === null ? 'keyboard' : null)),
-    mark: () => {
+    togglePartitionMode: () => setPartitionMode(mode => (mode === null ? 'keyboard' : null)),
+    bookmark: () => {
       void session.command({ kind: 'bookmark' })
     },
-    catchOne: () => {
-      if (cluster !== null) catchOne(nextPacket(cluster))
+    interceptMessage: () => {
+      if (cluster !== null) intercept(findNextPacketKey(cluster))
     },
-    eyes: () => {
+    toggleNodeView: () => {
       if (cluster !== null) {
-        seeAs(cluster, seeing.value?.cluster === cluster.cluster ? null : (menu?.node ?? cluster.nodes[0] ?? null))
+        viewAsNode(
+          cluster,
+          activeViewpoint.value?.cluster === cluster.cluster ? null : (menu?.node ?? cluster.nodes[0] ?? null),
+        )
         setMenu(null)
       }
     },
     escape: () => {
-      setCutting(null)
-      setCaught(null)
-      seeing.value = null
+      setPartitionMode(null)
+      setIntercepted(null)
+      activeViewpoint.value = null
       setMenu(null)
-      chooseFault(null)
+      selectFault(null)
     },
   })
   return (
     <div class="cockpit">
-      <Bar session={session} lobby={lobby} />
+      <RoundBar session={session} lobby={lobby} />
       <section class="cockpit-chaos" aria-label={texts.faults.label}>
-        <Palette session={session} cluster={cluster} />
+        <FaultPalette session={session} cluster={cluster} />
         <ActiveFaults session={session} />
       </section>
-      <Attention session={session} lobby={lobby} onSelect={select} />
+      <AttentionBar session={session} lobby={lobby} onSelect={select} />
       <main class="cockpit-middle">
-        <Tiles session={session} lobby={lobby} onSelect={select} />
+        <ClusterTiles session={session} lobby={lobby} onSelect={select} />
         {cluster === null ? (
           <div class="stage-box" />
         ) : (
@@ -95,18 +98,18 @@ export function Round({ session, lobby }: InRound) {
             session={session}
             lobby={lobby}
             cluster={cluster}
-            cutting={cutting}
-            setCutting={setCutting}
+            partitionMode={partitionMode}
+            setPartitionMode={setPartitionMode}
             menu={menu}
             setMenu={setMenu}
-            caught={caught}
-            setCaught={setCaught}
-            onCatch={catchOne}
+            intercepted={intercepted}
+            setIntercepted={setIntercepted}
+            onIntercept={intercept}
           />
         )}
-        {cluster !== null && <Metrics session={session} lobby={lobby} cluster={cluster} />}
+        {cluster !== null && <MetricsPanel session={session} lobby={lobby} cluster={cluster} />}
       </main>
-      <Judge session={session} lobby={lobby} cluster={cluster} />
+      <InvariantsPanel session={session} lobby={lobby} cluster={cluster} />
     </div>
   )
 }

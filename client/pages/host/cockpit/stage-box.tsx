@@ -1,151 +1,180 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { Button, Icon, Stage } from '../../../components/index.ts'
-import { HeldTable } from '../../../components/stage/held-table.tsx'
+import { ReplicaTable } from '../../../components/stage/held-table.tsx'
 import { PacketLegend } from '../../../components/stage/packet-legend.tsx'
 import type { LobbyView } from '../../../link/room/connection.ts'
-import type { Look } from '../../../model/cluster/observer.ts'
-import { offsetText } from '../../../model/cluster/figure-words.ts'
-import type { ClusterSeen } from '../../../model/cluster/cockpit.ts'
-import { play } from '../../../sound/index.ts'
-import type { Spot, StageScene } from '../../../stage/scene.ts'
+import type { SceneOptions } from '../../../model/cluster/observer.ts'
+import { formatOffset } from '../../../model/cluster/figure-words.ts'
+import type { ObservedCluster } from '../../../model/cluster/cockpit.ts'
+import { playSound } from '../../../sound/index.ts'
+import type { NodePosition, StageScene } from '../../../stage/scene.ts'
 import { texts } from '../../../texts/cockpit.ts'
 import { translateServerText } from '../../../texts/said.ts'
-import { aim, startFault } from '../faults/fault-commands.ts'
-import { CaughtBar } from '../faults/caught-bar.tsx'
-import type { Caught } from '../faults/caught-bar.tsx'
-import { CutBar } from '../faults/cut-bar.tsx'
+import { stageHighlight, startFault } from '../faults/fault-commands.ts'
+import { InterceptBar } from '../faults/caught-bar.tsx'
+import type { InterceptedMessage } from '../faults/caught-bar.tsx'
+import { PartitionBar } from '../faults/cut-bar.tsx'
 import { describeIdleSeat } from './clusters/attention.tsx'
 import { NodeMenu } from './node-menu.tsx'
-import type { MenuAt } from './node-menu.tsx'
-import { clockOf, knownTo, lookEveryMs, seeAs, seeing, seenScene } from '../state/see-as.ts'
-import type { Eyes } from '../state/see-as.ts'
-import { followTime } from '../state/session.ts'
-import type { InRound, Session } from '../state/session.ts'
+import type { MenuAnchor } from './node-menu.tsx'
+import {
+  nodeClockMs,
+  nodeStateOf,
+  NODE_POLL_INTERVAL_MS,
+  viewAsNode,
+  activeViewpoint,
+  buildNodeScene,
+} from '../state/see-as.ts'
+import type { Viewpoint } from '../state/see-as.ts'
+import { subscribeToTicks } from '../state/session.ts'
+import type { SessionProps, InstructorSession } from '../state/session.ts'
 import { theme } from '../state/theme.ts'
 import type { IdleSeat } from '#shared/wire/messages.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 
 /** Stage height below which only one line of text fits under a node. */
-const stageHeightShort = 440
-const menuWidthPx = 452
-const menuOffPx = 44
+const SHORT_STAGE_PX = 440
+const MENU_WIDTH_PX = 452
+const MENU_OFFSET_PX = 44
 
 /** How the instructor began drawing a partition, or null if none is being drawn. */
-export type Cutting = 'pointer' | 'keyboard' | null
-export interface StageBoxProps extends InRound {
-  cluster: ClusterSeen
-  cutting: Cutting
-  setCutting: (cutting: Cutting) => void
-  menu: MenuAt | null
-  setMenu: (menu: MenuAt | null) => void
+export type PartitionMode = 'pointer' | 'keyboard' | null
+export interface StageBoxProps extends SessionProps {
+  cluster: ObservedCluster
+  partitionMode: PartitionMode
+  setPartitionMode: (partitionMode: PartitionMode) => void
+  menu: MenuAnchor | null
+  setMenu: (menu: MenuAnchor | null) => void
   /** The message that the instructor has intercepted. */
-  caught: Caught | null
-  setCaught: (caught: Caught | null) => void
-  onCatch: (key: string) => void
+  intercepted: InterceptedMessage | null
+  setIntercepted: (intercepted: InterceptedMessage | null) => void
+  onIntercept: (key: string) => void
 }
 
 /** Draws the selected cluster, either in its true state or as one of its nodes knows it. */
 export function StageBox(props: StageBoxProps) {
-  const { session, lobby, cluster, cutting, setCutting, menu, setMenu, caught, setCaught, onCatch } = props
+  const {
+    session,
+    lobby,
+    cluster,
+    partitionMode,
+    setPartitionMode,
+    menu,
+    setMenu,
+    intercepted,
+    setIntercepted,
+    onIntercept,
+  } = props
   const box = useRef<HTMLDivElement>(null)
-  const look = useRef<{ key: string; look: Look }>({ key: '', look: {} })
+  const sceneOptions = useRef<{ key: string; sceneOptions: SceneOptions }>({ key: '', sceneOptions: {} })
   const seats = lobby.clusters[cluster.cluster]?.seats ?? []
-  const short = useShort(box)
-  const eyes = seeing.value?.cluster === cluster.cluster ? seeing.value : null
-  const idle = session.idle.value.filter(one => one.cluster === cluster.cluster)
-  const key = JSON.stringify([cluster.cluster, seats, menu?.node ?? null, lobby.paused, short, idle])
-  if (look.current.key !== key)
-    look.current = { key, look: { ...lookAt(seats, menu?.node ?? null, lobby.paused, cluster, idle), short } }
+  const isShort = useIsShort(box)
+  const viewpoint = activeViewpoint.value?.cluster === cluster.cluster ? activeViewpoint.value : null
+  const idle = session.idle.value.filter(item => item.cluster === cluster.cluster)
+  const key = JSON.stringify([cluster.cluster, seats, menu?.node ?? null, lobby.paused, isShort, idle])
+  if (sceneOptions.current.key !== key)
+    sceneOptions.current = {
+      key,
+      sceneOptions: {
+        ...buildSceneOptions(seats, menu?.node ?? null, lobby.paused, cluster, idle),
+        isCompact: isShort,
+      },
+    }
   /** One side of the partition that the dragged line would create if released now. */
-  const [drawn, setDrawn] = useState<readonly string[] | null>(null)
-  useLooking(session, eyes)
-  useTearing(session, cluster)
-  const sceneNow = (): StageScene => {
+  const [draggedSide, setDraggedSide] = useState<readonly string[] | null>(null)
+  useNodeStatePolling(session, viewpoint)
+  usePartitionSound(session, cluster)
+  const currentScene = (): StageScene => {
     const nowMs = cluster.clock.at(performance.now())
     const mission = session.mission()
-    const known = eyes === null ? null : knownTo(eyes)
-    return eyes !== null && known !== null && mission !== null
-      ? seenScene(
+    const nodeState = viewpoint === null ? null : nodeStateOf(viewpoint)
+    return viewpoint !== null && nodeState !== null && mission !== null
+      ? buildNodeScene(
           cluster,
-          eyes,
-          known,
+          viewpoint,
+          nodeState,
           mission,
           nowMs,
-          node => seats.find(one => one.node === node)?.playedBy !== 'student',
+          node => seats.find(item => item.node === node)?.playedBy !== 'student',
         )
       : {
-          ...uncrowded(cluster.above.sceneAt(nowMs, cluster.badges, look.current.look)),
-          aim: caught === null ? aim.peek() : { nodes: [], links: [[caught.fact.node, caught.fact.to]] },
+          ...withoutCrowdedLabels(cluster.observer.sceneAt(nowMs, cluster.badges, sceneOptions.current.sceneOptions)),
+          faultPreview:
+            intercepted === null
+              ? stageHighlight.peek()
+              : { nodes: [], links: [[intercepted.fact.node, intercepted.fact.to]] },
         }
   }
-  const cut = (side: readonly string[]): void => {
-    setCutting(null)
+  const startPartition = (side: readonly string[]): void => {
+    setPartitionMode(null)
     void startFault(session, 'partition', { side: [...side] })
   }
   return (
     <div
-      class={`stage-box ${eyes === null ? '' : 'is-eyes'}`}
+      class={`stage-box ${viewpoint === null ? '' : 'is-eyes'}`}
       ref={box}
       onPointerDownCapture={event => {
         if (event.target instanceof Element && event.target.closest('.node-menu') === null) setMenu(null)
       }}
     >
-      {eyes === null && <HeldTable missionId={lobby.missionId} nodes={cluster.nodes} badges={cluster.badges} />}
+      {viewpoint === null && <ReplicaTable missionId={lobby.missionId} nodes={cluster.nodes} badges={cluster.badges} />}
       <Stage
         theme={theme.value}
-        label={eyes === null ? texts.stage.truth(cluster.name) : texts.eyes.seen(eyes.node)}
-        cutDrawing={cutting !== null}
-        scene={sceneNow}
-        onPick={(node, spot) => setMenu(menu?.node === node ? null : besideNode(node, spot, box.current))}
-        onCatch={key => {
-          if (eyes === null) onCatch(key)
+        label={viewpoint === null ? texts.stage.truth(cluster.name) : texts.eyes.seen(viewpoint.node)}
+        isDrawingPartition={partitionMode !== null}
+        scene={currentScene}
+        onPick={(node, spot) => setMenu(menu?.node === node ? null : computeMenuAnchor(node, spot, box.current))}
+        onPickPacket={key => {
+          if (viewpoint === null) onIntercept(key)
         }}
-        onAimCut={sides => setDrawn(sides === null ? null : smaller(sides))}
-        onDrawCut={sides => cut(smaller(sides))}
+        onPreviewPartition={sides => setDraggedSide(sides === null ? null : smallerSide(sides))}
+        onDrawPartition={sides => startPartition(smallerSide(sides))}
       />
-      {eyes !== null && <i class="stage-veil" key={eyes.node} />}
+      {viewpoint !== null && <i class="stage-veil" key={viewpoint.node} />}
       <div class="stage-head">
         <div class="stage-left">
-          <Clock cluster={cluster} eyes={eyes} />
-          {eyes === null ? (
+          <Clock cluster={cluster} viewpoint={viewpoint} />
+          {viewpoint === null ? (
             <span>{texts.stage.truth(cluster.name)}</span>
           ) : (
             <b class="stage-eyes" role="status">
-              {knownTo(eyes) === null ? texts.eyes.waiting(eyes.node) : texts.eyes.seen(eyes.node)}
-              <small>{texts.eyes.description(eyes.node)}</small>
+              {nodeStateOf(viewpoint) === null ? texts.eyes.waiting(viewpoint.node) : texts.eyes.seen(viewpoint.node)}
+              <small>{texts.eyes.description(viewpoint.node)}</small>
             </b>
           )}
-          {lobby.paused && <b>{lobby.whyPaused === '' ? texts.stage.paused : translateServerText(lobby.whyPaused)}</b>}
+          {lobby.paused && (
+            <b>{lobby.pauseReason === '' ? texts.stage.paused : translateServerText(lobby.pauseReason)}</b>
+          )}
         </div>
         <div class="stage-right">
           <Button
             icon="cut"
-            pressed={cutting !== null}
+            pressed={partitionMode !== null}
             onClick={() => {
               setMenu(null)
-              setCutting(cutting === null ? 'pointer' : null)
+              setPartitionMode(partitionMode === null ? 'pointer' : null)
             }}
           >
-            {cutting === null ? texts.cut.button : texts.cut.now}
+            {partitionMode === null ? texts.cut.button : texts.cut.now}
           </Button>
-          <SeeAs cluster={cluster} eyes={eyes} />
+          <ViewpointSelect cluster={cluster} viewpoint={viewpoint} />
         </div>
       </div>
-      {cutting !== null ? (
-        <CutBar
+      {partitionMode !== null ? (
+        <PartitionBar
           cluster={cluster}
-          clusters={session.classView.value?.clusters.length ?? 1}
-          byKeyboard={cutting === 'keyboard'}
-          drawn={drawn}
-          onCut={cut}
+          clusterCount={session.classView.value?.clusters.length ?? 1}
+          byKeyboard={partitionMode === 'keyboard'}
+          draggedSide={draggedSide}
+          onPartition={startPartition}
         />
-      ) : caught !== null ? (
-        <CaughtBar
-          key={`${caught.fact.n}.${caught.copy}`}
+      ) : intercepted !== null ? (
+        <InterceptBar
+          key={`${intercepted.fact.n}.${intercepted.duplicateIndex}`}
           session={session}
           cluster={cluster}
-          caught={caught}
-          onDone={() => setCaught(null)}
+          intercepted={intercepted}
+          onDone={() => setIntercepted(null)}
         />
       ) : (
         <div class="stage-foot">
@@ -160,8 +189,8 @@ export function StageBox(props: StageBoxProps) {
           key={menu.node}
           session={session}
           cluster={cluster}
-          at={menu}
-          seat={seats.find(one => one.node === menu.node) ?? null}
+          anchor={menu}
+          seat={seats.find(item => item.node === menu.node) ?? null}
           onDone={() => setMenu(null)}
         />
       )}
@@ -172,66 +201,66 @@ export function StageBox(props: StageBoxProps) {
 /** More partition labels than this would cover the nodes. The fault list still describes them all. */
 const LABELLED_PARTITIONS_MAX = 2
 
-const uncrowded = (scene: StageScene): StageScene =>
-  scene.cuts.filter(({ label }) => label !== '').length > LABELLED_PARTITIONS_MAX
-    ? { ...scene, cuts: scene.cuts.map(cut => ({ ...cut, label: '', sublabel: '' })) }
+const withoutCrowdedLabels = (scene: StageScene): StageScene =>
+  scene.partitions.filter(({ label }) => label !== '').length > LABELLED_PARTITIONS_MAX
+    ? { ...scene, partitions: scene.partitions.map(partition => ({ ...partition, label: '', sublabel: '' })) }
     : scene
 
 /** Returns the smaller side, which counts as the isolated one. */
-const smaller = ([one, other]: readonly [readonly string[], readonly string[]]): readonly string[] =>
-  one.length <= other.length ? one : other
+const smallerSide = ([first, second]: readonly [readonly string[], readonly string[]]): readonly string[] =>
+  first.length <= second.length ? first : second
 
 /** Returns true if the stage has room for only one line of text under a node. */
-function useShort(box: { current: HTMLDivElement | null }): boolean {
-  const [short, setShort] = useState(false)
+function useIsShort(box: { current: HTMLDivElement | null }): boolean {
+  const [isShort, setIsShort] = useState(false)
   useEffect(() => {
     const element = box.current
     if (element === null) return
-    const observer = new ResizeObserver(() => setShort(element.clientHeight < stageHeightShort))
+    const observer = new ResizeObserver(() => setIsShort(element.clientHeight < SHORT_STAGE_PX))
     observer.observe(element)
     return () => observer.disconnect()
   }, [])
-  return short
+  return isShort
 }
 
 /** Polls the server for the state of the node being viewed. */
-function useLooking(session: Session, eyes: Eyes | null): void {
+function useNodeStatePolling(session: InstructorSession, viewpoint: Viewpoint | null): void {
   useEffect(() => {
-    if (eyes === null) return
-    const look = (): void => session.link.look(eyes.cluster, eyes.seat)
-    look()
-    const timer = setInterval(look, lookEveryMs)
+    if (viewpoint === null) return
+    const poll = (): void => session.link.inspectNode(viewpoint.cluster, viewpoint.seat)
+    poll()
+    const timer = setInterval(poll, NODE_POLL_INTERVAL_MS)
     return () => clearInterval(timer)
-  }, [eyes?.cluster, eyes?.seat])
+  }, [viewpoint?.cluster, viewpoint?.seat])
 }
 
 /** Plays a sound when a new partition starts in the selected cluster. */
-function useTearing(session: Session, cluster: ClusterSeen): void {
-  followTime(session)
-  const cuts = cluster.above.cutSpans.length
-  const heard = useRef({ cluster, cuts })
+function usePartitionSound(session: InstructorSession, cluster: ObservedCluster): void {
+  subscribeToTicks(session)
+  const partitionCount = cluster.observer.partitionSpans.length
+  const previous = useRef({ cluster, partitionCount })
   useEffect(() => {
-    if (heard.current.cluster === cluster && cuts > heard.current.cuts) play('tear')
-    heard.current = { cluster, cuts }
-  }, [cluster, cuts])
+    if (previous.current.cluster === cluster && partitionCount > previous.current.partitionCount) playSound('tear')
+    previous.current = { cluster, partitionCount }
+  }, [cluster, partitionCount])
 }
 
 /** Places a node's menu to its right, or to its left if it does not fit. */
-function besideNode(node: string, spot: Spot | null, box: HTMLElement | null): MenuAt {
+function computeMenuAnchor(node: string, spot: NodePosition | null, box: HTMLElement | null): MenuAnchor {
   const width = box?.clientWidth ?? 0
   const { x, y } = spot ?? { x: 0, y: 0 }
-  const fits = x + menuOffPx + menuWidthPx <= width
-  return { node, x: fits ? x + menuOffPx : x - menuOffPx - menuWidthPx, y }
+  const fits = x + MENU_OFFSET_PX + MENU_WIDTH_PX <= width
+  return { node, x: fits ? x + MENU_OFFSET_PX : x - MENU_OFFSET_PX - MENU_WIDTH_PX, y }
 }
 
 /** Selects between the true state and the view of one node. */
-function SeeAs({ cluster, eyes }: { cluster: ClusterSeen; eyes: Eyes | null }) {
+function ViewpointSelect({ cluster, viewpoint }: { cluster: ObservedCluster; viewpoint: Viewpoint | null }) {
   return (
     <label class="see-as">
       <Icon name="eye" sizePx={18} />
       <span class="sr-only">{texts.eyes.button}</span>
-      <select value={eyes?.node ?? ''} onChange={event => seeAs(cluster, event.currentTarget.value)}>
-        <option value="">{eyes === null ? texts.eyes.button : texts.eyes.truth}</option>
+      <select value={viewpoint?.node ?? ''} onChange={event => viewAsNode(cluster, event.currentTarget.value)}>
+        <option value="">{viewpoint === null ? texts.eyes.button : texts.eyes.truth}</option>
         {cluster.nodes.map(node => (
           <option key={node} value={node}>
             {texts.eyes.as(node)}
@@ -242,29 +271,32 @@ function SeeAs({ cluster, eyes }: { cluster: ClusterSeen; eyes: Eyes | null }) {
   )
 }
 
-function lookAt(
+function buildSceneOptions(
   seats: LobbyView['clusters'][number]['seats'],
   selected: string | null,
-  still: boolean,
-  cluster: ClusterSeen,
+  isPaused: boolean,
+  cluster: ObservedCluster,
   idle: readonly IdleSeat[],
-): Look {
+): SceneOptions {
   return {
     selected,
-    still,
-    names: seat => seats[seat]?.name || null,
+    isPaused,
+    nameOf: seat => seats[seat]?.name || null,
     students: seat => seats[seat]?.playedBy === 'student',
-    idle: seat => {
-      const one = idle.find(each => each.seat === seat)
-      return one === undefined ? null : describeIdleSeat(one)
+    idleText: seat => {
+      const idleEntry = idle.find(idleSeat => idleSeat.seat === seat)
+      return idleEntry === undefined ? null : describeIdleSeat(idleEntry)
     },
-    acted: seat =>
-      seats[seat]?.playedBy === 'student' || idle.some(one => one.seat === seat)
-        ? (cluster.actedMs(cluster.nodes[seat] ?? '') ?? 0)
+    lastActionMs: seat =>
+      seats[seat]?.playedBy === 'student' || idle.some(idleEntry => idleEntry.seat === seat)
+        ? (cluster.lastActionMs(cluster.nodes[seat] ?? '') ?? 0)
         : null,
     note: (seat, nowMs) => {
       const node = cluster.nodes[seat] ?? ''
-      return texts.stage.clock(offsetText(cluster.above.offsetMs(node, nowMs)), cluster.above.bentMs(node, nowMs) !== 0)
+      return texts.stage.clock(
+        formatOffset(cluster.observer.offsetMs(node, nowMs)),
+        cluster.observer.skewMs(node, nowMs) !== 0,
+      )
     },
   }
 }
@@ -272,20 +304,20 @@ function lookAt(
 /**
  * Shows true time, or the viewed node's clock, in tenths of a second. Writes to the DOM directly to avoid re-rendering.
  */
-function Clock({ cluster, eyes }: { cluster: ClusterSeen; eyes: Eyes | null }) {
-  const place = useRef<HTMLTimeElement>(null)
+function Clock({ cluster, viewpoint }: { cluster: ObservedCluster; viewpoint: Viewpoint | null }) {
+  const timeRef = useRef<HTMLTimeElement>(null)
   useEffect(() => {
     const write = (): void => {
       const nowMs = cluster.clock.at(performance.now())
-      const known = eyes === null ? null : knownTo(eyes)
-      if (place.current)
-        place.current.textContent = formatClock(
-          eyes !== null && known !== null ? clockOf(cluster, eyes, known, nowMs) : nowMs,
+      const nodeState = viewpoint === null ? null : nodeStateOf(viewpoint)
+      if (timeRef.current)
+        timeRef.current.textContent = formatClock(
+          viewpoint !== null && nodeState !== null ? nodeClockMs(cluster, viewpoint, nodeState, nowMs) : nowMs,
         )
     }
     write()
     const timer = setInterval(write, 100)
     return () => clearInterval(timer)
-  }, [cluster, eyes])
-  return <time class="mono stage-clock" ref={place} />
+  }, [cluster, viewpoint])
+  return <time class="mono stage-clock" ref={timeRef} />
 }

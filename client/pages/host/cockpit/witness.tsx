@@ -1,39 +1,47 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { describeFact } from '../../../localized/fact-words.ts'
 import { Button, Icon } from '../../../components/index.ts'
-import type { FeedItem } from '../../../model/cluster/cockpit.ts'
-import { placeOf } from '../../../model/replay/fact-place.ts'
+import type { ViolationFeedItem } from '../../../model/cluster/cockpit.ts'
+import { locateFact } from '../../../model/replay/fact-place.ts'
 import { texts as all } from '../../../texts/cockpit.ts'
-import { aim } from '../faults/fault-commands.ts'
-import type { Session } from '../state/session.ts'
+import { stageHighlight } from '../faults/fault-commands.ts'
+import type { InstructorSession } from '../state/session.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 
-const texts = all.judge
+const texts = all.checker
 
 /**
  * Steps through the facts that demonstrate a violation, highlighting each on the stage, and names the rule that would
  * have prevented it.
  */
-export function Witness({ session, item, onClose }: { session: Session; item: FeedItem; onClose: () => void }) {
-  const cluster = session.classView.value?.clusters.find(one => one.cluster === item.cluster)
+export function WitnessPanel({
+  session,
+  item,
+  onClose,
+}: {
+  session: InstructorSession
+  item: ViolationFeedItem
+  onClose: () => void
+}) {
+  const cluster = session.classView.value?.clusters.find(candidate => candidate.cluster === item.cluster)
   const mission = session.mission()
-  const facts = witnessOf(session, item)
+  const factNumbers = witnessFactNumbers(session, item)
   const list = useRef<HTMLOListElement>(null)
   const violation = cluster?.fact(item.n)
-  const [at, setAt] = useState(0)
-  const shown = cluster?.fact(facts[at] ?? -1) ?? null
+  const [currentIndex, setCurrentIndex] = useState(0)
+  const currentFact = cluster?.fact(factNumbers[currentIndex] ?? -1) ?? null
   useEffect(() => {
-    aim.value = shown === null ? null : placeOf(shown)
+    stageHighlight.value = currentFact === null ? null : locateFact(currentFact)
     return () => {
-      aim.value = null
+      stageHighlight.value = null
     }
-  }, [shown])
+  }, [currentFact])
   useEffect(() => {
     list.current?.querySelector('button')?.focus()
   }, [])
-  const go = (by: number): void => {
-    const next = Math.max(0, Math.min(facts.length - 1, at + by))
-    setAt(next)
+  const moveBy = (direction: number): void => {
+    const next = Math.max(0, Math.min(factNumbers.length - 1, currentIndex + direction))
+    setCurrentIndex(next)
     list.current?.querySelectorAll('button')[next]?.focus()
   }
   return (
@@ -41,13 +49,13 @@ export function Witness({ session, item, onClose }: { session: Session; item: Fe
       class="witness-panel"
       aria-label={texts.witnessTitle(item.invariant)}
       onKeyDown={event => {
-        const by =
+        const direction =
           event.key === 'ArrowDown' || event.key === 'ArrowRight'
             ? 1
             : event.key === 'ArrowUp' || event.key === 'ArrowLeft'
               ? -1
               : 0
-        if (by !== 0) go(by)
+        if (direction !== 0) moveBy(direction)
         else if (event.key === 'Escape') onClose()
         else return
         event.preventDefault()
@@ -66,13 +74,13 @@ export function Witness({ session, item, onClose }: { session: Session; item: Fe
           {texts.walk} {texts.pausedHint}
         </p>
         <ol class="witness" ref={list}>
-          {facts.map((n, index) => {
+          {factNumbers.map((n, index) => {
             const fact = cluster?.fact(n) ?? null
             return (
-              <li key={n} aria-current={index === at ? 'step' : undefined}>
-                <button type="button" tabIndex={index === at ? 0 : -1} onClick={() => setAt(index)}>
+              <li key={n} aria-current={index === currentIndex ? 'step' : undefined}>
+                <button type="button" tabIndex={index === currentIndex ? 0 : -1} onClick={() => setCurrentIndex(index)}>
                   {fact === null || mission === null ? (
-                    texts.letGo
+                    texts.factEvicted
                   ) : (
                     <>
                       <time class="mono">{formatClock(fact.atMs)}</time>
@@ -92,17 +100,19 @@ export function Witness({ session, item, onClose }: { session: Session; item: Fe
         <Button
           label={texts.previous}
           icon="left"
-          refusal={at === 0 ? texts.step(1, facts.length) : null}
-          onClick={() => go(-1)}
+          disabledReason={currentIndex === 0 ? texts.step(1, factNumbers.length) : null}
+          onClick={() => moveBy(-1)}
         >
           {''}
         </Button>
-        <span role="status">{texts.step(at + 1, facts.length)}</span>
+        <span role="status">{texts.step(currentIndex + 1, factNumbers.length)}</span>
         <Button
           label={texts.next}
           icon="right"
-          refusal={at === facts.length - 1 ? texts.step(facts.length, facts.length) : null}
-          onClick={() => go(1)}
+          disabledReason={
+            currentIndex === factNumbers.length - 1 ? texts.step(factNumbers.length, factNumbers.length) : null
+          }
+          onClick={() => moveBy(1)}
         >
           {''}
         </Button>
@@ -112,7 +122,8 @@ export function Witness({ session, item, onClose }: { session: Session; item: Fe
 }
 
 /** Returns the numbers of the facts that a violation cites, in ascending order. */
-export function witnessOf(session: Session, item: FeedItem): number[] {
-  const violation = session.classView.value?.clusters.find(one => one.cluster === item.cluster)?.fact(item.n) ?? null
+export function witnessFactNumbers(session: InstructorSession, item: ViolationFeedItem): number[] {
+  const violation =
+    session.classView.value?.clusters.find(candidate => candidate.cluster === item.cluster)?.fact(item.n) ?? null
   return violation === null ? [] : [...new Set([...violation.because, ...violation.before])].toSorted((a, b) => a - b)
 }

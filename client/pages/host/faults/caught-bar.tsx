@@ -4,17 +4,17 @@ import type { FactOf } from '#shared/sim/model/facts.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { INTERCEPT_DELAY_MS } from '#shared/sim/model/limits.ts'
 import { Button } from '../../../components/index.ts'
-import type { ClusterSeen } from '../../../model/cluster/cockpit.ts'
+import type { ObservedCluster } from '../../../model/cluster/cockpit.ts'
 import { texts as all } from '../../../texts/cockpit.ts'
-import { followTime } from '../state/session.ts'
-import type { Session } from '../state/session.ts'
+import { subscribeToTicks } from '../state/session.ts'
+import type { InstructorSession } from '../state/session.ts'
 
 const texts = all.caught
 
 /** A message that the instructor is holding in flight. `fact` is its `sent` fact. */
-export interface Caught {
+export interface InterceptedMessage {
   fact: FactOf<'sent'>
-  copy: number
+  duplicateIndex: number
   atMs: SimMs
 }
 
@@ -22,84 +22,89 @@ export interface Caught {
  * Holds the message that a packet on the stage represents. `key` is the packet's key. Resolves to null if the message
  * can no longer be held.
  */
-export async function catchPacket(session: Session, cluster: ClusterSeen, key: string): Promise<Caught | null> {
-  const [n = '', copy = '0'] = key.split('/', 1)[0]?.split('.') ?? []
+export async function interceptPacket(
+  session: InstructorSession,
+  cluster: ObservedCluster,
+  key: string,
+): Promise<InterceptedMessage | null> {
+  const [n = '', duplicateIndex = '0'] = key.split('/', 1)[0]?.split('.') ?? []
   const fact = cluster.fact(Number(n))
   if (fact?.kind !== 'sent') return null
   const atMs = cluster.clock.at(performance.now())
-  const isHeld = await send(session, cluster, fact, Number(copy), 'hold')
-  return isHeld ? { fact, copy: Number(copy), atMs } : null
+  const isHeld = await sendIntercept(session, cluster, fact, Number(duplicateIndex), 'hold')
+  return isHeld ? { fact, duplicateIndex: Number(duplicateIndex), atMs } : null
 }
 
 /** Returns the key of the next packet that will be delivered more than 500 ms from now, for the keyboard shortcut. */
-export function nextPacket(cluster: ClusterSeen): string | null {
+export function findNextPacketKey(cluster: ObservedCluster): string | null {
   const nowMs = cluster.clock.at(performance.now())
-  const soonest = cluster.above
+  const soonest = cluster.observer
     .packetsBetween(nowMs, nowMs)
-    .filter(({ fate, waits, arriveMs }) => fate === 'delivered' && waits === undefined && arriveMs > nowMs + 500)
+    .filter(({ fate, heldAt, arriveMs }) => fate === 'delivered' && heldAt === undefined && arriveMs > nowMs + 500)
     .toSorted((a, b) => a.arriveMs - b.arriveMs)[0]
   return soonest?.key ?? null
 }
 
-const send = (
-  session: Session,
-  { cluster }: ClusterSeen,
+const sendIntercept = (
+  session: InstructorSession,
+  { cluster }: ObservedCluster,
   { message }: FactOf<'sent'>,
-  copy: number,
-  how: InterceptMode,
-): Promise<boolean> => session.command({ kind: 'catch', cluster, message, duplicateIndex: copy, how })
+  duplicateIndex: number,
+  action: InterceptMode,
+): Promise<boolean> => session.command({ kind: 'catch', cluster, message, duplicateIndex, how: action })
 
 /**
  * Offers to drop, deliver or duplicate the intercepted message. If the instructor does nothing, the message continues
  * when the hold expires.
  */
-export function CaughtBar({
+export function InterceptBar({
   session,
   cluster,
-  caught,
+  intercepted,
   onDone,
 }: {
-  session: Session
-  cluster: ClusterSeen
-  caught: Caught
+  session: InstructorSession
+  cluster: ObservedCluster
+  intercepted: InterceptedMessage
   onDone: () => void
 }) {
-  followTime(session)
-  const place = useRef<HTMLDivElement>(null)
+  subscribeToTicks(session)
+  const barRef = useRef<HTMLDivElement>(null)
   const [isSent, setSent] = useState(false)
   useLayoutEffect(() => {
     // Focus the bar and not a button: Space must pause the round, not drop the message.
-    place.current?.focus()
+    barRef.current?.focus()
   }, [])
-  const leftMs = caught.atMs + INTERCEPT_DELAY_MS - cluster.clock.at(performance.now())
-  const isOver = leftMs <= 0
+  const remainingMs = intercepted.atMs + INTERCEPT_DELAY_MS - cluster.clock.at(performance.now())
+  const hasExpired = remainingMs <= 0
   useEffect(() => {
-    if (isOver) onDone()
-  }, [isOver])
-  const does = async (how: Exclude<InterceptMode, 'hold'>): Promise<void> => {
+    if (hasExpired) onDone()
+  }, [hasExpired])
+  const perform = async (action: Exclude<InterceptMode, 'hold'>): Promise<void> => {
     if (isSent) return
     setSent(true)
-    const isDone = await send(session, cluster, caught.fact, caught.copy, how)
+    const isDone = await sendIntercept(session, cluster, intercepted.fact, intercepted.duplicateIndex, action)
     // After duplicating, deliver the original immediately.
-    if (isDone && how === 'double') await send(session, cluster, caught.fact, caught.copy, 'hurry')
-    if (isDone) session.showNotice(texts.done[how])
+    if (isDone && action === 'double')
+      await sendIntercept(session, cluster, intercepted.fact, intercepted.duplicateIndex, 'hurry')
+    if (isDone) session.showNotice(texts.done[action])
     onDone()
   }
-  const { body, node, to } = caught.fact
+  const { body, node, to } = intercepted.fact
   const name = (session.mission()?.messages as { readonly [kind: string]: { name: string } | undefined } | undefined)?.[
     body.kind
   ]?.name
   return (
-    <div class="cut-bar caught-bar" ref={place} tabIndex={-1} role="group" aria-label={texts.label}>
-      <p role="status">{texts.inHand(name ?? body.kind, node, to, Math.ceil(Math.max(0, leftMs) / 1_000))}</p>
+    <div class="cut-bar caught-bar" ref={barRef} tabIndex={-1} role="group" aria-label={texts.label}>
+      <p role="status">{texts.inHand(name ?? body.kind, node, to, Math.ceil(Math.max(0, remainingMs) / 1_000))}</p>
       <div class="cut-side">
-        <Button icon="cross" onClick={() => void does('lose')}>
+        <Button icon="cross" onClick={() => void perform('lose')}>
           {texts.lose}
         </Button>
-        <Button icon="step" onClick={() => void does('hurry')}>
+        <Button icon="step" onClick={() => void perform('hurry')}>
           {texts.hurry}
         </Button>
-        <Button icon="duplicate" onClick={() => void does('double')}>
+        <Button icon="duplicate" onClick={() => void perform('double')}>
           {texts.double}
         </Button>
         <Button kind="quiet" onClick={onDone}>

@@ -1,46 +1,46 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { Button } from '../../../components/index.ts'
-import type { ClusterSeen } from '../../../model/cluster/cockpit.ts'
-import { aimOfCut } from '../../../model/faults/preview.ts'
+import type { ObservedCluster } from '../../../model/cluster/cockpit.ts'
+import { partitionTarget } from '../../../model/faults/preview.ts'
 import { texts as all } from '../../../texts/cockpit.ts'
-import { aim, everywhere } from './fault-commands.ts'
+import { stageHighlight, targetsAllClusters } from './fault-commands.ts'
 
 const texts = all.cut
 
-export interface CutBarProps {
-  cluster: ClusterSeen
-  clusters: number
+export interface PartitionBarProps {
+  cluster: ObservedCluster
+  clusterCount: number
   /** Whether a keyboard shortcut opened the bar, in which case it takes the focus. */
   byKeyboard: boolean
   /** One side of the partition that is being drawn with the mouse. */
-  drawn: readonly string[] | null
-  onCut: (side: readonly string[]) => void
+  draggedSide: readonly string[] | null
+  onPartition: (side: readonly string[]) => void
 }
 
 /**
  * Lets the instructor create a partition by dragging a line across the stage or by selecting the nodes of one side. The
  * stage previews the result.
  */
-export function CutBar({ cluster, clusters, byKeyboard, drawn, onCut }: CutBarProps) {
+export function PartitionBar({ cluster, clusterCount, byKeyboard, draggedSide, onPartition }: PartitionBarProps) {
   const [side, setSide] = useState<readonly string[]>([])
-  const place = useRef<HTMLDivElement>(null)
+  const barRef = useRef<HTMLDivElement>(null)
   useLayoutEffect(() => {
-    if (byKeyboard) place.current?.querySelector('button')?.focus()
+    if (byKeyboard) barRef.current?.querySelector('button')?.focus()
   }, [])
-  const possible = side.length > 0 && side.length < cluster.nodes.length
-  const parted = drawn ?? (possible ? side : null)
+  const isValid = side.length > 0 && side.length < cluster.nodes.length
+  const previewSide = draggedSide ?? (isValid ? side : null)
   useEffect(() => {
-    aim.value = parted === null ? null : aimOfCut(parted, cluster.nodes)
+    stageHighlight.value = previewSide === null ? null : partitionTarget(previewSide, cluster.nodes)
     return () => {
-      aim.value = null
+      stageHighlight.value = null
     }
-  }, [parted?.join()])
+  }, [previewSide?.join()])
   return (
-    <div class="cut-bar" ref={place}>
+    <div class="cut-bar" ref={barRef}>
       <p role="status">
-        {drawn !== null
-          ? texts.parts(drawn.join(' '), cluster.nodes.filter(node => !drawn.includes(node)).join(' '))
-          : everywhere.value && clusters > 1
+        {draggedSide !== null
+          ? texts.parts(draggedSide.join(' '), cluster.nodes.filter(node => !draggedSide.includes(node)).join(' '))
+          : targetsAllClusters.value && clusterCount > 1
             ? texts.descriptionAll
             : texts.description}
       </p>
@@ -53,14 +53,14 @@ export function CutBar({ cluster, clusters, byKeyboard, drawn, onCut }: CutBarPr
               key={node}
               aria-pressed={side.includes(node)}
               onClick={() =>
-                setSide(cluster.nodes.filter(one => (one === node ? !side.includes(one) : side.includes(one))))
+                setSide(cluster.nodes.filter(id => (id === node ? !side.includes(id) : side.includes(id))))
               }
             >
               {node}
             </button>
           ))}
         </div>
-        <Button icon="cut" refusal={possible ? null : texts.needs} onClick={() => onCut(side)}>
+        <Button icon="cut" disabledReason={isValid ? null : texts.needs} onClick={() => onPartition(side)}>
           {texts.do(side.join(' '))}
         </Button>
       </div>

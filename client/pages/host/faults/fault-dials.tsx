@@ -1,91 +1,97 @@
 import { useEffect, useState } from 'preact/hooks'
 import type { Fault } from '#shared/sim/model/fault.ts'
 import { Button, Icon } from '../../../components/index.ts'
-import type { ClusterSeen } from '../../../model/cluster/cockpit.ts'
-import { asksWhoLeads, durationFor, durationsOf, presetsFor, lastsText } from '../../../model/faults/form.ts'
+import type { ObservedCluster } from '../../../model/cluster/cockpit.ts'
+import {
+  dependsOnLeader,
+  clampDuration,
+  allowedDurations,
+  presetsFor,
+  formatFaultDuration,
+} from '../../../model/faults/form.ts'
 import type { FormValues } from '../../../model/faults/form.ts'
-import { previewOf, refusalOf, touchedBy } from '../../../model/faults/preview.ts'
-import type { Preview } from '../../../model/faults/preview.ts'
+import { previewFault, faultRefusalText, affectedNodes } from '../../../model/faults/preview.ts'
+import type { FaultEffectPreview } from '../../../model/faults/preview.ts'
 import { faultIcon } from '../../../components/fault-icons.ts'
 import { texts } from '../../../texts/cockpit.ts'
 import {
-  aim,
-  durationOf,
-  everywhere,
-  fillIn,
-  formOf,
-  resolvedFor,
+  stageHighlight,
+  selectedDurationMs,
+  targetsAllClusters,
+  setFormValue,
+  formValuesOf,
+  resolveParams,
   setDuration,
   startFaultWithSelectors,
 } from './fault-commands.ts'
 import { FormField } from '../../../components/fault-fields.tsx'
-import { followTime } from '../state/session.ts'
-import type { Session } from '../state/session.ts'
+import { subscribeToTicks } from '../state/session.ts'
+import type { InstructorSession } from '../state/session.ts'
 import { signal } from '@preact/signals'
 import type { PlannedFault } from '#shared/sim/model/plan.ts'
-import { planFault } from './plan-draft.ts'
+import { scheduleFault } from './plan-draft.ts'
 import { formatDuration } from '#shared/i18n/format.ts'
 
 /** Selectable start delays. A delayed fault is added to the plan and appears on the timeline. */
-const startsInMs: readonly number[] = [0, 15_000, 30_000, 60_000, 120_000, 300_000]
-const startsIn = signal(0)
+const START_DELAYS_MS: readonly number[] = [0, 15_000, 30_000, 60_000, 120_000, 300_000]
+const startDelayMs = signal(0)
 
 interface FaultFormProps {
-  session: Session
+  session: InstructorSession
   type: string
   fault: Fault
-  cluster: ClusterSeen | null
+  cluster: ObservedCluster | null
   onDone: (byKeyboard: boolean) => void
 }
 
 /** Form for one fault: one-click presets, parameter fields, and a preview of the effect. */
 export function FaultForm({ session, type, fault, cluster, onDone }: FaultFormProps) {
   // Re-render over time: the leader changes, and with it the nodes that selectors resolve to.
-  followTime(session)
-  const [pointed, setPointed] = useState<number | null>(null)
-  const values = formOf(type, fault)
-  const lastsMs = durationOf(type, fault)
+  subscribeToTicks(session)
+  const [hoveredPreset, setHoveredPreset] = useState<number | null>(null)
+  const values = formValuesOf(type, fault)
+  const durationMs = selectedDurationMs(type, fault)
   const mission = session.mission()
-  const unled = mission !== null && mission.leading === undefined
-  const presets = presetsFor(fault, unled)
-  const preset = pointed === null ? undefined : presets[pointed]
+  const isLeaderless = mission !== null && mission.leading === undefined
+  const presets = presetsFor(fault, isLeaderless)
+  const preset = hoveredPreset === null ? undefined : presets[hoveredPreset]
   const preview =
     cluster === null || mission === null
       ? null
-      : previewOf(fault, resolvedFor(cluster, fault, preset?.params ?? values), cluster.nodes, mission)
+      : previewFault(fault, resolveParams(cluster, fault, preset?.params ?? values), cluster.nodes, mission)
   const refusal =
     cluster === null || mission === null
       ? texts.faults.noCluster
-      : refusalOf(fault, resolvedFor(cluster, fault, values), cluster.nodes, mission)
-  const all = session.classView.value?.clusters ?? []
-  const clusters = everywhere.value ? all.length : 1
+      : faultRefusalText(fault, resolveParams(cluster, fault, values), cluster.nodes, mission)
+  const allClusters = session.classView.value?.clusters ?? []
+  const clusterCount = targetsAllClusters.value ? allClusters.length : 1
   const key = JSON.stringify(preview?.refusal === null ? preview.aim : null)
   useEffect(() => {
-    aim.value = preview?.refusal === null ? preview.aim : null
+    stageHighlight.value = preview?.refusal === null ? preview.aim : null
     return () => {
-      aim.value = null
+      stageHighlight.value = null
     }
   }, [key])
   const start = async (
-    chosen: Fault['presets'][number]['params'] | FormValues,
+    params: Fault['presets'][number]['params'] | FormValues,
     ms: number | null,
     byKeyboard: boolean,
   ): Promise<void> => {
     const lobby = session.link.lobby.value
-    const inMs = startsIn.value
-    if (inMs > 0 && lobby !== null && cluster !== null) {
-      planFault(
+    const delayMs = startDelayMs.value
+    if (delayMs > 0 && lobby !== null && cluster !== null) {
+      scheduleFault(
         session,
         lobby,
         cluster,
-        { do: 'fault', atMs: 0, type, params: { ...chosen } as PlannedFault['params'], durationMs: ms },
-        inMs,
+        { do: 'fault', atMs: 0, type, params: { ...params } as PlannedFault['params'], durationMs: ms },
+        delayMs,
       )
-      startsIn.value = 0
+      startDelayMs.value = 0
       onDone(byKeyboard)
       return
     }
-    if (await startFaultWithSelectors(session, type, chosen, ms)) onDone(byKeyboard)
+    if (await startFaultWithSelectors(session, type, params, ms)) onDone(byKeyboard)
   }
   return (
     <form
@@ -96,7 +102,7 @@ export function FaultForm({ session, type, fault, cluster, onDone }: FaultFormPr
         if (refusal === null)
           void start(
             values,
-            lastsMs,
+            durationMs,
             event.submitter instanceof HTMLElement && event.submitter.matches(':focus-visible'),
           )
       }}
@@ -115,30 +121,30 @@ export function FaultForm({ session, type, fault, cluster, onDone }: FaultFormPr
       </div>
       <div class="palette-scroll">
         <div class="presets" role="group" aria-label={texts.faults.ready}>
-          {presets.map((one, at) => {
-            const refused =
+          {presets.map((item, index) => {
+            const presetRefusal =
               cluster === null || mission === null
                 ? texts.faults.noCluster
-                : refusalOf(fault, resolvedFor(cluster, fault, one.params), cluster.nodes, mission)
-            const ms = one.durationMs === undefined ? lastsMs : one.durationMs
+                : faultRefusalText(fault, resolveParams(cluster, fault, item.params), cluster.nodes, mission)
+            const ms = item.durationMs === undefined ? durationMs : item.durationMs
             return (
               <button
                 type="button"
-                key={one.title}
+                key={item.title}
                 class="preset"
-                aria-disabled={refused === null ? undefined : true}
-                title={refused ?? undefined}
+                aria-disabled={presetRefusal === null ? undefined : true}
+                title={presetRefusal ?? undefined}
                 onClick={event => {
-                  if (refused === null) void start(one.params, ms, event.detail === 0)
+                  if (presetRefusal === null) void start(item.params, ms, event.detail === 0)
                 }}
-                onFocus={() => setPointed(at)}
-                onBlur={() => setPointed(null)}
-                onPointerEnter={() => setPointed(at)}
-                onPointerLeave={() => setPointed(null)}
+                onFocus={() => setHoveredPreset(index)}
+                onBlur={() => setHoveredPreset(null)}
+                onPointerEnter={() => setHoveredPreset(index)}
+                onPointerLeave={() => setHoveredPreset(null)}
               >
-                <b>{one.title}</b>
-                {one.durationMs !== undefined && one.durationMs !== null && (
-                  <small>{formatDuration(one.durationMs)}</small>
+                <b>{item.title}</b>
+                {item.durationMs !== undefined && item.durationMs !== null && (
+                  <small>{formatDuration(item.durationMs)}</small>
                 )}
               </button>
             )
@@ -151,13 +157,13 @@ export function FaultForm({ session, type, fault, cluster, onDone }: FaultFormPr
             field={field}
             value={values[name] ?? ''}
             nodes={cluster?.nodes ?? []}
-            unled={unled}
+            isLeaderless={isLeaderless}
             resolved={
               cluster === null
                 ? []
-                : [resolvedFor(cluster, fault, values)[name] ?? []].flat().filter(one => typeof one === 'string')
+                : [resolveParams(cluster, fault, values)[name] ?? []].flat().filter(item => typeof item === 'string')
             }
-            onChange={value => fillIn(type, fault, name, value)}
+            onChange={value => setFormValue(type, fault, name, value)}
           />
         ))}
       </div>
@@ -165,14 +171,14 @@ export function FaultForm({ session, type, fault, cluster, onDone }: FaultFormPr
         <label class="palette-field">
           <span>{texts.faults.lasts}</span>
           <select
-            value={String(lastsMs)}
+            value={String(durationMs)}
             onChange={event =>
               setDuration(type, event.currentTarget.value === 'null' ? null : Number(event.currentTarget.value))
             }
           >
-            {[...new Set([...durationsOf(fault), durationFor(fault, lastsMs)])].map(ms => (
+            {[...new Set([...allowedDurations(fault), clampDuration(fault, durationMs)])].map(ms => (
               <option key={ms} value={String(ms)}>
-                {lastsText(ms)}
+                {formatFaultDuration(ms)}
               </option>
             ))}
           </select>
@@ -180,36 +186,38 @@ export function FaultForm({ session, type, fault, cluster, onDone }: FaultFormPr
         <select
           class="palette-when"
           aria-label={texts.faults.when}
-          value={String(startsIn.value)}
+          value={String(startDelayMs.value)}
           onChange={event => {
-            startsIn.value = Number(event.currentTarget.value)
+            startDelayMs.value = Number(event.currentTarget.value)
           }}
         >
-          {startsInMs.map(ms => (
+          {START_DELAYS_MS.map(ms => (
             <option key={ms} value={String(ms)}>
               {ms === 0 ? texts.faults.now : texts.faults.inTime(formatDuration(ms))}
             </option>
           ))}
         </select>
-        <Button type="submit" refusal={refusal}>
+        <Button type="submit" disabledReason={refusal}>
           {texts.faults.start}
         </Button>
       </div>
       {preview !== null && (
-        <Previewed
+        <FaultPreview
           preview={preview}
-          of={preset?.title ?? null}
-          students={studentsTouched(
+          presetTitle={preset?.title ?? null}
+          students={describeAffectedStudents(
             session,
             fault,
             preset?.params ?? values,
-            everywhere.value ? all : all.filter(one => one === cluster),
+            targetsAllClusters.value ? allClusters : allClusters.filter(item => item === cluster),
           )}
-          others={clusters > 1 && cluster !== null ? texts.faults.everywhere(clusters, cluster.name) : null}
-          leaderless={
-            cluster?.led === true &&
+          otherClustersText={
+            clusterCount > 1 && cluster !== null ? texts.faults.everywhere(clusterCount, cluster.name) : null
+          }
+          fallbackLeader={
+            cluster?.hasLeaderRole === true &&
             cluster.leaders().length === 0 &&
-            asksWhoLeads(fault, preset?.params ?? values, cluster.nodes)
+            dependsOnLeader(fault, preset?.params ?? values, cluster.nodes)
               ? (cluster.nodes[0] ?? null)
               : null
           }
@@ -222,18 +230,18 @@ export function FaultForm({ session, type, fault, cluster, onDone }: FaultFormPr
 /**
  * Describes what a fault would do: which nodes it affects, how it is announced, and how it combines with other faults.
  */
-function Previewed({
+function FaultPreview({
   preview,
-  of,
-  students,
-  others,
-  leaderless,
+  presetTitle,
+  students: studentsText,
+  otherClustersText,
+  fallbackLeader,
 }: {
-  preview: Preview
-  of: string | null
+  preview: FaultEffectPreview
+  presetTitle: string | null
   students: string
-  others: string | null
-  leaderless: string | null
+  otherClustersText: string | null
+  fallbackLeader: string | null
 }) {
   return (
     <div class="preview" role="status">
@@ -242,11 +250,15 @@ function Previewed({
       ) : (
         <>
           <b>
-            {of === null ? '' : `${of}: `}
-            {of === null ? preview.touches : preview.touches.replace(/^T/, 't')} {students}
+            {presetTitle === null ? '' : `${presetTitle}: `}
+            {presetTitle === null ? preview.touches : preview.touches.replace(/^T/, 't')} {studentsText}
           </b>
           <span>
-            {[preview.sentence, leaderless === null ? '' : texts.faults.leaderless(leaderless), others ?? '']
+            {[
+              preview.sentence,
+              fallbackLeader === null ? '' : texts.faults.leaderless(fallbackLeader),
+              otherClustersText ?? '',
+            ]
               .filter(part => part !== '')
               .join(' ')}
           </span>
@@ -261,21 +273,21 @@ function Previewed({
  * Returns a sentence with the number of students that a fault would affect in the given clusters, or '' if only bots
  * play.
  */
-function studentsTouched(
-  session: Session,
+function describeAffectedStudents(
+  session: InstructorSession,
   fault: Fault,
   params: Fault['presets'][number]['params'] | FormValues,
-  clusters: readonly ClusterSeen[],
+  clusters: readonly ObservedCluster[],
 ): string {
-  let touched = 0
+  let affected = 0
   let students = 0
   for (const cluster of clusters) {
-    const ids = touchedBy(fault, resolvedFor(cluster, fault, params), cluster.nodes)
+    const ids = affectedNodes(fault, resolveParams(cluster, fault, params), cluster.nodes)
     for (const seat of session.link.lobby.value?.clusters[cluster.cluster]?.seats ?? []) {
       if (seat.playedBy !== 'student') continue
       students++
-      if (ids.has(seat.node)) touched++
+      if (ids.has(seat.node)) affected++
     }
   }
-  return students === 0 ? '' : texts.faults.students(touched, students)
+  return students === 0 ? '' : texts.faults.students(affected, students)
 }

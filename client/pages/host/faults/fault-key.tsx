@@ -1,8 +1,8 @@
 import { Icon } from '../../../components/index.ts'
 import { faultIcon } from '../../../components/fault-icons.ts'
-import { faultName } from '../../../model/faults/groups.ts'
+import { shortFaultName } from '../../../model/faults/groups.ts'
 
-export interface FaultKeyProps {
+export interface FaultButtonProps {
   type: string
   /** Full name. The button shows the short name. */
   title: string
@@ -13,19 +13,19 @@ export interface FaultKeyProps {
   role?: 'menuitem'
   onPress: (byKeyboard: boolean) => void
   /** Called when the button gains or loses hover or focus. */
-  onAim?: (on: boolean) => void
+  onHighlight?: (isActive: boolean) => void
 }
 
 /** Small button with a fault's icon and name. The tooltip of an unavailable fault gives the reason. */
-export function FaultKey({
+export function FaultButton({
   type,
   title,
-  name = faultName(type) ?? title,
+  name = shortFaultName(type) ?? title,
   refusal = null,
   role,
   onPress,
-  onAim,
-}: FaultKeyProps) {
+  onHighlight,
+}: FaultButtonProps) {
   return (
     <button
       type="button"
@@ -36,10 +36,10 @@ export function FaultKey({
       title={refusal === null ? title : `${title}. ${refusal}`}
       aria-disabled={refusal !== null && role === 'menuitem' ? true : undefined}
       onClick={event => onPress(event.detail === 0)}
-      onFocus={() => onAim?.(true)}
-      onBlur={() => onAim?.(false)}
-      onPointerEnter={() => onAim?.(true)}
-      onPointerLeave={() => onAim?.(false)}
+      onFocus={() => onHighlight?.(true)}
+      onBlur={() => onHighlight?.(false)}
+      onPointerEnter={() => onHighlight?.(true)}
+      onPointerLeave={() => onHighlight?.(false)}
     >
       <Icon name={faultIcon(type)} sizePx={16} />
       <span>{name}</span>

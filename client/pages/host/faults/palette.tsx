@@ -1,41 +1,43 @@
 import { useEffect, useRef } from 'preact/hooks'
 import { Segmented } from '../../../components/index.ts'
-import type { ClusterSeen } from '../../../model/cluster/cockpit.ts'
-import { neverAllowed } from '../../../model/faults/preview.ts'
+import type { ObservedCluster } from '../../../model/cluster/cockpit.ts'
+import { disallowedReason } from '../../../model/faults/preview.ts'
 import { texts } from '../../../texts/cockpit.ts'
-import { chooseFault, chosenFault, everywhere, faults } from './fault-commands.ts'
+import { selectFault, selectedFaultType, targetsAllClusters, faults } from './fault-commands.ts'
 import { FaultForm } from './fault-dials.tsx'
-import { FaultKey } from './fault-key.tsx'
-import { grouped } from '../../../model/faults/groups.ts'
-import type { Session } from '../state/session.ts'
+import { FaultButton } from './fault-key.tsx'
+import { groupByFaultGroup } from '../../../model/faults/groups.ts'
+import type { InstructorSession } from '../state/session.ts'
 
 /** Shows every registered fault, grouped by what it affects. Selecting one opens its form. */
-export function Palette({ session, cluster }: { session: Session; cluster: ClusterSeen | null }) {
-  const type = chosenFault.value
+export function FaultPalette({ session, cluster }: { session: InstructorSession; cluster: ObservedCluster | null }) {
+  const type = selectedFaultType.value
   const fault = type === null ? undefined : faults[type]
-  const place = useRef<HTMLDivElement>(null)
+  const paletteRef = useRef<HTMLDivElement>(null)
   /** Tracks keyboard use, so that the focus moves into the form and returns to the same button. */
-  const by = useRef<{ keyboard: boolean; type: string | null }>({ keyboard: false, type: null })
+  const focusOrigin = useRef<{ keyboard: boolean; type: string | null }>({ keyboard: false, type: null })
   useEffect(() => {
-    if (!by.current.keyboard) return
-    if (type !== null) by.current.type = type
-    place.current
-      ?.querySelector<HTMLElement>(type === null ? `[data-fault="${by.current.type ?? ''}"]` : '.palette-form button')
+    if (!focusOrigin.current.keyboard) return
+    if (type !== null) focusOrigin.current.type = type
+    paletteRef.current
+      ?.querySelector<HTMLElement>(
+        type === null ? `[data-fault="${focusOrigin.current.type ?? ''}"]` : '.palette-form button',
+      )
       ?.focus()
   }, [type])
   const choose = (next: string | null, byKeyboard: boolean): void => {
-    by.current.keyboard = byKeyboard
-    chooseFault(next)
+    focusOrigin.current.keyboard = byKeyboard
+    selectFault(next)
   }
   return (
-    <div class="palette" ref={place}>
+    <div class="palette" ref={paletteRef}>
       <div class="palette-where">
         <h2 class="panel-head">{texts.faults.break}</h2>
         <Segmented
           label={texts.faults.where}
-          value={everywhere.value ? 'all' : 'one'}
+          value={targetsAllClusters.value ? 'all' : 'one'}
           onChange={value => {
-            everywhere.value = value === 'all'
+            targetsAllClusters.value = value === 'all'
           }}
           options={[
             { value: 'one', label: cluster?.name ?? texts.faults.here },
@@ -53,26 +55,32 @@ export function Palette({ session, cluster }: { session: Session; cluster: Clust
           onDone={byKeyboard => choose(null, byKeyboard)}
         />
       ) : (
-        <Keys session={session} onChoose={choose} />
+        <FaultButtons session={session} onChoose={choose} />
       )}
     </div>
   )
 }
 
-function Keys({ session, onChoose }: { session: Session; onChoose: (type: string, byKeyboard: boolean) => void }) {
+function FaultButtons({
+  session,
+  onChoose,
+}: {
+  session: InstructorSession
+  onChoose: (type: string, byKeyboard: boolean) => void
+}) {
   const mission = session.mission()
   return (
     <div class="fault-groups">
-      {grouped(Object.entries(faults), ([, fault]) => fault).map(({ group, title, entries }) => (
+      {groupByFaultGroup(Object.entries(faults), ([, fault]) => fault).map(({ group, title, entries }) => (
         <div key={group} role="group" aria-label={title}>
           <h3>{title}</h3>
           <div class="fault-keys">
             {entries.map(([id, fault]) => (
-              <FaultKey
+              <FaultButton
                 key={id}
                 type={id}
                 title={fault.title}
-                refusal={mission === null ? null : neverAllowed(fault, mission)}
+                refusal={mission === null ? null : disallowedReason(fault, mission)}
                 onPress={byKeyboard => onChoose(id, byKeyboard)}
               />
             ))}

@@ -1,11 +1,11 @@
 import { Button } from '../../../components/index.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
-import type { ClusterSeen } from '../../../model/cluster/cockpit.ts'
+import type { ObservedCluster } from '../../../model/cluster/cockpit.ts'
 import { MOVE_FAR_MS } from '../../../model/faults/plan-edit.ts'
 import { texts as common } from '../../../texts/common.ts'
 import { texts } from '../../../texts/host.ts'
-import { canUndo, chosenStep, comingIn, forgetUndo, moveStep, removeStep, undoPlan } from './plan-draft.ts'
-import type { Session } from '../state/session.ts'
+import { canUndo, selectedStep, upcomingSteps, clearUndo, moveStep, removeStep, undoPlan } from './plan-draft.ts'
+import type { InstructorSession } from '../state/session.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 
 const t = texts.plans.edit
@@ -18,40 +18,43 @@ export function PlanBar({
   nameOf,
   focusStep,
 }: {
-  session: Session
+  session: InstructorSession
   lobby: LobbyView
-  cluster: ClusterSeen
+  cluster: ObservedCluster
   nameOf: (type: string) => string
-  focusStep: (place: number) => void
+  focusStep: (stepIndex: number) => void
 }) {
-  const place = chosenStep.value
-  const one = place === null ? undefined : comingIn(cluster, lobby.durationMs)[place]
+  const stepIndex = selectedStep.value
+  const upcoming = stepIndex === null ? undefined : upcomingSteps(cluster, lobby.durationMs)[stepIndex]
   const close = (): void => {
-    chosenStep.value = null
-    forgetUndo()
-    focusStep(place ?? 0)
+    selectedStep.value = null
+    clearUndo()
+    focusStep(stepIndex ?? 0)
   }
   return (
     <div class="script-loaded plan-bar" role="group" aria-label={t.label}>
       <p role="status">
-        {one === undefined || place === null ? (
+        {upcoming === undefined || stepIndex === null ? (
           t.changed
         ) : (
           <>
             <b>
-              {t.at(one.step.do === 'halt' ? texts.plans.halt : nameOf(one.step.type), formatClock(one.atMs, 'm:ss'))}
+              {t.at(
+                upcoming.step.do === 'halt' ? texts.plans.halt : nameOf(upcoming.step.type),
+                formatClock(upcoming.atMs, 'm:ss'),
+              )}
             </b>{' '}
             <span class="quiet">{t.description}</span>
           </>
         )}
       </p>
-      {one !== undefined && place !== null && (
+      {upcoming !== undefined && stepIndex !== null && (
         <>
           <Button
             icon="left"
             label={t.earlier}
             onClick={() => {
-              chosenStep.value = moveStep(session, lobby, cluster, place, -MOVE_FAR_MS)
+              selectedStep.value = moveStep(session, lobby, cluster, stepIndex, -MOVE_FAR_MS)
             }}
           >
             {''}
@@ -60,15 +63,15 @@ export function PlanBar({
             icon="right"
             label={t.later}
             onClick={() => {
-              chosenStep.value = moveStep(session, lobby, cluster, place, MOVE_FAR_MS)
+              selectedStep.value = moveStep(session, lobby, cluster, stepIndex, MOVE_FAR_MS)
             }}
           >
             {''}
           </Button>
           <Button
             onClick={() => {
-              removeStep(session, lobby, cluster, place)
-              focusStep(place)
+              removeStep(session, lobby, cluster, stepIndex)
+              focusStep(stepIndex)
             }}
           >
             {t.remove}

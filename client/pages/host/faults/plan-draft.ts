@@ -1,129 +1,166 @@
 import { signal } from '@preact/signals'
 import type { LobbyView } from '../../../link/room/connection.ts'
-import type { ClusterSeen } from '../../../model/cluster/cockpit.ts'
-import { comingOf, moved, notBegun, restOf, stillToCome, withAdded, without } from '../../../model/faults/plan-edit.ts'
-import type { Coming } from '../../../model/faults/plan-edit.ts'
+import type { ObservedCluster } from '../../../model/cluster/cockpit.ts'
+import {
+  pendingSteps,
+  withStepMoved,
+  dropStarted,
+  pendingStepsToPlan,
+  dropStartedOrPast,
+  addStep,
+  withoutStep,
+} from '../../../model/faults/plan-edit.ts'
+import type { PendingStep } from '../../../model/faults/plan-edit.ts'
 import type { PlannedFault } from '#shared/sim/model/plan.ts'
 import type { ActivePlan } from '#shared/wire/messages.ts'
 import { texts } from '../../../texts/host.ts'
-import { everywhere } from './fault-commands.ts'
-import type { Session } from '../state/session.ts'
+import { targetsAllClusters } from './fault-commands.ts'
+import type { InstructorSession } from '../state/session.ts'
 
 /**
  * Edits to the fault plan of the running round. They appear immediately and are sent to the server after a debounce.
  */
 
 /** Edits within this wall-clock interval are sent as one change. */
-const restMs = 450
+const DEBOUNCE_MS = 450
 const UNDO_DEPTH_MAX = 20
 
 interface Draft {
   cluster: number
-  coming: readonly Coming[]
+  upcoming: readonly PendingStep[]
   /** Round time of the change. */
   atMs: number
   /** The server's plans when the draft was made or acknowledged. A settled draft is ignored once they change. */
-  over: readonly ActivePlan[]
+  basePlans: readonly ActivePlan[]
   /** Whether the draft is unsent or unacknowledged. Updates caused by earlier edits do not replace a pending draft. */
-  onItsWay: boolean
+  isPending: boolean
 }
 const draft = signal<Draft | null>(null)
 /** The upcoming steps before each edit. */
-const before = signal<readonly { cluster: number; coming: readonly Coming[]; atMs: number }[]>([])
+const undoStack = signal<readonly { cluster: number; upcoming: readonly PendingStep[]; atMs: number }[]>([])
 /** Index of the selected step among the upcoming steps. */
-export const chosenStep = signal<number | null>(null)
-let sending: ReturnType<typeof setTimeout> | undefined
+export const selectedStep = signal<number | null>(null)
+let sendTimer: ReturnType<typeof setTimeout> | undefined
 
-const nowOf = (cluster: ClusterSeen): number => cluster.clock.at(performance.now())
+const nowOf = (cluster: ObservedCluster): number => cluster.clock.at(performance.now())
 
 /** Returns the steps that have not yet started in a cluster, including pending edits. */
-export function comingIn(cluster: ClusterSeen, endMs: number): readonly Coming[] {
-  const own = draft.value
+export function upcomingSteps(cluster: ObservedCluster, endMs: number): readonly PendingStep[] {
+  const ownDraft = draft.value
   const nowMs = nowOf(cluster)
-  return own !== null && own.cluster === cluster.cluster && (own.onItsWay || own.over === cluster.plans)
-    ? stillToCome(own.coming, cluster.above.faults, nowMs, own.atMs)
-    : comingOf(cluster.plans, cluster.above.faults, nowMs, endMs)
+  return ownDraft !== null &&
+    ownDraft.cluster === cluster.cluster &&
+    (ownDraft.isPending || ownDraft.basePlans === cluster.plans)
+    ? dropStartedOrPast(ownDraft.upcoming, cluster.observer.faults, nowMs, ownDraft.atMs)
+    : pendingSteps(cluster.plans, cluster.observer.faults, nowMs, endMs)
 }
 
-export const canUndo = (cluster: ClusterSeen): boolean => before.value.some(one => one.cluster === cluster.cluster)
-export const forgetUndo = (): void => {
-  before.value = []
+export const canUndo = (cluster: ObservedCluster): boolean =>
+  undoStack.value.some(entry => entry.cluster === cluster.cluster)
+export const clearUndo = (): void => {
+  undoStack.value = []
 }
 
-function change(session: Session, lobby: LobbyView, cluster: ClusterSeen, next: readonly Coming[]): void {
-  const own: Draft = {
+function applyDraft(
+  session: InstructorSession,
+  lobby: LobbyView,
+  cluster: ObservedCluster,
+  next: readonly PendingStep[],
+): void {
+  const ownDraft: Draft = {
     cluster: cluster.cluster,
-    coming: next,
+    upcoming: next,
     atMs: nowOf(cluster),
-    over: cluster.plans,
-    onItsWay: true,
+    basePlans: cluster.plans,
+    isPending: true,
   }
-  draft.value = own
-  clearTimeout(sending)
-  sending = setTimeout(() => {
-    const plan = restOf(
+  draft.value = ownDraft
+  clearTimeout(sendTimer)
+  sendTimer = setTimeout(() => {
+    const plan = pendingStepsToPlan(
       texts.plans.savedTitle(lobby.title, lobby.round, cluster.name),
-      notBegun(next, cluster.above.faults, own.atMs),
-      cluster.above.faults,
+      dropStarted(next, cluster.observer.faults, ownDraft.atMs),
+      cluster.observer.faults,
       nowOf(cluster),
     )
     void session
-      .command({ kind: 'run-plan', cluster: everywhere.value ? null : cluster.cluster, plan, replace: true })
-      .then(done => {
-        if (draft.value === own) draft.value = done ? { ...own, over: cluster.plans, onItsWay: false } : null
+      .command({ kind: 'run-plan', cluster: targetsAllClusters.value ? null : cluster.cluster, plan, replace: true })
+      .then(accepted => {
+        if (draft.value === ownDraft)
+          draft.value = accepted ? { ...ownDraft, basePlans: cluster.plans, isPending: false } : null
       })
-  }, restMs)
+  }, DEBOUNCE_MS)
 }
 
-function edit(session: Session, lobby: LobbyView, cluster: ClusterSeen, next: readonly Coming[]): void {
-  before.value = [
-    ...before.value,
-    { cluster: cluster.cluster, coming: comingIn(cluster, lobby.durationMs), atMs: nowOf(cluster) },
+function applyWithUndo(
+  session: InstructorSession,
+  lobby: LobbyView,
+  cluster: ObservedCluster,
+  next: readonly PendingStep[],
+): void {
+  undoStack.value = [
+    ...undoStack.value,
+    { cluster: cluster.cluster, upcoming: upcomingSteps(cluster, lobby.durationMs), atMs: nowOf(cluster) },
   ].slice(-UNDO_DEPTH_MAX)
-  change(session, lobby, cluster, next)
+  applyDraft(session, lobby, cluster, next)
 }
 
 /** Shifts an upcoming step by `deltaMs` and returns its new index. */
 export function moveStep(
-  session: Session,
+  session: InstructorSession,
   lobby: LobbyView,
-  cluster: ClusterSeen,
-  place: number,
-  byMs: number,
+  cluster: ObservedCluster,
+  stepIndex: number,
+  deltaMs: number,
 ): number {
-  const coming = comingIn(cluster, lobby.durationMs)
-  const key = coming[place]?.key ?? ''
-  const next = moved(coming, key, byMs, nowOf(cluster), lobby.durationMs)
-  edit(session, lobby, cluster, next)
+  const upcoming = upcomingSteps(cluster, lobby.durationMs)
+  const key = upcoming[stepIndex]?.key ?? ''
+  const next = withStepMoved(upcoming, key, deltaMs, nowOf(cluster), lobby.durationMs)
+  applyWithUndo(session, lobby, cluster, next)
   return Math.max(
     0,
-    next.findIndex(one => one.key === key),
+    next.findIndex(entry => entry.key === key),
   )
 }
 
-export function removeStep(session: Session, lobby: LobbyView, cluster: ClusterSeen, place: number): void {
-  const coming = comingIn(cluster, lobby.durationMs)
-  const key = coming[place]?.key
-  if (key !== undefined) edit(session, lobby, cluster, without(coming, key))
-  chosenStep.value = null
+export function removeStep(
+  session: InstructorSession,
+  lobby: LobbyView,
+  cluster: ObservedCluster,
+  stepIndex: number,
+): void {
+  const upcoming = upcomingSteps(cluster, lobby.durationMs)
+  const key = upcoming[stepIndex]?.key
+  if (key !== undefined) applyWithUndo(session, lobby, cluster, withoutStep(upcoming, key))
+  selectedStep.value = null
 }
 
 /** Adds a fault to the plan, to start after `delayMs`. */
-export function planFault(
-  session: Session,
+export function scheduleFault(
+  session: InstructorSession,
   lobby: LobbyView,
-  cluster: ClusterSeen,
+  cluster: ObservedCluster,
   fault: PlannedFault,
-  inMs: number,
+  delayMs: number,
 ): void {
-  edit(session, lobby, cluster, withAdded(comingIn(cluster, lobby.durationMs), fault, nowOf(cluster) + inMs))
+  applyWithUndo(
+    session,
+    lobby,
+    cluster,
+    addStep(upcomingSteps(cluster, lobby.durationMs), fault, nowOf(cluster) + delayMs),
+  )
 }
 
 /** Reverts the last edit of this cluster's plan. Steps that have started since are not affected. */
-export function undoPlan(session: Session, lobby: LobbyView, cluster: ClusterSeen): void {
-  const last = before.value.findLast(one => one.cluster === cluster.cluster)
+export function undoPlan(session: InstructorSession, lobby: LobbyView, cluster: ObservedCluster): void {
+  const last = undoStack.value.findLast(entry => entry.cluster === cluster.cluster)
   if (last === undefined) return
-  before.value = before.value.filter(one => one !== last)
-  chosenStep.value = null
-  change(session, lobby, cluster, stillToCome(last.coming, cluster.above.faults, nowOf(cluster), last.atMs))
+  undoStack.value = undoStack.value.filter(entry => entry !== last)
+  selectedStep.value = null
+  applyDraft(
+    session,
+    lobby,
+    cluster,
+    dropStartedOrPast(last.upcoming, cluster.observer.faults, nowOf(cluster), last.atMs),
+  )
 }

@@ -1,75 +1,89 @@
 import { simulatedMs } from '#shared/classroom/round-length.ts'
 import { MissionCards } from '../../../components/cards/card-links.tsx'
 import { Button } from '../../../components/index.ts'
-import { elapsedAt } from '../../../link/room/connection.ts'
+import { elapsedMsAt } from '../../../link/room/connection.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
-import type { ClusterSeen } from '../../../model/cluster/cockpit.ts'
-import { already, dueIn, firstSentence, onlyCaused } from '../../../model/faults/runbook.ts'
-import type { Already, Due, RunbookEntry } from '../../../model/faults/runbook.ts'
+import type { ObservedCluster } from '../../../model/cluster/cockpit.ts'
+import {
+  runbookEntryStatus,
+  scheduleRunbook,
+  firstSentence,
+  dropUncausedEntries,
+} from '../../../model/faults/runbook.ts'
+import type { RunbookEntryStatus, ScheduledEntry, RunbookEntry } from '../../../model/faults/runbook.ts'
 import { texts } from '../../../texts/direct.ts'
 import { RunbookTable } from './runbook-table.tsx'
-import { comingIn } from '../faults/plan-draft.ts'
-import { waitsFor } from '../faults/timeline.tsx'
-import { planRuns } from '../faults/plans.ts'
+import { upcomingSteps } from '../faults/plan-draft.ts'
+import { describeCondition } from '../faults/timeline.tsx'
+import { autoRunPlan } from '../faults/plans.ts'
 import { RoundGuide } from '../session/dock.tsx'
-import { followTime, selectedCluster } from '../state/session.ts'
-import type { Session } from '../state/session.ts'
+import { subscribeToTicks, selectedCluster } from '../state/session.ts'
+import type { InstructorSession } from '../state/session.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import { findPosition } from '#shared/sim/model/shown/position.ts'
 
 /** If a session plan replaces the mission's faults, drops the runbook entries about faults that will not occur. */
-function fitted(session: Session, due: readonly Due[], by: (entry: RunbookEntry) => Already | null): readonly Due[] {
-  const faults = session.running.value?.plan.mission.faults ?? 'mission'
-  const hasOwn = faults !== 'mission' && planRuns.value && (session.plan.value?.steps.length ?? 0) > 0
-  return hasOwn ? onlyCaused(due, entry => by(entry) !== null) : due
+function filterForSessionFaults(
+  session: InstructorSession,
+  due: readonly ScheduledEntry[],
+  findCause: (entry: RunbookEntry) => RunbookEntryStatus | null,
+): readonly ScheduledEntry[] {
+  const faults = session.runningPlan.value?.plan.mission.faults ?? 'mission'
+  const hasOwnFaults = faults !== 'mission' && autoRunPlan.value && (session.plan.value?.steps.length ?? 0) > 0
+  return hasOwnFaults ? dropUncausedEntries(due, entry => findCause(entry) !== null) : due
 }
 
 /** Returns the runbook of the round's start position, or else that of the mission. */
-function runbookOf(session: Session): readonly RunbookEntry[] {
+function runbookOf(session: InstructorSession): readonly RunbookEntry[] {
   const mission = session.mission()
   return (findPosition(mission, session.link.lobby.value?.position) ?? mission?.lesson)?.runbook ?? []
 }
 
 /** Returns a cluster's current and next runbook entries, each null if there is none. */
-export function runbookNow(session: Session, lobby: LobbyView, cluster = selectedCluster(session)) {
+export function currentRunbookState(session: InstructorSession, lobby: LobbyView, cluster = selectedCluster(session)) {
   const runbook = runbookOf(session)
-  const nowMs = elapsedAt(lobby, performance.now())
-  const faults = cluster?.above.faults ?? []
-  const coming = cluster === null ? [] : comingIn(cluster, lobby.durationMs)
-  const by = (entry: RunbookEntry): Already | null => already(runbook, entry, faults, coming, nowMs)
-  const due = fitted(session, dueIn(runbook, lobby.durationMs, faults, coming, nowMs), by)
-  const now = due.findLast(({ atMs }) => atMs !== null && atMs <= nowMs) ?? null
-  const next = due[now === null ? 0 : due.indexOf(now) + 1] ?? null
+  const nowMs = elapsedMsAt(lobby, performance.now())
+  const faults = cluster?.observer.faults ?? []
+  const upcoming = cluster === null ? [] : upcomingSteps(cluster, lobby.durationMs)
+  const findCause = (entry: RunbookEntry): RunbookEntryStatus | null =>
+    runbookEntryStatus(runbook, entry, faults, upcoming, nowMs)
+  const due = filterForSessionFaults(
+    session,
+    scheduleRunbook(runbook, lobby.durationMs, faults, upcoming, nowMs),
+    findCause,
+  )
+  const current = due.findLast(({ atMs }) => atMs !== null && atMs <= nowMs) ?? null
+  const next = due[current === null ? 0 : due.indexOf(current) + 1] ?? null
   return {
     nowMs,
-    entry: now?.entry ?? null,
+    entry: current?.entry ?? null,
     next,
     /** Returns the past or planned fault that carries out an entry, if any. */
-    by,
+    findCause,
   }
 }
 
-const describeCause = ({ how, atMs, when }: Already): string =>
-  texts.already[how](when === undefined ? formatClock(atMs, 'm:ss') : waitsFor(when))
+const describeCause = ({ state, atMs, when }: RunbookEntryStatus): string =>
+  texts.already[state](when === undefined ? formatClock(atMs, 'm:ss') : describeCondition(when))
 
 /**
  * Shows what to say and ask at this point in the round, with a button to poll the class. Notes faults that the plan
  * injects, so that the instructor does not repeat them.
  */
-export function Runbook({
+export function RunbookPanel({
   session,
   lobby,
   cluster,
 }: {
-  session: Session
+  session: InstructorSession
   lobby: LobbyView
-  cluster: ClusterSeen | null
+  cluster: ObservedCluster | null
 }) {
-  followTime(session)
-  const { nowMs, entry, next, by } = runbookNow(session, lobby, cluster)
+  subscribeToTicks(session)
+  const { nowMs, entry, next, findCause } = currentRunbookState(session, lobby, cluster)
   const question = session.question.value
-  const done = entry === null ? null : by(entry)
-  const coming = next === null || next.atMs !== null ? null : by(next.entry)
+  const cause = entry === null ? null : findCause(entry)
+  const nextCause = next === null || next.atMs !== null ? null : findCause(next.entry)
   return (
     <div class="runbook">
       <RoundGuide session={session} />
@@ -85,7 +99,7 @@ export function Runbook({
       </h2>
       {entry !== null && (
         <p class="quiet">
-          {entry.cue} {done !== null && <b>{describeCause(done)}</b>}
+          {entry.cue} {cause !== null && <b>{describeCause(cause)}</b>}
         </p>
       )}
       {entry?.question !== undefined && <p class="runbook-ask">{entry.question}</p>}
@@ -100,7 +114,7 @@ export function Runbook({
       </Button>
       {next !== null && (
         <p class="runbook-next quiet">
-          {texts.next(firstSentence(next.entry.cue))} {coming !== null && describeCause(coming)}
+          {texts.next(firstSentence(next.entry.cue))} {nextCause !== null && describeCause(nextCause)}
         </p>
       )}
     </div>
@@ -108,36 +122,36 @@ export function Runbook({
 }
 
 /** Lists the whole runbook for reading before the round, noting what the fault plan will do automatically. */
-export function RunbookList({ session }: { session: Session }) {
+export function RunbookList({ session }: { session: InstructorSession }) {
   const mission = session.mission()
   const runbook = runbookOf(session)
   const lobby = session.link.lobby.value
   // `lobby.durationMs` belongs to the last round that was started, so compute the duration here.
   const endMs = mission === null || lobby === null ? Infinity : simulatedMs(mission, lobby.level, lobby.minutes)
-  const coming = planRuns.value
+  const upcoming = autoRunPlan.value
     ? (session.plan.value?.steps ?? mission?.chaos ?? []).map(step => ({ step, atMs: step.atMs }))
     : []
   return (
     <section class="runbook-list" aria-label={texts.runbook}>
       <h2>{texts.runbook}</h2>
       <ol>
-        {fitted(session, dueIn(runbook, endMs, [], coming, 0), entry => already(runbook, entry, [], coming, 0)).map(
-          ({ entry }) => {
-            const by = already(runbook, entry, [], coming, 0)
-            return (
-              <li key={entry.atMs}>
-                <time class="mono">{formatClock(entry.atMs, 'm:ss')}</time>
-                <div>
-                  <p>
-                    {entry.cue}{' '}
-                    {by !== null && <b>{by.atMs === entry.atMs ? texts.already.itself : describeCause(by)}</b>}
-                  </p>
-                  {entry.question !== undefined && <p class="quiet">{entry.question}</p>}
-                </div>
-              </li>
-            )
-          },
-        )}
+        {filterForSessionFaults(session, scheduleRunbook(runbook, endMs, [], upcoming, 0), entry =>
+          runbookEntryStatus(runbook, entry, [], upcoming, 0),
+        ).map(({ entry }) => {
+          const cause = runbookEntryStatus(runbook, entry, [], upcoming, 0)
+          return (
+            <li key={entry.atMs}>
+              <time class="mono">{formatClock(entry.atMs, 'm:ss')}</time>
+              <div>
+                <p>
+                  {entry.cue}{' '}
+                  {cause !== null && <b>{cause.atMs === entry.atMs ? texts.already.itself : describeCause(cause)}</b>}
+                </p>
+                {entry.question !== undefined && <p class="quiet">{entry.question}</p>}
+              </div>
+            </li>
+          )
+        })}
       </ol>
       {mission !== null && <MissionCards mission={mission.id} />}
     </section>

@@ -6,19 +6,19 @@ export function RunbookTable({ table: { head, rows } }: { table: SmallTable }) {
     <table class="runbook-table">
       <thead>
         <tr>
-          {head.map((title, at) => (
-            <th key={at} scope="col">
+          {head.map((title, index) => (
+            <th key={index} scope="col">
               {title}
             </th>
           ))}
         </tr>
       </thead>
       <tbody>
-        {rows.map(([about, ...cells]) => (
-          <tr key={about}>
-            <th scope="row">{about}</th>
-            {cells.map((cell, at) => (
-              <td key={at}>{cell}</td>
+        {rows.map(([rowTitle, ...cells]) => (
+          <tr key={rowTitle}>
+            <th scope="row">{rowTitle}</th>
+            {cells.map((cell, index) => (
+              <td key={index}>{cell}</td>
             ))}
           </tr>
         ))}

@@ -1,11 +1,11 @@
 import { cardsOfMission } from '#shared/lesson/cards/registry.ts'
 import { texts } from '../../../texts/host.ts'
 import { cardName } from '../session/names.ts'
-import type { Session } from '../state/session.ts'
+import type { InstructorSession } from '../state/session.ts'
 
 /** Lists a mission's concept cards. Clicking one shows it on the projector. */
-export function ProjectorCards({ session, missionId: mission }: { session: Session; missionId: string }) {
-  const cards = cardsOfMission(mission)
+export function ProjectorCards({ session, missionId }: { session: InstructorSession; missionId: string }) {
+  const cards = cardsOfMission(missionId)
   if (cards.length === 0) return null
   return (
     <p class="card-links">

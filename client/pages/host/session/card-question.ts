@@ -1,14 +1,14 @@
 import { useLayoutEffect } from 'preact/hooks'
 import { isCardId } from '#shared/lesson/cards/ids.ts'
-import { useKeys } from '../../../components/hooks/use-keys.ts'
+import { useShortcutKeys } from '../../../components/hooks/use-keys.ts'
 import { deck } from '../../../localized/cards.ts'
 import { latinKey } from '../../../model/student/digit-key.ts'
-import type { InRound, Session } from '../state/session.ts'
+import type { SessionProps, InstructorSession } from '../state/session.ts'
 import { markVoted } from './votes.ts'
 
 /** Polls the class with a concept card's question. A card without a vote is marked as done, so that Space advances. */
-export function startCardPoll(session: Session, id: string): void {
-  const running = session.running.peek()
+export function startCardPoll(session: InstructorSession, id: string): void {
+  const running = session.runningPlan.peek()
   if (!isCardId(id)) return
   const { question, answer, vote } = deck[id]
   if (vote === null) return running === null ? undefined : markVoted(running)
@@ -20,17 +20,17 @@ export function startCardPoll(session: Session, id: string): void {
  * Returns a function that polls the class with the current card's question, and binds it to the A key. Returns null if
  * no card is shown, the card has no vote, or a poll is already running.
  */
-export function useCardQuestion({ session, lobby }: InRound): (() => void) | null {
+export function useCardQuestion({ session, lobby }: SessionProps): (() => void) | null {
   const slide = lobby.shown?.slide
   const id = slide?.kind === 'card' && isCardId(slide.card) ? slide.card : null
   const question = session.question.value
   const startPoll = id === null || deck[id].vote === null || question !== null ? null : () => startCardPoll(session, id)
   const isVoteDone = id !== null && question?.text === deck[id].question
   useLayoutEffect(() => {
-    const running = session.running.peek()
+    const running = session.runningPlan.peek()
     if (isVoteDone && running !== null) markVoted(running)
   }, [id, isVoteDone])
-  useKeys(event => {
+  useShortcutKeys(event => {
     if (latinKey(event).toLowerCase() === 'a') startPoll?.()
   })
   return startPoll

@@ -4,25 +4,25 @@ import { presetPlans } from '#shared/lesson/sessions/ready.ts'
 import { Button } from '../../../components/index.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 import { texts } from '../../../texts/session.ts'
-import type { InRound, Session } from '../state/session.ts'
-import { backMove, nextMove, skipVoteMove } from './lead.ts'
+import type { SessionProps, InstructorSession } from '../state/session.ts'
+import { backAction, nextAction, skipVoteAction } from './lead.ts'
 import { cueName, planNameAndLength, currentGuidance } from './names.ts'
-import { SessionStrip, WhenLate } from './strip.tsx'
-import type { Led } from './strip.tsx'
+import { SessionStrip, ShortenControls } from './strip.tsx'
+import type { RunningSessionProps } from './strip.tsx'
 
 /** Footer between rounds: the steps of the session plan, what to skip if late, and the action bound to Space. */
-export function SessionDock({ session, lobby, hasGuide }: InRound & { hasGuide: boolean }) {
-  const running = session.running.value
-  const next = nextMove({ session, lobby })
-  const back = backMove({ session, lobby })
-  const skip = skipVoteMove({ session, lobby })
-  if (next === null) return lobby.phase === 'lobby' && lobby.round === 0 ? <Offer session={session} /> : null
+export function SessionDock({ session, lobby, hasGuide }: SessionProps & { hasGuide: boolean }) {
+  const running = session.runningPlan.value
+  const next = nextAction({ session, lobby })
+  const back = backAction({ session, lobby })
+  const skip = skipVoteAction({ session, lobby })
+  if (next === null) return lobby.phase === 'lobby' && lobby.round === 0 ? <ReadyPlansOffer session={session} /> : null
   return (
     <footer class="session-dock">
       {running !== null && <SessionStrip session={session} lobby={lobby} />}
-      {running !== null && hasGuide && <Guide session={session} lobby={lobby} running={running} />}
+      {running !== null && hasGuide && <StepGuide session={session} lobby={lobby} running={running} />}
       <div class="session-keys">
-        {running !== null && <WhenLate session={session} lobby={lobby} running={running} />}
+        {running !== null && <ShortenControls session={session} lobby={lobby} running={running} />}
         {back !== null && (
           <Button kind="quiet" icon="left" onClick={back.run}>
             {back.label}
@@ -33,13 +33,13 @@ export function SessionDock({ session, lobby, hasGuide }: InRound & { hasGuide: 
             {skip.label}
           </Button>
         )}
-        <NextKey label={next.label} onClick={next.run} />
+        <NextButton label={next.label} onClick={next.run} />
       </div>
     </footer>
   )
 }
 
-function NextKey({ label, onClick }: { label: string; onClick(): void }) {
+function NextButton({ label, onClick }: { label: string; onClick(): void }) {
   return (
     <button type="button" class="key key-hot session-next" aria-keyshortcuts="Space" onClick={onClick}>
       <span class="key-cap" aria-hidden="true">
@@ -53,7 +53,7 @@ function NextKey({ label, onClick }: { label: string; onClick(): void }) {
 }
 
 /** Offers the built-in session plans to a class that has not started. */
-function Offer({ session }: { session: Session }) {
+function ReadyPlansOffer({ session }: { session: InstructorSession }) {
   return (
     <footer class="session-offer">
       <p>{texts.choose.offer}</p>
@@ -67,9 +67,9 @@ function Offer({ session }: { session: Session }) {
 }
 
 /** Shows what is on the projector in this step, what the students do, and what to say. */
-export function Guide({ session, running }: Led) {
-  const { plan, at } = running
-  const cue = cueAt(plan, at)
+export function StepGuide({ session, running }: RunningSessionProps) {
+  const { plan, at: position } = running
+  const cue = cueAt(plan, position)
   if (cue === undefined) return null
   const { students, talkingPoints } = currentGuidance(running)
   return (
@@ -77,7 +77,7 @@ export function Guide({ session, running }: Led) {
       <div class="session-wall">
         <dt>{texts.guide.projector}</dt>
         <dd>
-          {cueName(plan, cue)} <OtherPages session={session} running={running} />
+          {cueName(plan, cue)} <CueLink session={session} running={running} />
         </dd>
       </div>
       {students !== '' && (
@@ -97,8 +97,8 @@ export function Guide({ session, running }: Led) {
 }
 
 /** Shows what to say and what comes next during a round, when the dock is hidden. */
-export function RoundGuide({ session }: { session: Session }) {
-  const running = session.running.value
+export function RoundGuide({ session }: { session: InstructorSession }) {
+  const running = session.runningPlan.value
   if (running === null) return null
   const { talkingPoints } = currentGuidance(running)
   const [next] = cuePositionsFrom(running, running.at, 1)
@@ -116,8 +116,14 @@ export function RoundGuide({ session }: { session: Session }) {
 }
 
 /** Links to the page that the current cue needs: the lab, or the replay of the cluster with the worst violation. */
-function OtherPages({ session, running: { plan, at } }: { session: Session; running: RunningSession }) {
-  const kind = cueAt(plan, at)?.kind
+function CueLink({
+  session,
+  running: { plan, at: position },
+}: {
+  session: InstructorSession
+  running: RunningSession
+}) {
+  const kind = cueAt(plan, position)?.kind
   const link = (path: string, label: string) => (
     <a class="link" href={pathTo(path)} target="_blank" rel="noopener">
       {label}

@@ -1,8 +1,8 @@
 import type { ComponentChildren } from 'preact'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
-import type { InRound } from '../state/session.ts'
+import type { SessionProps } from '../state/session.ts'
 import { SessionDock } from './dock.tsx'
-import { useSessionKeys } from './keys.ts'
+import { useSessionShortcuts } from './keys.ts'
 import { isOneScreen } from './lead.ts'
 import './session.css'
 
@@ -10,11 +10,11 @@ import './session.css'
  * Wraps the page of the current phase with the session dock, or replaces it with the presenter view or the projector
  * view.
  */
-export function SessionFrame({ session, lobby, children }: InRound & { children: ComponentChildren }) {
-  useSessionKeys({ session, lobby })
-  const { shown } = lobby
-  const isLed = session.running.value !== null || shown !== undefined
-  const slides = useLoaded(() => (isLed ? import('./presenter.tsx') : undefined), [isLed])
+export function SessionFrame({ session, lobby, children }: SessionProps & { children: ComponentChildren }) {
+  useSessionShortcuts({ session, lobby })
+  const { shown: projected } = lobby
+  const isPresenting = session.runningPlan.value !== null || projected !== undefined
+  const presenterModule = useLoaded(() => (isPresenting ? import('./presenter.tsx') : undefined), [isPresenting])
   const oneScreenModule = useLoaded(
     () => (isOneScreen.value ? import('./one-screen.tsx') : undefined),
     [isOneScreen.value],
@@ -22,13 +22,13 @@ export function SessionFrame({ session, lobby, children }: InRound & { children:
   if (isOneScreen.value) return oneScreenModule && <oneScreenModule.OneScreen session={session} lobby={lobby} />
   if (lobby.phase === 'round') return <>{children}</>
   const presenter =
-    slides === null || shown === undefined || shown.slide.kind === 'result' ? null : (
-      <slides.Presenter session={session} lobby={lobby} shown={shown} slide={shown.slide} />
+    presenterModule === null || projected === undefined || projected.slide.kind === 'result' ? null : (
+      <presenterModule.Presenter session={session} lobby={lobby} activeSlide={projected} slide={projected.slide} />
     )
   return (
     <div class="session-frame">
       {presenter ?? children}
-      <SessionDock session={session} lobby={lobby} hasGuide={presenter === null || shown?.slide.kind === 'card'} />
+      <SessionDock session={session} lobby={lobby} hasGuide={presenter === null || projected?.slide.kind === 'card'} />
     </div>
   )
 }

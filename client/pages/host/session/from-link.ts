@@ -1,5 +1,5 @@
 import { signal } from '@preact/signals'
-import { showAddress } from '../../../link/page/history-entry.ts'
+import { replaceUrl } from '../../../link/page/history-entry.ts'
 import { setTabItem, getTabItem } from '../../../link/storage/tab.ts'
 
 /** URL fragment of the session plan that this tab was opened with. Stored until a class is open. */
@@ -10,7 +10,7 @@ export function takeSessionLink(): void {
   if (!location.hash.startsWith('#session=')) return
   linkedSession.value = location.hash
   setTabItem('session-link', location.hash)
-  showAddress(`${location.pathname}${location.search}`)
+  replaceUrl(`${location.pathname}${location.search}`)
 }
 
 /** Clears the fragment after its plan has been offered. */

@@ -3,19 +3,19 @@ import type { CuePosition, RunningSession } from '#shared/classroom/session/plan
 import { cueAt, cuePositionsFrom, wasPlayed } from '#shared/lesson/sessions/cues.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import type { QuestionView } from '#shared/wire/question.ts'
-import { marksPath } from '../../../components/class/marks-link.tsx'
+import { gradesPath } from '../../../components/class/marks-link.tsx'
 import { setTabItem, getTabItem } from '../../../link/storage/tab.ts'
 import { texts } from '../../../texts/session.ts'
 import { texts as voteTexts } from '../../../texts/vote.ts'
-import { adviceNow } from '../lesson/ask/vote-state.tsx'
-import type { InRound, Session } from '../state/session.ts'
+import { currentAdvice } from '../lesson/ask/vote-state.tsx'
+import type { SessionProps, InstructorSession } from '../state/session.ts'
 import { cueName } from './names.ts'
 import { cardToVoteOn } from './votes.ts'
 
 /** Determines what "next" and "back" do between rounds while a session plan runs or a slide is shown. */
 
 /** A navigation action and the label of its button. */
-export interface Move {
+export interface NavAction {
   label: string
   run(): void
 }
@@ -26,7 +26,7 @@ export interface Move {
  */
 export const isOneScreen = signal(getTabItem('one-screen') !== null)
 
-export function switchScreen(): void {
+export function toggleOneScreen(): void {
   isOneScreen.value = !isOneScreen.value
   setTabItem('one-screen', isOneScreen.value ? 'on' : null)
   // If the browser refuses full screen, the projector view fills the window.
@@ -34,35 +34,35 @@ export function switchScreen(): void {
   change?.catch(() => undefined)
 }
 
-const commanding = (session: Session, label: string, command: InstructorCommand): Move => ({
+const commandAction = (session: InstructorSession, label: string, command: InstructorCommand): NavAction => ({
   label,
   run: () => void session.command(command),
 })
 
 /** Goes to a cue, first dismissing any poll that would cover it. */
-export async function goTo(session: Session, at: CuePosition): Promise<void> {
+export async function goToCue(session: InstructorSession, position: CuePosition): Promise<void> {
   if (session.question.peek() !== null) await session.command({ kind: 'dismiss' })
-  await session.command({ kind: 'session-go', ...at })
+  await session.command({ kind: 'session-go', ...position })
 }
 
 /** Returns the next step of a poll: a second vote if advised, then the votes, the answer, and dismissal. */
-function afterQuestion(session: Session, question: QuestionView): Move {
-  const { disclosure: shows, correctAnswer: right } = question
-  if (adviceNow(question)?.next === 'talk') return commanding(session, voteTexts.again, { kind: 'vote-again' })
-  if (shows === 'nothing') return commanding(session, texts.next.votes, { kind: 'close-question' })
-  return shows === 'votes' && right !== null
-    ? commanding(session, texts.next.answer, { kind: 'close-question', disclosure: 'answer' })
-    : commanding(session, texts.next.dismiss, { kind: 'dismiss' })
+function nextPollAction(session: InstructorSession, question: QuestionView): NavAction {
+  const { disclosure, correctAnswer } = question
+  if (currentAdvice(question)?.next === 'talk') return commandAction(session, voteTexts.again, { kind: 'vote-again' })
+  if (disclosure === 'nothing') return commandAction(session, texts.next.votes, { kind: 'close-question' })
+  return disclosure === 'votes' && correctAnswer !== null
+    ? commandAction(session, texts.next.answer, { kind: 'close-question', disclosure: 'answer' })
+    : commandAction(session, texts.next.dismiss, { kind: 'dismiss' })
 }
 
 /** Returns the action bound to Space. Null during a round, or if there is neither a session plan nor a slide. */
-export function nextMove({ session, lobby }: InRound): Move | null {
-  const running = session.running.value
+export function nextAction({ session, lobby }: SessionProps): NavAction | null {
+  const running = session.runningPlan.value
   const question = session.question.value
   if (lobby.phase === 'round' || (running === null && lobby.shown === undefined)) return null
-  if (question !== null) return afterQuestion(session, question)
-  if (running === null) return commanding(session, texts.next.takeOff, { kind: 'show', slide: null })
-  const { plan, at } = running
+  if (question !== null) return nextPollAction(session, question)
+  if (running === null) return commandAction(session, texts.next.takeOff, { kind: 'show', slide: null })
+  const { plan, at: position } = running
   const card = cardToVoteOn({ session, lobby })
   // Imported on demand to keep the cards out of the initial bundle.
   if (card !== null)
@@ -70,45 +70,47 @@ export function nextMove({ session, lobby }: InRound): Move | null {
       label: texts.presenter.askAll,
       run: () => void import('./card-question.ts').then(({ startCardPoll }) => startCardPoll(session, card)),
     }
-  if (cueAt(plan, at)?.kind === 'round' && !wasPlayed(running, at))
+  if (cueAt(plan, position)?.kind === 'round' && !wasPlayed(running, position))
     return lobby.phase === 'briefing' && lobby.shown === undefined
-      ? commanding(session, texts.next.start, { kind: 'start', chaos: true })
-      : commanding(session, texts.next.brief, { kind: 'session-go', ...at })
-  return onwards(session, running)
+      ? commandAction(session, texts.next.start, { kind: 'start', chaos: true })
+      : commandAction(session, texts.next.brief, { kind: 'session-go', ...position })
+  return advanceAction(session, running)
 }
 
 /** Returns the action that skips the current card's vote, or null if no vote is pending. */
-export function skipVoteMove(props: InRound): Move | null {
-  const running = props.session.running.value
+export function skipVoteAction(props: SessionProps): NavAction | null {
+  const running = props.session.runningPlan.value
   return running === null || cardToVoteOn(props) === null
     ? null
-    : { ...onwards(props.session, running), label: texts.next.skipVote }
+    : { ...advanceAction(props.session, running), label: texts.next.skipVote }
 }
 
 /** Returns the action that goes to the next cue or, after the last cue, opens the grades. */
-function onwards(session: Session, running: RunningSession): Move {
-  const { plan, at } = running
-  const [next] = cuePositionsFrom(running, at, 1)
+function advanceAction(session: InstructorSession, running: RunningSession): NavAction {
+  const { plan, at: position } = running
+  const [next] = cuePositionsFrom(running, position, 1)
   const cue = next && cueAt(plan, next)
-  if (next !== undefined && cue !== undefined) return { label: cueName(plan, cue), run: () => void goTo(session, next) }
+  if (next !== undefined && cue !== undefined)
+    return { label: cueName(plan, cue), run: () => void goToCue(session, next) }
   // The grades page has student names, which must not be projected.
-  if (isOneScreen.value) return { label: texts.presenter.notesAgain, run: switchScreen }
+  if (isOneScreen.value) return { label: texts.presenter.notesAgain, run: toggleOneScreen }
   return {
-    label: texts.next.marks,
-    run: () => void open(marksPath(session.code, session.secret), '_blank', 'noreferrer'),
+    label: texts.next.grades,
+    run: () => void open(gradesPath(session.code, session.secret), '_blank', 'noreferrer'),
   }
 }
 
 /** Returns the action bound to the left arrow. Null at the first cue and during a round. */
-export function backMove({ session, lobby }: InRound): Move | null {
-  const running = session.running.value
-  const before = running === null || lobby.phase === 'round' ? undefined : cuePositionsFrom(running, running.at, -1)[0]
-  return before === undefined ? null : { label: texts.next.back, run: () => void goTo(session, before) }
+export function backAction({ session, lobby }: SessionProps): NavAction | null {
+  const running = session.runningPlan.value
+  const previous =
+    running === null || lobby.phase === 'round' ? undefined : cuePositionsFrom(running, running.at, -1)[0]
+  return previous === undefined ? null : { label: texts.next.back, run: () => void goToCue(session, previous) }
 }
 
-export const isBlanked = ({ shown }: InRound['lobby']): boolean =>
-  shown !== undefined && (shown.isBlanked || shown.slide.kind === 'blank')
+export const isBlanked = ({ shown: projected }: SessionProps['lobby']): boolean =>
+  projected !== undefined && (projected.isBlanked || projected.slide.kind === 'blank')
 
-export function switchBlank({ session, lobby }: InRound): void {
+export function toggleBlank({ session, lobby }: SessionProps): void {
   void session.command({ kind: 'blank', on: !isBlanked(lobby) })
 }

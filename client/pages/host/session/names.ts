@@ -7,8 +7,8 @@ import { classNumberOf } from '#shared/lesson/sessions/ready.ts'
 import { appliesAtCue } from '#shared/lesson/sessions/script-cues.ts'
 import { isSheetId, sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import { findPosition } from '#shared/sim/model/shown/position.ts'
-import { stopOf, getCourseEntryText } from '../../../localized/course.ts'
-import { missionNow } from '../../../localized/missions.ts'
+import { findCourseEntry, getCourseEntryText } from '../../../localized/course.ts'
+import { getMissionIfLoaded } from '../../../localized/missions.ts'
 import { language } from '../../../texts/language.ts'
 import { texts } from '../../../texts/session.ts'
 
@@ -18,13 +18,15 @@ export const cardName = (id: string): string => (isCardId(id) ? cardRegistry[id]
 export const sheetName = (id: string): string => (isSheetId(id) ? sheetTitle(id, language) : id)
 
 export function missionName(missionId: string): string {
-  const stop = stopOf(missionId)
+  const stop = findCourseEntry(missionId)
   return stop === undefined ? missionId : getCourseEntryText(stop).name
 }
 
 /** Uses the id of a start position until its mission has loaded. */
 const roundName = (missionId: string, position: string | undefined): string =>
-  position === undefined ? missionName(missionId) : (findPosition(missionNow(missionId), position)?.title ?? position)
+  position === undefined
+    ? missionName(missionId)
+    : (findPosition(getMissionIfLoaded(missionId), position)?.title ?? position)
 
 export function planName(plan: SessionPlan): string {
   if (plan.title !== undefined) return plan.title
@@ -38,8 +40,8 @@ export const planNameAndLength = (plan: SessionPlan): string => texts.titles.lon
 /** Returns a step's name, numbered if the plan has several steps of that kind. */
 export function stepName({ steps }: SessionPlan, index: number): string {
   const kind = steps[index]?.kind ?? 'orient'
-  const alike = steps.flatMap((step, at) => (step.kind === kind ? [at] : []))
-  return alike.length > 1 ? `${texts.steps[kind]} ${alike.indexOf(index) + 1}` : texts.steps[kind]
+  const sameKindIndexes = steps.flatMap((step, stepIndex) => (step.kind === kind ? [stepIndex] : []))
+  return sameKindIndexes.length > 1 ? `${texts.steps[kind]} ${sameKindIndexes.indexOf(index) + 1}` : texts.steps[kind]
 }
 
 export function cueName(plan: SessionPlan, cue: Cue): string {
@@ -59,17 +61,19 @@ export function cueName(plan: SessionPlan, cue: Cue): string {
 
 /** Returns what students do in a step and what to say: the instructor's own text, else the built-in text, else ''. */
 export function stepGuidance({ script, students, say: talkingPoints }: SessionStep): { students: string; say: string } {
-  const ready = Object.entries(texts.scripts).find(([id]) => id === script)?.[1]
-  return { students: students ?? ready?.[0] ?? '', say: talkingPoints ?? ready?.[1] ?? '' }
+  const builtIn = Object.entries(texts.scripts).find(([id]) => id === script)?.[1]
+  return { students: students ?? builtIn?.[0] ?? '', say: talkingPoints ?? builtIn?.[1] ?? '' }
 }
 
 /** Returns the parts of the current step's guidance that apply at the current cue. */
 export function currentGuidance(running: RunningSession): { students: string; talkingPoints: string } {
-  const { plan, at } = running
-  const step = plan.steps[at.step]
-  const now = (line: 'students' | 'say'): string =>
-    step !== undefined && appliesAtCue(step, line, at.cue, firstCue(running, at.step)) ? stepGuidance(step)[line] : ''
-  return { students: now('students'), talkingPoints: now('say') }
+  const { plan, at: position } = running
+  const step = plan.steps[position.step]
+  const textFor = (field: 'students' | 'say'): string =>
+    step !== undefined && appliesAtCue(step, field, position.cue, firstCue(running, position.step))
+      ? stepGuidance(step)[field]
+      : ''
+  return { students: textFor('students'), talkingPoints: textFor('say') }
 }
 
 /** Describes how these cues change when the session runs late. Returns '' if none does. */

@@ -3,9 +3,9 @@ import { Button } from '../../../components/index.ts'
 import { connectProjector } from '../../../link/room/wall-link.ts'
 import { texts } from '../../../texts/session.ts'
 import { ProjectorPage } from '../../wall/wall.tsx'
-import type { InRound } from '../state/session.ts'
+import type { SessionProps } from '../state/session.ts'
 import { useCardQuestion } from './card-question.ts'
-import { nextMove, switchScreen } from './lead.ts'
+import { nextAction, toggleOneScreen } from './lead.ts'
 import { formatStepTimeLeft } from './strip.tsx'
 import '../../wall/wall.css'
 import '../../wall/after-round.css'
@@ -14,10 +14,10 @@ import '../../wall/after-round.css'
  * Shows the projector view, which has no student names, above a row of controls. For an instructor whose only screen is
  * the projector.
  */
-export function OneScreen({ session, lobby }: InRound) {
+export function OneScreen({ session, lobby }: SessionProps) {
   const link = useMemo(() => connectProjector({ code: session.code, key: session.secret }), [session])
-  const running = session.running.value
-  const next = nextMove({ session, lobby })
+  const running = session.runningPlan.value
+  const next = nextAction({ session, lobby })
   const startPoll = useCardQuestion({ session, lobby })
   useEffect(() => () => link.close(), [link])
   return (
@@ -26,7 +26,7 @@ export function OneScreen({ session, lobby }: InRound) {
         <ProjectorPage link={link} />
       </div>
       <footer>
-        <Button kind="quiet" onClick={switchScreen}>
+        <Button kind="quiet" onClick={toggleOneScreen}>
           <kbd>W</kbd> {texts.presenter.notesAgain}
         </Button>
         <span>{running !== null && formatStepTimeLeft(session, running)}</span>

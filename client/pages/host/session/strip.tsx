@@ -11,23 +11,23 @@ import {
 import { firstCue } from '#shared/lesson/sessions/cues.ts'
 import { Button } from '../../../components/index.ts'
 import { texts } from '../../../texts/session.ts'
-import { followTime } from '../state/session.ts'
-import type { InRound, Session } from '../state/session.ts'
-import { goTo } from './lead.ts'
+import { subscribeToTicks } from '../state/session.ts'
+import type { SessionProps, InstructorSession } from '../state/session.ts'
+import { goToCue } from './lead.ts'
 import { describeLateChanges, stepName } from './names.ts'
 
-export interface Led extends InRound {
+export interface RunningSessionProps extends SessionProps {
   running: RunningSession
 }
 
 /** Formats the time left in the current step, or by how much it has overrun. */
-export function formatStepTimeLeft(session: Session, running: RunningSession): string {
-  followTime(session)
-  const leftMs = stepLeftMs(running, session.serverMs())
-  return leftMs >= 0 ? texts.left(formatDuration(leftMs)) : texts.over(formatDuration(-leftMs))
+export function formatStepTimeLeft(session: InstructorSession, running: RunningSession): string {
+  subscribeToTicks(session)
+  const remainingMs = stepLeftMs(running, session.serverMs())
+  return remainingMs >= 0 ? texts.left(formatDuration(remainingMs)) : texts.over(formatDuration(-remainingMs))
 }
 
-export function SessionKey({ session }: { session: Session }) {
+export function SessionPlansButton({ session }: { session: InstructorSession }) {
   return (
     <Button
       kind="quiet"
@@ -45,14 +45,14 @@ export function SessionKey({ session }: { session: Session }) {
  * Shows the steps of the session plan in a row, with the time left in the current one. Between rounds, a click jumps to
  * a step.
  */
-export function SessionStrip({ session, lobby }: InRound) {
-  const running = session.running.value
+export function SessionStrip({ session, lobby }: SessionProps) {
+  const running = session.runningPlan.value
   return (
     <section class="session-strip" aria-label={texts.label}>
-      {(running === null || lobby.phase === 'round') && <SessionKey session={session} />}
+      {(running === null || lobby.phase === 'round') && <SessionPlansButton session={session} />}
       {running !== null && (
         <>
-          <Steps session={session} lobby={lobby} running={running} />
+          <StepList session={session} lobby={lobby} running={running} />
           <span class="session-left">
             <span>{formatStepTimeLeft(session, running)}</span>{' '}
             <small>
@@ -68,13 +68,14 @@ export function SessionStrip({ session, lobby }: InRound) {
   )
 }
 
-function Steps({ session, lobby, running }: Led) {
-  followTime(session)
-  const { plan, at, shortened } = running
-  const usedShare = 1 - stepLeftMs(running, session.serverMs()) / (Math.max(1, stepMinutes(running, at.step)) * 60_000)
-  const go = (step: number): void => {
+function StepList({ session, lobby, running }: RunningSessionProps) {
+  subscribeToTicks(session)
+  const { plan, at: position, shortened } = running
+  const usedShare =
+    1 - stepLeftMs(running, session.serverMs()) / (Math.max(1, stepMinutes(running, position.step)) * 60_000)
+  const goToStep = (step: number): void => {
     if (lobby.phase === 'round') session.showNotice(texts.inRound)
-    else void goTo(session, { step, cue: firstCue(running, step) })
+    else void goToCue(session, { step, cue: firstCue(running, step) })
   }
   return (
     <ol>
@@ -82,14 +83,14 @@ function Steps({ session, lobby, running }: Led) {
         <li key={step} style={{ flexGrow: minutes }}>
           <button
             type="button"
-            class={`${step < at.step ? 'is-past' : ''} ${shortened.includes(step) ? 'is-short' : ''}`}
-            aria-current={step === at.step ? 'step' : undefined}
+            class={`${step < position.step ? 'is-past' : ''} ${shortened.includes(step) ? 'is-short' : ''}`}
+            aria-current={step === position.step ? 'step' : undefined}
             title={texts.step(stepName(plan, step), stepMinutes(running, step))}
-            onClick={() => go(step)}
+            onClick={() => goToStep(step)}
           >
             {stepName(plan, step)}
             {shortened.includes(step) && <span class="sr-only">, {texts.late.shortened}</span>}
-            {step === at.step && <i aria-hidden="true" style={{ width: `${Math.min(1, usedShare) * 100}%` }} />}
+            {step === position.step && <i aria-hidden="true" style={{ width: `${Math.min(1, usedShare) * 100}%` }} />}
           </button>
         </li>
       ))}
@@ -98,23 +99,26 @@ function Steps({ session, lobby, running }: Led) {
 }
 
 /** Suggests what to shorten or skip, with a button that does so. Highlighted once the session runs late. */
-export function WhenLate({ session, running }: Led) {
-  followTime(session)
-  const { plan, at, shortened } = running
+export function ShortenControls({ session, running }: RunningSessionProps) {
+  subscribeToTicks(session)
+  const { plan, at: position, shortened } = running
   const lateMs = behindMs(running, session.serverMs())
   const isLate = lateMs >= LATE_THRESHOLD_MS
   const step = stepToShorten(running)
-  const undone = shortened.findLast(one => one >= at.step)
-  const shorten = (which: number, on: boolean): void =>
-    void session.command({ kind: 'session-shorten', step: which, on })
-  const what =
-    step === null ? '' : describeLateChanges(plan, plan.steps[step]?.cues.slice(step === at.step ? at.cue : 0) ?? [])
+  const stepToRestore = shortened.findLast(index => index >= position.step)
+  const shorten = (stepIndex: number, on: boolean): void =>
+    void session.command({ kind: 'session-shorten', step: stepIndex, on })
+  const changesText =
+    step === null
+      ? ''
+      : describeLateChanges(plan, plan.steps[step]?.cues.slice(step === position.step ? position.cue : 0) ?? [])
   return (
     <div class={isLate ? 'session-late is-late' : 'session-late'}>
       {(isLate || step !== null) && (
         <p>
           <b>{isLate ? texts.late.behind(Math.floor(lateMs / 60_000)) : texts.late.when}</b>{' '}
-          {step !== null && (step === at.step ? what : texts.late.inStep(stepName(plan, step), what))}
+          {step !== null &&
+            (step === position.step ? changesText : texts.late.inStep(stepName(plan, step), changesText))}
         </p>
       )}
       {step !== null && (
@@ -122,8 +126,13 @@ export function WhenLate({ session, running }: Led) {
           <kbd>L</kbd> {texts.late.key}
         </Button>
       )}
-      {undone !== undefined && (
-        <Button kind="quiet" icon="undo" title={stepName(plan, undone)} onClick={() => shorten(undone, false)}>
+      {stepToRestore !== undefined && (
+        <Button
+          kind="quiet"
+          icon="undo"
+          title={stepName(plan, stepToRestore)}
+          onClick={() => shorten(stepToRestore, false)}
+        >
           {texts.late.undo}
         </Button>
       )}

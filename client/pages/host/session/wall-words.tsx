@@ -20,14 +20,14 @@ export function ProjectorCaption({ mission, ids, part }: ProjectorCaptionProps) 
   const recordings = useRecordings(ids)
   const highlight = useSteps(() => (recordings?.length ? highlightSteps(mission, recordings) : null), [recordings])
   if (highlight === null) return recordings?.length === 0 ? null : <p class="session-moment quiet">{debrief.lifting}</p>
-  const { title, promise, question, answer } = describeHighlight(highlight, mission)
+  const { title, invariantText, question, answer } = describeHighlight(highlight, mission)
   return (
     <dl class="session-moment">
       <dt>{texts.presenter.now}</dt>
       <dd>
-        {title}, {debrief.projector.at(formatClock(highlight.map.atMs, 'm:ss'))}. {promise}
+        {title}, {debrief.projector.at(formatClock(highlight.map.atMs, 'm:ss'))}. {invariantText}
       </dd>
-      <dt>{texts.moment.asks}</dt>
+      <dt>{texts.moment.question}</dt>
       <dd>
         <b>{question}</b>
       </dd>

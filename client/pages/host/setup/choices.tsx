@@ -1,19 +1,19 @@
 import { WRONG_COSTS, WRONG_COSTS_MAX } from '#shared/sim/model/limits.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
-import { ownChoices } from '../../../model/cluster/own-choices.ts'
+import { missionChoices } from '../../../model/cluster/own-choices.ts'
 import { texts } from '../../../texts/host.ts'
 
 const t = texts.setup
 
 /** Edits the cluster-wide numeric parameters of the next round, and the cost of a wrong answer. */
-export function Choices({
+export function ClusterParameters({
   mission,
-  nodes,
+  nodeCount,
   chosen,
   onChoose,
 }: {
   mission: Mission
-  nodes: number
+  nodeCount: number
   chosen: { readonly [name: string]: number }
   onChoose: (chosen: { readonly [name: string]: number }) => void
 }) {
@@ -25,19 +25,21 @@ export function Choices({
     <details class="setup-numbers">
       <summary>{t.numbers}</summary>
       <div class="setup-choices">
-        {ownChoices(mission).map(([name, choice]) => (
+        {missionChoices(mission).map(([name, choice]) => (
           <label class="setup-field" key={name}>
             <span>{choice.label}</span>
             <select
               class="field"
-              value={chosen[name] ?? choice.defaultValue(nodes)}
-              onChange={event => choose(name, Number(event.currentTarget.value), choice.defaultValue(nodes))}
+              value={chosen[name] ?? choice.defaultValue(nodeCount)}
+              onChange={event => choose(name, Number(event.currentTarget.value), choice.defaultValue(nodeCount))}
             >
-              {Array.from({ length: choice.max(nodes) - choice.min + 1 }, (_, at) => choice.min + at).map(value => (
-                <option key={value} value={value}>
-                  {value}
-                </option>
-              ))}
+              {Array.from({ length: choice.max(nodeCount) - choice.min + 1 }, (_, offset) => choice.min + offset).map(
+                value => (
+                  <option key={value} value={value}>
+                    {value}
+                  </option>
+                ),
+              )}
             </select>
           </label>
         ))}

@@ -1,9 +1,9 @@
 import { useId, useState } from 'preact/hooks'
 import { courseStops, getCourseEntryText } from '../../../localized/course.ts'
-import { missionNow } from '../../../localized/missions.ts'
+import { getMissionIfLoaded } from '../../../localized/missions.ts'
 import { texts as courseTexts } from '../../../texts/course.ts'
 import { texts } from '../../../texts/host.ts'
-import type { Session } from '../state/session.ts'
+import type { InstructorSession } from '../state/session.ts'
 import { CourseSheet } from './course-sheet.tsx'
 
 /** Selects the mission of the next round, from a list or from the course map. */
@@ -12,7 +12,7 @@ export function MissionField({
   current,
   onChoose,
 }: {
-  session: Session
+  session: InstructorSession
   current: string
   /** `position` is the id of one of the mission's start positions. */
   onChoose: (id: string, position?: string) => void
@@ -20,7 +20,7 @@ export function MissionField({
   const [showsMap, setShowsMap] = useState(false)
   const listId = useId()
   // Choosing a mission applies its defaults immediately, so start loading all missions in the background.
-  const isLoading = courseStops.map(({ id }) => missionNow(id)).includes(null)
+  const isLoading = courseStops.map(({ id }) => getMissionIfLoaded(id)).includes(null)
   return (
     <div class="setup-field">
       <span class="setup-mission">
@@ -54,7 +54,7 @@ export function MissionField({
         ))}
         <optgroup label={texts.setup.positions}>
           {courseStops.flatMap(stop =>
-            Object.entries(missionNow(stop.id)?.positions ?? {}).map(([id, { title }]) => (
+            Object.entries(getMissionIfLoaded(stop.id)?.positions ?? {}).map(([id, { title }]) => (
               <option key={`${stop.id}/${id}`} value={`${stop.id}/${id}`}>
                 {`${getCourseEntryText(stop).name}: ${title}`}
               </option>
@@ -65,8 +65,8 @@ export function MissionField({
       {showsMap && (
         <CourseSheet
           session={session}
-          current={current}
-          onTake={id => onChoose(id)}
+          currentMissionId={current}
+          onConfirm={id => onChoose(id)}
           onClose={() => setShowsMap(false)}
         />
       )}

@@ -1,20 +1,28 @@
 import { useRef, useState } from 'preact/hooks'
-import { missionNow } from '../../../localized/missions.ts'
+import { getMissionIfLoaded } from '../../../localized/missions.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { expandChosenPlan } from '#shared/chaos/repeat-plan.ts'
 import { ROUND_MINUTES_DEFAULT, maxRoundMinutes, simulatedMs } from '#shared/classroom/round-length.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import type { Level } from '#shared/sim/model/types.ts'
-import { Button, FilePick, Segmented } from '../../../components/index.ts'
+import { Button, FilePicker, Segmented } from '../../../components/index.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import { texts as common } from '../../../texts/common.ts'
 import { texts as directTexts } from '../../../texts/direct.ts'
 import { texts } from '../../../texts/host.ts'
 import { texts as sessionTexts } from '../../../texts/session.ts'
-import { download, isMonkey, loaded, monkey, planRuns, readFile, setPlanRuns } from '../faults/plans.ts'
-import { Choices } from './choices.tsx'
+import {
+  downloadPlan,
+  isRandomPlan,
+  loadedPlan,
+  createRandomPlan,
+  autoRunPlan,
+  readPlanFile,
+  setAutoRunPlan,
+} from '../faults/plans.ts'
+import { ClusterParameters } from './choices.tsx'
 import { MissionField } from './mission-field.tsx'
-import type { Session } from '../state/session.ts'
+import type { InstructorSession } from '../state/session.ts'
 import { fitStepsToRound } from '#shared/chaos/mission-plan.ts'
 import { findPosition } from '#shared/sim/model/shown/position.ts'
 import { PositionField } from '../../../components/position/position-field.tsx'
@@ -23,8 +31,8 @@ const t = texts.setup
 const levels: readonly Level[] = LEVELS
 
 /** Longest expected delay between the server accepting a setup and the lobby state showing it. */
-const lobbyShowsMs = 300
-interface Wish {
+const LOBBY_SYNC_MS = 300
+interface RoundSetup {
   scenario: string
   level: Level
   clusterSize: number
@@ -35,58 +43,65 @@ interface Wish {
 }
 
 /** Selectable round lengths, in real minutes. */
-const roundMinutes: readonly number[] = [3, 5, 8, 10, 15, 20, 30, 45, 60]
+const ROUND_MINUTES_OPTIONS: readonly number[] = [3, 5, 8, 10, 15, 20, 30, 45, 60]
 
 /** Form for the next round: mission, help level, cluster size, length and source of faults. */
-export function Setup({ session, lobby }: { session: Session; lobby: LobbyView }) {
+export function SetupForm({ session, lobby }: { session: InstructorSession; lobby: LobbyView }) {
   const mission = session.mission()
   const speed = mission?.speed(lobby.level) ?? 1
-  const wished = useRef<Wish | null>(null)
-  const setUp = (change: Partial<Wish>): void => {
-    const wish: Wish = {
+  const pendingSetup = useRef<RoundSetup | null>(null)
+  const updateSetup = (change: Partial<RoundSetup>): void => {
+    const setup: RoundSetup = {
       scenario: lobby.missionId,
       level: lobby.level,
       clusterSize: lobby.clusterSize,
       minutes: lobby.minutes,
-      sameLuck: lobby.sameLuck,
+      sameLuck: lobby.sameSeed,
       chosen: lobby.chosen,
       position: lobby.position,
-      ...wished.current,
+      ...pendingSetup.current,
       ...change,
     }
-    const { scenario: missionId } = wish
-    const next = missionNow(missionId)
-    const { min = 3, max = 7 } = next?.nodes ?? {}
-    const size = (wish.clusterSize =
-      findPosition(next, wish.position)?.nodes ?? Math.max(min, Math.min(max, wish.clusterSize)))
-    if (next !== null) wish.minutes = Math.min(wish.minutes, maxRoundMinutes(next, wish.level))
+    const { scenario: missionId } = setup
+    const nextMission = getMissionIfLoaded(missionId)
+    const { min = 3, max = 7 } = nextMission?.nodes ?? {}
+    const size = (setup.clusterSize =
+      findPosition(nextMission, setup.position)?.nodes ?? Math.max(min, Math.min(max, setup.clusterSize)))
+    if (nextMission !== null) setup.minutes = Math.min(setup.minutes, maxRoundMinutes(nextMission, setup.level))
     // Parameters chosen for another mission or cluster size may be invalid here.
-    if (missionId !== lobby.missionId || size !== lobby.clusterSize) wish.chosen = {}
+    if (missionId !== lobby.missionId || size !== lobby.clusterSize) setup.chosen = {}
     // The command carries all fields. Until the lobby reflects it, further changes build on this value and not on the
     // stale lobby.
-    wished.current = wish
-    void session.command({ kind: 'set-up', ...wish }).finally(() =>
+    pendingSetup.current = setup
+    void session.command({ kind: 'set-up', ...setup }).finally(() =>
       setTimeout(() => {
-        if (wished.current === wish) wished.current = null
-      }, lobbyShowsMs),
+        if (pendingSetup.current === setup) pendingSetup.current = null
+      }, LOBBY_SYNC_MS),
     )
     // A random plan names specific nodes, so regenerate it for a new size or mission.
-    if (next !== null && whoOf(session) === 'monkey' && (size !== lobby.clusterSize || missionId !== lobby.missionId))
-      void session.command({ kind: 'plan', plan: monkey(next, size) })
+    if (
+      nextMission !== null &&
+      faultSourceOf(session) === 'monkey' &&
+      (size !== lobby.clusterSize || missionId !== lobby.missionId)
+    )
+      void session.command({ kind: 'plan', plan: createRandomPlan(nextMission, size) })
   }
-  const only = findPosition(mission, lobby.position)?.nodes
-  const minSize = only ?? mission?.nodes.min ?? 3
-  const sizes = Array.from({ length: (only ?? mission?.nodes.max ?? 7) - minSize + 1 }, (_, index) => minSize + index)
+  const fixedSize = findPosition(mission, lobby.position)?.nodes
+  const minSize = fixedSize ?? mission?.nodes.min ?? 3
+  const sizes = Array.from(
+    { length: (fixedSize ?? mission?.nodes.max ?? 7) - minSize + 1 },
+    (_, index) => minSize + index,
+  )
   return (
     <div class="setup">
       <MissionField
         session={session}
         current={lobby.missionId}
         onChoose={(missionId, position) => {
-          const next = missionNow(missionId)
-          const { defaultLevel } = next ?? {}
-          const { minutes } = findPosition(next, position) ?? {}
-          setUp({
+          const nextMission = getMissionIfLoaded(missionId)
+          const { defaultLevel } = nextMission ?? {}
+          const { minutes } = findPosition(nextMission, position) ?? {}
+          updateSetup({
             scenario: missionId,
             position,
             ...(minutes === undefined ? {} : { minutes }),
@@ -100,7 +115,9 @@ export function Setup({ session, lobby }: { session: Session; lobby: LobbyView }
           mission={mission}
           value={lobby.position}
           labels={t.position}
-          onChange={(id, position) => setUp({ position: id, minutes: position?.minutes ?? ROUND_MINUTES_DEFAULT })}
+          onChange={(id, position) =>
+            updateSetup({ position: id, minutes: position?.minutes ?? ROUND_MINUTES_DEFAULT })
+          }
         />
       )}
       <div class="setup-field">
@@ -108,7 +125,7 @@ export function Setup({ session, lobby }: { session: Session; lobby: LobbyView }
         <Segmented
           label={t.helpLevel}
           value={lobby.level}
-          onChange={level => setUp({ level })}
+          onChange={level => updateSetup({ level })}
           options={levels.map(value => ({ value, label: common.levels[value] }))}
         />
         <small>
@@ -120,19 +137,19 @@ export function Setup({ session, lobby }: { session: Session; lobby: LobbyView }
         <div class="setup-field">
           <span class="setup-nodes">
             {t.nodes}
-            <label class="setup-luck" title={t.sameLuckNote}>
+            <label class="setup-luck" title={t.sameSeedNote}>
               <input
                 type="checkbox"
-                checked={lobby.sameLuck}
-                onChange={event => setUp({ sameLuck: event.currentTarget.checked })}
+                checked={lobby.sameSeed}
+                onChange={event => updateSetup({ sameLuck: event.currentTarget.checked })}
               />
-              <span>{t.sameLuck}</span>
+              <span>{t.sameSeed}</span>
             </label>
           </span>
           <Segmented
             label={t.nodes}
             value={lobby.clusterSize}
-            onChange={clusterSize => setUp({ clusterSize })}
+            onChange={clusterSize => updateSetup({ clusterSize })}
             options={sizes.map(value => ({ value, label: String(value) }))}
           />
         </div>
@@ -141,9 +158,9 @@ export function Setup({ session, lobby }: { session: Session; lobby: LobbyView }
           <select
             class="setup-minutes"
             value={lobby.minutes}
-            onChange={event => setUp({ minutes: Number(event.currentTarget.value) })}
+            onChange={event => updateSetup({ minutes: Number(event.currentTarget.value) })}
           >
-            {[...new Set([...roundMinutes, lobby.minutes])]
+            {[...new Set([...ROUND_MINUTES_OPTIONS, lobby.minutes])]
               .filter(minutes => mission === null || minutes <= maxRoundMinutes(mission, lobby.level))
               .map(minutes => (
                 <option key={minutes} value={minutes}>
@@ -154,68 +171,68 @@ export function Setup({ session, lobby }: { session: Session; lobby: LobbyView }
         </label>
       </div>
       {mission !== null && (
-        <Choices
+        <ClusterParameters
           mission={mission}
-          nodes={lobby.clusterSize}
+          nodeCount={lobby.clusterSize}
           chosen={lobby.chosen}
-          onChoose={chosen => setUp({ chosen })}
+          onChoose={chosen => updateSetup({ chosen })}
         />
       )}
-      <Breaker session={session} lobby={lobby} />
+      <FaultSourceField session={session} lobby={lobby} />
     </div>
   )
 }
 
-type Who = 'mission' | 'none' | 'monkey' | 'file'
+type FaultSource = 'mission' | 'none' | 'monkey' | 'file'
 
-function whoOf(session: Session): Who {
+function faultSourceOf(session: InstructorSession): FaultSource {
   const plan = session.plan.value
-  if (!planRuns.value) return 'none'
-  return plan === null ? 'mission' : isMonkey(plan) ? 'monkey' : 'file'
+  if (!autoRunPlan.value) return 'none'
+  return plan === null ? 'mission' : isRandomPlan(plan) ? 'monkey' : 'file'
 }
 
 /**
  * Selects the source of faults in the next rounds: the mission's plan, manual injection only, a random plan, or a file.
  */
-function Breaker({ session, lobby }: { session: Session; lobby: LobbyView }) {
+function FaultSourceField({ session, lobby }: { session: InstructorSession; lobby: LobbyView }) {
   const [error, setError] = useState<string | null>(null)
   const mission = session.mission()
-  const use = async (plan: FaultPlan | null): Promise<void> => {
-    if (await session.command({ kind: 'plan', plan })) setPlanRuns(true)
+  const applyPlan = async (plan: FaultPlan | null): Promise<void> => {
+    if (await session.command({ kind: 'plan', plan })) setAutoRunPlan(true)
   }
-  const choose = (who: Who): void => {
+  const choose = (source: FaultSource): void => {
     setError(null)
-    if (who === 'none') setPlanRuns(false)
-    else if (who === 'mission') void use(null)
-    else if (who === 'monkey' && mission !== null) void use(monkey(mission, lobby.clusterSize))
+    if (source === 'none') setAutoRunPlan(false)
+    else if (source === 'mission') void applyPlan(null)
+    else if (source === 'monkey' && mission !== null) void applyPlan(createRandomPlan(mission, lobby.clusterSize))
   }
   const load = async (file: File): Promise<void> => {
-    const read = await readFile(file, {
+    const result = await readPlanFile(file, {
       ...(mission === null ? {} : { mission }),
       nodes: lobby.clusterSize,
       position: lobby.position ?? null,
     })
-    setError(read.error)
-    if (read.plan !== null) await use(read.plan)
+    setError(result.error)
+    if (result.plan !== null) await applyPlan(result.plan)
   }
-  const who = whoOf(session)
-  const carried = loaded.value
+  const source = faultSourceOf(session)
+  const linkedPlan = loadedPlan.value
   return (
     <div class="setup-field setup-breaker">
       <span>{t.breaker}</span>
       <Segmented
         label={t.breaker}
-        value={who}
+        value={source}
         onChange={choose}
         options={[
           { value: 'mission', label: t.who.mission },
           { value: 'none', label: t.who.none },
-          { value: 'monkey', label: t.who.monkey },
-          ...(who === 'file' ? [{ value: 'file' as const, label: t.who.file }] : []),
+          { value: 'monkey', label: t.who.random },
+          ...(source === 'file' ? [{ value: 'file' as const, label: t.who.file }] : []),
         ]}
       />
       <div class="setup-file">
-        <FilePick
+        <FilePicker
           label={texts.plans.fromFile}
           kind="button button-quiet"
           icon="open"
@@ -224,42 +241,42 @@ function Breaker({ session, lobby }: { session: Session; lobby: LobbyView }) {
             void load(file)
           }}
         />
-        {who === 'monkey' && (
+        {source === 'monkey' && (
           <Button kind="quiet" icon="again" onClick={() => choose('monkey')}>
             {t.another}
           </Button>
         )}
-        {(who === 'monkey' || who === 'file') && session.plan.value !== null && (
+        {(source === 'monkey' || source === 'file') && session.plan.value !== null && (
           <Button
             kind="quiet"
             icon="save"
             label={texts.plans.saveThis}
             onClick={() => {
-              if (session.plan.value !== null) download(session.plan.value)
+              if (session.plan.value !== null) downloadPlan(session.plan.value)
             }}
           >
             {t.save}
           </Button>
         )}
       </div>
-      {carried !== null && (
+      {linkedPlan !== null && (
         <div class="setup-file">
-          {carried.plan === null ? (
+          {linkedPlan.plan === null ? (
             <p class="setup-error" role="alert">
-              {carried.error}
+              {linkedPlan.error}
             </p>
           ) : (
             <Button
               icon="open"
-              label={`${t.useLink(carried.plan.title)}. ${texts.plans.use}`}
+              label={`${t.useLink(linkedPlan.plan.title)}. ${texts.plans.use}`}
               onClick={() => {
-                if (carried.plan !== null)
-                  void use(carried.plan).then(() => {
-                    loaded.value = null
+                if (linkedPlan.plan !== null)
+                  void applyPlan(linkedPlan.plan).then(() => {
+                    loadedPlan.value = null
                   })
               }}
             >
-              {t.useLink(carried.plan.title)}
+              {t.useLink(linkedPlan.plan.title)}
             </Button>
           )}
         </div>
@@ -275,7 +292,7 @@ function Breaker({ session, lobby }: { session: Session; lobby: LobbyView }) {
 }
 
 /** Returns a sentence about the faults that the next round will inject automatically. */
-export function describeFaultPlan(session: Session, lobby: LobbyView): string {
+export function describeFaultPlan(session: InstructorSession, lobby: LobbyView): string {
   const plan = session.plan.value
   const mission = session.mission()
   const durationMs = mission === null ? 0 : simulatedMs(mission, lobby.level, lobby.minutes)
@@ -286,17 +303,17 @@ export function describeFaultPlan(session: Session, lobby: LobbyView): string {
         ? fitStepsToRound(mission, durationMs, lobby.position)
         : expandChosenPlan(plan, mission, lobby.clusterSize, durationMs)
   const count = steps.filter(step => step.do === 'fault' && step.atMs < durationMs).length
-  const faults = t.faults(count)
+  const faultsText = t.faults(count)
   // The fault plan of a session plan has an id as its title.
   const title = Object.entries(sessionTexts.faults).find(([id]) => id === plan?.title)?.[1] ?? plan?.title ?? ''
-  switch (whoOf(session)) {
+  switch (faultSourceOf(session)) {
     case 'none':
       return t.ofNobody
     case 'mission':
-      return t.ofMission(faults)
+      return t.ofMission(faultsText)
     case 'monkey':
-      return t.ofMonkey(faults, title)
+      return t.ofRandom(faultsText, title)
     case 'file':
-      return t.ofFile(faults, title)
+      return t.ofFile(faultsText, title)
   }
 }

@@ -1,6 +1,6 @@
 import { effect, signal } from '@preact/signals'
 import type { ReadonlySignal, Signal } from '@preact/signals'
-import { missionNow, missionToCome } from '../../../localized/missions.ts'
+import { getMissionIfLoaded, waitForMission } from '../../../localized/missions.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import type { RunningSession } from '#shared/classroom/session/plan.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
@@ -8,28 +8,28 @@ import type { InstructorCommand, IdleSeat, ToClient } from '#shared/wire/message
 import type { QuestionView } from '#shared/wire/question.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import { connectAsInstructor } from '../../../link/room/host-link.ts'
-import { inOrder } from '../../../link/room/in-order.ts'
+import { orderHandlers } from '../../../link/room/in-order.ts'
 import type { InstructorConnection } from '../../../link/room/host-link.ts'
-import { hearLooked } from './see-as.ts'
+import { receiveNodeState } from './see-as.ts'
 import { createInstructorModel } from '../../../model/cluster/cockpit.ts'
-import type { ClusterSeen, InstructorModel } from '../../../model/cluster/cockpit.ts'
+import type { ObservedCluster, InstructorModel } from '../../../model/cluster/cockpit.ts'
 import { faults } from '../../../localized/faults.ts'
 import { describePlanError } from '../../../localized/plan-errors.ts'
 import { describeFaultRefusal } from '../../../localized/refusals.ts'
 import type { Rejection } from '#shared/wire/refused.ts'
 import { texts } from '../../../texts/host.ts'
 import { translateServerText } from '../../../texts/said.ts'
-import { putAway } from './class-key.ts'
+import { storeSecret } from './class-key.ts'
 
 /** Minimum interval between full resyncs, which a gap in the facts triggers. */
-const resyncEveryMs = 1_000
+const RESYNC_INTERVAL_MS = 1_000
 /** Refresh interval of countdowns and tiles. */
-const tickMs = 500
+const TICK_MS = 500
 /** How long a notice stays on the page. */
 const NOTICE_MS = 6_000
 
 /** The instructor page's connection to one class, and the state received through it. */
-export interface Session {
+export interface InstructorSession {
   readonly code: string
   readonly link: InstructorConnection
   readonly classView: ReadonlySignal<InstructorModel | null>
@@ -39,15 +39,15 @@ export interface Session {
   /** The current poll with its tally, or null. */
   readonly question: ReadonlySignal<QuestionView | null>
   /** State of the pre- and post-course surveys. */
-  readonly sittings: ReadonlySignal<ToClient['sittings']>
+  readonly surveys: ReadonlySignal<ToClient['sittings']>
   /** Secrets of the projector and co-instructor links. Null for a co-instructor, and until the server has sent them. */
   readonly links: ReadonlySignal<ToClient['hostWelcome']['links']>
   /** How many names joined from the same address as the student last queried. */
-  readonly alike: Signal<ToClient['alike'] | null>
+  readonly sameAddressCounts: Signal<ToClient['alike'] | null>
   /** Students who are leaving messages or requests unhandled. */
   readonly idle: ReadonlySignal<readonly IdleSeat[]>
   /** The session plan that the class is following, or null. */
-  readonly running: ReadonlySignal<RunningSession | null>
+  readonly runningPlan: ReadonlySignal<RunningSession | null>
   /** Returns the server's clock, in ms since the Unix epoch. */
   serverMs(): number
   /** Number of open instructor pages. */
@@ -70,45 +70,45 @@ export interface Session {
 }
 
 /** Connects to a class as an instructor. The caller must call `close`. */
-export function openSession(code: string, secret: string): Session {
-  const shown = signal<InstructorModel | null>(null)
+export function openSession(code: string, secret: string): InstructorSession {
+  const classView = signal<InstructorModel | null>(null)
   const recordings = signal<ToClient['recordings'] | null>(null)
   const plan = signal<FaultPlan | null>(null)
   const selected = signal(0)
   const tick = signal(0)
   const notice = signal<string | null>(null)
   const question = signal<QuestionView | null>(null)
-  const sittings = signal<ToClient['sittings']>({ before: null, after: null })
+  const surveys = signal<ToClient['sittings']>({ before: null, after: null })
   const links = signal<ToClient['hostWelcome']['links']>(null)
   const instructorCount = signal(1)
   const idle = signal<readonly IdleSeat[]>([])
-  const alike = signal<ToClient['alike'] | null>(null)
+  const sameAddressCounts = signal<ToClient['alike'] | null>(null)
   const sheet = signal<'ask' | 'people' | 'share' | 'session' | 'rounds' | 'end' | null>(null)
-  const running = signal<RunningSession | null>(null)
+  const runningPlan = signal<RunningSession | null>(null)
   /** The server's clock minus this computer's. */
-  let aheadMs = 0
+  let clockOffsetMs = 0
   let resyncedAtMs = -Infinity
   let noticeTimer: ReturnType<typeof setTimeout> | undefined
 
   const resync = (): void => {
-    if (performance.now() - resyncedAtMs < resyncEveryMs) return
+    if (performance.now() - resyncedAtMs < RESYNC_INTERVAL_MS) return
     resyncedAtMs = performance.now()
     link.resync()
   }
   const handlers: { [K in keyof ToClient]?: (message: ToClient[K]) => void } = {
-    cockpit: build,
+    cockpit: rebuildView,
     facts: message => {
-      if (shown.value === null || shown.value.facts(message, performance.now()) === 'gap') resync()
+      if (classView.value === null || classView.value.applyFacts(message, performance.now()) === 'gap') resync()
     },
     plans: message => {
-      if (shown.value === null) resync()
-      else shown.value.plans(message)
+      if (classView.value === null) resync()
+      else classView.value.plans(message)
     },
     marks: message => {
-      if (shown.value === null) resync()
-      else shown.value.marks(message)
+      if (classView.value === null) resync()
+      else classView.value.bookmarks(message)
     },
-    times: message => shown.value?.times(message, performance.now()),
+    times: message => classView.value?.applyTimes(message, performance.now()),
     recordings: message => {
       recordings.value = message
     },
@@ -119,19 +119,19 @@ export function openSession(code: string, secret: string): Session {
       question.value = message.question
     },
     sittings: message => {
-      sittings.value = message
+      surveys.value = message
     },
     session: message => {
-      aheadMs = message.nowMs - Date.now()
-      running.value = message.running
+      clockOffsetMs = message.nowMs - Date.now()
+      runningPlan.value = message.running
     },
     hostWelcome: message => {
       links.value = message.links
-      if (message.links !== null) putAway({ code, secret, title: message.title })
+      if (message.links !== null) storeSecret({ code, secret, title: message.title })
     },
-    looked: message => hearLooked(message),
+    looked: message => receiveNodeState(message),
     alike: message => {
-      alike.value = message
+      sameAddressCounts.value = message
     },
     idle: message => {
       idle.value = message.seats
@@ -145,21 +145,21 @@ export function openSession(code: string, secret: string): Session {
   const link = connectAsInstructor(
     code,
     secret,
-    inOrder(handlers, (name, message) =>
-      name === 'cockpit' ? missionToCome((message as ToClient['cockpit']).mission) : null,
+    orderHandlers(handlers, (name, message) =>
+      name === 'cockpit' ? waitForMission((message as ToClient['cockpit']).mission) : null,
     ),
   )
-  const mission = (): Mission | null => missionNow(link.lobby.value?.missionId ?? '')
+  const mission = (): Mission | null => getMissionIfLoaded(link.lobby.value?.missionId ?? '')
 
   /** Uses the mission in the message, because during a debrief the lobby may already name the next one. */
-  function build(message: ToClient['cockpit']): void {
-    const mission = missionNow(message.mission)
+  function rebuildView(message: ToClient['cockpit']): void {
+    const mission = getMissionIfLoaded(message.mission)
     if (mission === null) return
     const next = createInstructorModel(mission, message.level)
-    next.snapshot(message, performance.now())
-    next.runs(speed(), performance.now())
-    shown.value?.close()
-    shown.value = next
+    next.applySnapshot(message, performance.now())
+    next.setSpeed(speed(), performance.now())
+    classView.value?.close()
+    classView.value = next
     if (selected.value >= next.clusters.length) selected.value = 0
   }
 
@@ -177,27 +177,27 @@ export function openSession(code: string, secret: string): Session {
   }
 
   const stop = effect(() => {
-    const now = speed()
-    shown.peek()?.runs(now, performance.now())
+    const currentSpeed = speed()
+    classView.peek()?.setSpeed(currentSpeed, performance.now())
   })
-  const ticking = setInterval(() => {
+  const tickTimer = setInterval(() => {
     tick.value++
-  }, tickMs)
+  }, TICK_MS)
   return {
     code,
     link,
     secret,
     question,
-    sittings,
+    surveys,
     links,
     instructorCount,
     idle,
     showNotice,
-    alike,
+    sameAddressCounts,
     sheet,
-    running,
-    serverMs: () => Date.now() + aheadMs,
-    classView: shown,
+    runningPlan,
+    serverMs: () => Date.now() + clockOffsetMs,
+    classView: classView,
     recordings,
     plan,
     selected,
@@ -211,41 +211,41 @@ export function openSession(code: string, secret: string): Session {
     },
     close() {
       stop()
-      clearInterval(ticking)
+      clearInterval(tickTimer)
       clearTimeout(noticeTimer)
-      shown.value?.close()
+      classView.value?.close()
       link.close()
     },
   }
 }
 
 /** Returns the localised reason why a command was refused. */
-function formatRefusal(refused: string | Rejection): string {
-  if (typeof refused === 'string') return refused
-  return refused.code === 'unfit-plan'
-    ? texts.plans.unfit(describePlanError(refused.error))
-    : describeFaultRefusal(refused, faults)
+function formatRefusal(refusal: string | Rejection): string {
+  if (typeof refusal === 'string') return refusal
+  return refusal.code === 'unfit-plan'
+    ? texts.plans.unfit(describePlanError(refusal.error))
+    : describeFaultRefusal(refusal, faults)
 }
 
 /** Props shared by the components of the instructor view. */
-export interface InRound {
-  session: Session
+export interface SessionProps {
+  session: InstructorSession
   lobby: LobbyView
 }
 
 /** Makes the calling component re-render twice a second, for countdowns. */
-export function followTime(session: Session): void {
+export function subscribeToTicks(session: InstructorSession): void {
   void session.tick.value
 }
 
 /** Makes the calling component re-render when facts arrive, at most ten times a second. */
-export function followFacts(session: Session): void {
+export function subscribeToFacts(session: InstructorSession): void {
   void session.classView.value?.version.value
 }
 
 /** Returns the selected cluster, or null before the first round. */
-export function selectedCluster(session: Session): ClusterSeen | null {
+export function selectedCluster(session: InstructorSession): ObservedCluster | null {
   return session.classView.value?.clusters[session.selected.value] ?? null
 }
 
-export const leaderOf = (cluster: ClusterSeen): string => cluster.leaders()[0] ?? cluster.nodes[0] ?? 'A'
+export const leaderOrFirstNode = (cluster: ObservedCluster): string => cluster.leaders()[0] ?? cluster.nodes[0] ?? 'A'

@@ -4,7 +4,7 @@ import { saveTheme, loadTheme } from '../../../link/storage/seats.ts'
 /** Theme of the instructor view. Dark by default. */
 export const theme = signal(loadTheme())
 
-export function switchTheme(): void {
+export function toggleTheme(): void {
   theme.value = theme.value === 'dark' ? 'light' : 'dark'
   saveTheme(theme.value)
 }

@@ -1,20 +1,20 @@
 import { useState } from 'preact/hooks'
 import { unreachable } from '#shared/sim/model/assert.ts'
 import { Button } from '../../../components/controls.tsx'
-import { FilePick } from '../../../components/file-pick.tsx'
+import { FilePicker } from '../../../components/file-pick.tsx'
 import { exerciseTitle } from '../../../components/homework/exercise-words.ts'
 import { Icon } from '../../../components/icon.tsx'
 import type { IconName } from '../../../components/icon.tsx'
 import { Notice } from '../../../components/slips.tsx'
 import { texts as tabTexts } from '../../../texts/homework-tab.ts'
-import { file, put } from './filing.ts'
-import type { Filed, Parcel } from './filing.ts'
-import { refusalText } from './refusal-text.ts'
-import type { Entry, Tray } from './use-tray.ts'
+import { importVerifiedCode, savePieces } from './filing.ts'
+import type { ImportResult, VerifiedCode } from './filing.ts'
+import { formatCodeRefusal } from './refusal-text.ts'
+import type { ImportEntry, ImportQueue } from './use-tray.ts'
 
 const texts = tabTexts.codes
 
-const icons: Record<Filed['is'], IconName> = {
+const icons: Record<ImportResult['is'], IconName> = {
   filed: 'check',
   known: 'check',
   asks: 'help',
@@ -23,10 +23,10 @@ const icons: Record<Filed['is'], IconName> = {
 }
 
 /** Form for pasting or dropping homework codes, with the result of importing each. */
-export function Codes({ tray }: { tray: Tray }) {
+export function CodeImport({ queue }: { queue: ImportQueue }) {
   const [text, setText] = useState('')
-  const count = (...kinds: (Filed['is'] | undefined)[]): number =>
-    tray.entries.filter(({ filed }) => kinds.includes(filed?.is)).length
+  const count = (...kinds: (ImportResult['is'] | undefined)[]): number =>
+    queue.entries.filter(({ result }) => kinds.includes(result?.is)).length
   return (
     <section class="homework-codes">
       <h2>{texts.title}</h2>
@@ -43,34 +43,34 @@ export function Codes({ tray }: { tray: Tray }) {
         <small>{texts.note}</small>
       </label>
       <div class="homework-row">
-        <Button kind="primary" onClick={() => tray.takeText(text) && setText('')}>
+        <Button kind="primary" onClick={() => queue.addText(text) && setText('')}>
           {texts.check}
         </Button>
-        <FilePick
+        <FilePicker
           label={texts.files}
           kind="button button-plain"
           icon="open"
           multiple
-          onFile={(...files) => void tray.takeFiles(files)}
+          onFile={(...files) => void queue.addFiles(files)}
         />
       </div>
-      {tray.troubles.map(trouble => (
-        <Notice kind="error">{trouble}</Notice>
+      {queue.errors.map(errorText => (
+        <Notice kind="error">{errorText}</Notice>
       ))}
       <p role="status">
-        {tray.entries.length > 0 && (
+        {queue.entries.length > 0 && (
           <b>{texts.sum(count('filed', 'known'), count('refused'), count('asks', 'failed'), count(undefined))}</b>
         )}
       </p>
       <ol>
-        {tray.entries.map(entry => (
-          <li key={entry.n} class={entry.filed?.is === 'refused' ? 'is-refused' : undefined}>
-            <Icon name={entry.filed === null ? 'dots' : icons[entry.filed.is]} />
-            <small class="mono">{entry.from || texts.nth(entry.n)}</small>
-            {entry.filed === null ? (
+        {queue.entries.map(entry => (
+          <li key={entry.n} class={entry.result?.is === 'refused' ? 'is-refused' : undefined}>
+            <Icon name={entry.result === null ? 'dots' : icons[entry.result.is]} />
+            <small class="mono">{entry.fileName || texts.nth(entry.n)}</small>
+            {entry.result === null ? (
               <p>{texts.waits}</p>
             ) : (
-              <ImportOutcome entry={entry} filed={entry.filed} tray={tray} />
+              <ImportOutcome entry={entry} result={entry.result} queue={queue} />
             )}
           </li>
         ))}
@@ -79,53 +79,81 @@ export function Codes({ tray }: { tray: Tray }) {
   )
 }
 
-const About = ({ name, parcel, statusText }: { name: string; parcel: Parcel; statusText: string }) => (
+const SubmissionSummary = ({
+  name,
+  submission,
+  statusText,
+}: {
+  name: string
+  submission: VerifiedCode
+  statusText: string
+}) => (
   <p>
     <b>
       <bdi>{name}</bdi>
     </b>{' '}
-    {texts.holds(exerciseTitle(parcel.task.exercise), parcel.earned, parcel.pieces.length - 1)} {statusText}
+    {texts.holds(exerciseTitle(submission.task.exercise), submission.earned, submission.pieces.length - 1)} {statusText}
   </p>
 )
 
-function ImportOutcome({ entry, filed, tray }: { entry: Entry; filed: Filed; tray: Tray }) {
-  const choice = (label: string, doing: Parameters<Tray['settle']>[1]) => (
-    <Button onClick={() => void tray.settle(entry, doing)}>{label}</Button>
+function ImportOutcome({ entry, result, queue }: { entry: ImportEntry; result: ImportResult; queue: ImportQueue }) {
+  const renderChoice = (label: string, action: Parameters<ImportQueue['settle']>[1]) => (
+    <Button onClick={() => void queue.settle(entry, action)}>{label}</Button>
   )
-  switch (filed.is) {
+  switch (result.is) {
     case 'refused':
       return (
         <p>
-          <b>{filed.name === null ? texts.refused : texts.refusedOf(filed.name)}</b> {refusalText(filed.refusal)}
+          <b>{result.name === null ? texts.refused : texts.refusedOf(result.name)}</b>{' '}
+          {formatCodeRefusal(result.refusal)}
         </p>
       )
     case 'filed':
-      return <About name={filed.name} parcel={filed.parcel} statusText={filed.isNew ? texts.filedNew : texts.filed} />
+      return (
+        <SubmissionSummary
+          name={result.name}
+          submission={result.verified}
+          statusText={result.isNew ? texts.filedNew : texts.filed}
+        />
+      )
     case 'known':
-      return <About name={filed.name} parcel={filed.parcel} statusText={texts.known} />
+      return <SubmissionSummary name={result.name} submission={result.verified} statusText={texts.known} />
     case 'failed':
       return (
         <>
-          <About name={filed.parcel.name} parcel={filed.parcel} statusText={`${texts.failed} ${filed.reason}`} />
-          {choice(texts.again, access => file(access, filed.parcel))}
+          <SubmissionSummary
+            name={result.verified.name}
+            submission={result.verified}
+            statusText={`${texts.failed} ${result.reason}`}
+          />
+          {renderChoice(texts.again, access => importVerifiedCode(access, result.verified))}
         </>
       )
     case 'asks': {
-      const { parcel, owner, pieces, replaces } = filed
+      const { verified, owner, pieces, replaces } = result
       const { student } = owner
-      const why = [owner.is === 'namesake' && texts.namesake(student.name), replaces && texts.hasOther(student.name)]
+      const reasons = [
+        owner.is === 'namesake' && texts.namesake(student.name),
+        replaces && texts.hasOther(student.name),
+      ]
       return (
         <>
-          <About name={parcel.name} parcel={parcel} statusText={why.filter(one => one !== false).join(' ')} />
-          {choice((replaces ? texts.replace : texts.fileFor)(student.name), access =>
-            put(access, parcel, student, pieces),
+          <SubmissionSummary
+            name={verified.name}
+            submission={verified}
+            statusText={reasons.filter(reason => reason !== false).join(' ')}
+          />
+          {renderChoice((replaces ? texts.replace : texts.fileFor)(student.name), access =>
+            savePieces(access, verified, student, pieces),
           )}
           {owner.is === 'namesake' &&
-            choice(texts.somebodyElse, access => file(access, { ...parcel, name: owner.freeName }))}
+            renderChoice(texts.somebodyElse, access =>
+              importVerifiedCode(access, { ...verified, name: owner.freeName }),
+            )}
         </>
       )
     }
     default:
-      return unreachable(filed)
+      return unreachable(result)
   }
 }

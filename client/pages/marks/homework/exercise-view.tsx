@@ -5,32 +5,32 @@ import { CopyLink } from '../../../components/class/copy-link.tsx'
 import { QrCode } from '../../../components/class/qr-code.tsx'
 import { Button } from '../../../components/controls.tsx'
 import { exerciseTitle, sheetTitles } from '../../../components/homework/exercise-words.ts'
-import { Sheet } from '../../../components/sheet.tsx'
+import { Dialog } from '../../../components/sheet.tsx'
 import { Notice } from '../../../components/slips.tsx'
-import { changeExercise, withdrawExercise } from '../../../link/api/homework.ts'
+import { updateExercise, withdrawExercise } from '../../../link/api/homework.ts'
 import type { ApiResult } from '../../../link/api/http.ts'
-import { ownAddress } from '../../../link/api/origins.ts'
+import { getPublicUrl } from '../../../link/api/origins.ts'
 import { texts as common } from '../../../texts/common.ts'
 import { texts } from '../../../texts/homework-tab.ts'
 import { texts as soloTexts } from '../../../texts/solo.ts'
 import type { TabProps } from '../tab.ts'
-import { dayOf, endOfDay, LastDay } from './last-day.tsx'
-import { Results } from './results.tsx'
+import { formatLocalDate, endOfDay, DueDateField } from './last-day.tsx'
+import { ExerciseResults } from './results.tsx'
 
 /** Shows one exercise: its settings, its link, and the students' submissions. */
 export function ExerciseView({ task, ...props }: TabProps & { task: HomeworkTask }) {
   const { access, work, refresh } = props
   const { exercise, mission } = task
-  const url = ownAddress() + exercisePath(access.code, exercise)
-  const [day, setDay] = useState(dayOf(exercise.dueAtMs))
+  const url = getPublicUrl() + exercisePath(access.code, exercise)
+  const [day, setDay] = useState(formatLocalDate(exercise.dueAtMs))
   const [isWithdrawing, setWithdrawing] = useState(false)
-  const [refused, setRefused] = useState<string | null>(null)
-  const hear = async (response: ApiResult<unknown>): Promise<void> => {
-    setRefused(response.ok ? null : response.reason)
+  const [errorText, setErrorText] = useState<string | null>(null)
+  const handleResponse = async (response: ApiResult<unknown>): Promise<void> => {
+    setErrorText(response.ok ? null : response.reason)
     setWithdrawing(false)
     await refresh()
   }
-  const facts = [
+  const details = [
     common.levels[exercise.level],
     soloTexts.minutesOf(exercise.minutes),
     mission.lesson.roles?.[exercise.role ?? '']?.name,
@@ -44,17 +44,17 @@ export function ExerciseView({ task, ...props }: TabProps & { task: HomeworkTask
           <h2>
             {exerciseTitle(exercise)}: {mission.title}
           </h2>
-          <p class="quiet">{facts.filter(one => one !== undefined).join(' · ')}</p>
+          <p class="quiet">{details.filter(detail => detail !== undefined).join(' · ')}</p>
           <CopyLink label={texts.address} url={url} />
           <form
             class="homework-row"
             onSubmit={event => {
               event.preventDefault()
-              void changeExercise(access, exercise.id, { dueAtMs: endOfDay(day) }).then(hear)
+              void updateExercise(access, exercise.id, { dueAtMs: endOfDay(day) }).then(handleResponse)
             }}
           >
-            <LastDay day={day} onInput={setDay} />
-            {day !== dayOf(exercise.dueAtMs) && (
+            <DueDateField day={day} onInput={setDay} />
+            {day !== formatLocalDate(exercise.dueAtMs) && (
               <Button kind="primary" type="submit">
                 {texts.moveDay}
               </Button>
@@ -68,17 +68,17 @@ export function ExerciseView({ task, ...props }: TabProps & { task: HomeworkTask
         </div>
         <QrCode text={url} sizePx={184} label={texts.qr} />
       </header>
-      {refused !== null && <Notice kind="error">{refused}</Notice>}
-      <Results {...props} task={task} />
+      {errorText !== null && <Notice kind="error">{errorText}</Notice>}
+      <ExerciseResults {...props} task={task} />
       {isWithdrawing && (
-        <Sheet title={texts.withdraw.button} closeLabel={texts.withdraw.cancel} onClose={() => setWithdrawing(false)}>
+        <Dialog title={texts.withdraw.button} closeLabel={texts.withdraw.cancel} onClose={() => setWithdrawing(false)}>
           <p>{texts.withdraw.sure}</p>
           <div>
-            <Button kind="halt" onClick={() => void withdrawExercise(access, exercise.id).then(hear)}>
+            <Button kind="halt" onClick={() => void withdrawExercise(access, exercise.id).then(handleResponse)}>
               {texts.withdraw.yes}
             </Button>
           </div>
-        </Sheet>
+        </Dialog>
       )}
     </section>
   )

@@ -11,8 +11,8 @@ import { roundItemOf, sheetItemOf } from '#shared/wire/homework.ts'
 import { itemKey } from '#shared/wire/work.ts'
 import type { ClassWork, WorkItem, WorkImport } from '#shared/wire/work.ts'
 import { fetchPasses } from '../../../link/api/homework.ts'
-import { fetchClassWork, fetchSubmission, insist, putIn } from '../../../link/api/work.ts'
-import type { Access } from '../../../link/api/access.ts'
+import { fetchClassWork, fetchSubmission, retryWithBackoff, importSubmission } from '../../../link/api/work.ts'
+import type { ClassAccess } from '../../../link/api/access.ts'
 
 /** Imports a homework code into the class's submissions. Existing work is replaced only if the instructor confirms. */
 
@@ -22,7 +22,7 @@ interface Piece {
 }
 
 /** A code that has been verified by replay, as pieces of work. The round comes first. */
-export interface Parcel {
+export interface VerifiedCode {
   task: HomeworkTask
   name: string
   pass: number | null
@@ -35,111 +35,117 @@ export interface Parcel {
  * the new or changed ones, and `replaces` is true if any would overwrite existing work. `failed`: a request to the
  * server failed.
  */
-export type Filed =
+export type ImportResult =
   | { is: 'refused'; refusal: CodeRejection; name: string | null }
-  | { is: 'filed'; parcel: Parcel; name: string; isNew: boolean }
-  | { is: 'known'; parcel: Parcel; name: string }
+  | { is: 'filed'; verified: VerifiedCode; name: string; isNew: boolean }
+  | { is: 'known'; verified: VerifiedCode; name: string }
   | {
       is: 'asks'
-      parcel: Parcel
+      verified: VerifiedCode
       owner: Exclude<CodeOwner, { is: 'new' }>
       pieces: readonly Piece[]
       replaces: boolean
     }
-  | { is: 'failed'; parcel: Parcel; reason: string }
+  | { is: 'failed'; verified: VerifiedCode; reason: string }
 
 /**
  * Replays a code and enters its answers into the worksheets generated from that round. Returns a refusal if the code is
  * invalid.
  */
-export function* parcelSteps(code: string, tasks: readonly HomeworkTask[]): Generator<unknown, Parcel | Filed, void> {
+export function* verifyCodeSteps(
+  code: string,
+  tasks: readonly HomeworkTask[],
+): Generator<unknown, VerifiedCode | ImportResult, void> {
   const checked = yield* checkCodeSteps(code, tasks)
   if (!checked.ok) {
     const claimedName = cleanName(checked.name ?? '')
     return { is: 'refused', refusal: checked.refusal, name: claimedName.ok ? claimedName.name : null }
   }
   const { task, solution, outcome } = checked
-  const named = cleanName(solution.name)
+  const cleanedName = cleanName(solution.name)
   const pieces: Piece[] = [
     { item: roundItemOf(task.exercise), content: encodeAttempt(task, solution, solution.createdAtMs) },
   ]
-  if (!named.ok) return { is: 'refused', refusal: { code: 'unreadable' }, name: null }
-  for (const [place, blank] of (yield* blankSheetSteps(task, outcome)).entries()) {
-    const work = withAnswers(blank, solution.sheets[place] ?? '')
-    if (work === null) return { is: 'refused', refusal: { code: 'unreadable' }, name: named.name }
+  if (!cleanedName.ok) return { is: 'refused', refusal: { code: 'unreadable' }, name: null }
+  for (const [sheetIndex, blank] of (yield* blankSheetSteps(task, outcome)).entries()) {
+    const work = withAnswers(blank, solution.sheets[sheetIndex] ?? '')
+    if (work === null) return { is: 'refused', refusal: { code: 'unreadable' }, name: cleanedName.name }
     // The worksheet types are plain JSON.
     if (work !== blank) pieces.push({ item: sheetItemOf(task.exercise, work.sheet), content: { ...work } as Json })
   }
-  return { task, name: named.name, pass: solution.pass, earned: outcome.earned, pieces }
+  return { task, name: cleanedName.name, pass: solution.pass, earned: outcome.earned, pieces }
 }
 
 /** Returns a string that is equal for identical work. A code's creation time is ignored. */
-function essenceOf(task: HomeworkTask, content: Json): string {
-  const read = typeof content === 'string' ? decodeSolution(content, [task]) : null
-  return read?.ok === true ? encodeAttempt(task, read.solution) : JSON.stringify(content)
+function canonicalContent(task: HomeworkTask, content: Json): string {
+  const parsed = typeof content === 'string' ? decodeSolution(content, [task]) : null
+  return parsed?.ok === true ? encodeAttempt(task, parsed.solution) : JSON.stringify(content)
 }
 
 /**
  * Returns the pieces that are new for a student or differ from the stored ones. A piece that cannot be fetched counts
  * as different.
  */
-async function newFor(
-  access: Access,
-  { task, pieces }: Parcel,
+async function findChangedPieces(
+  access: ClassAccess,
+  { task, pieces }: VerifiedCode,
   student: RosterEntry,
-  held: ReadonlySet<string>,
+  existingKeys: ReadonlySet<string>,
 ): Promise<Piece[]> {
   const differing: Piece[] = []
   for (const piece of pieces) {
-    const response = held.has(itemKey(piece.item))
-      ? await insist(() => fetchSubmission(access, { student: student.id, item: piece.item }))
+    const response = existingKeys.has(itemKey(piece.item))
+      ? await retryWithBackoff(() => fetchSubmission(access, { student: student.id, item: piece.item }))
       : null
-    if (response?.ok !== true || essenceOf(task, response.value.content) !== essenceOf(task, piece.content))
+    if (
+      response?.ok !== true ||
+      canonicalContent(task, response.value.content) !== canonicalContent(task, piece.content)
+    )
       differing.push(piece)
   }
   return differing
 }
 
-const heldBy = ({ pieces }: ClassWork, { id }: RosterEntry): Set<string> =>
+const itemKeysOf = ({ pieces }: ClassWork, { id }: RosterEntry): Set<string> =>
   new Set(pieces.filter(({ student }) => student === id).map(({ item }) => itemKey(item)))
 
 /** Saves pieces for a student on the roster, or for a new name. */
-export async function put(
-  access: Access,
-  parcel: Parcel,
+export async function savePieces(
+  access: ClassAccess,
+  verified: VerifiedCode,
   to: RosterEntry | string,
-  pieces = parcel.pieces,
-): Promise<Filed> {
+  pieces = verified.pieces,
+): Promise<ImportResult> {
   const isNew = typeof to === 'string'
   let who: WorkImport['who'] = isNew ? { name: to } : { student: to.id }
   for (const { item, content } of pieces) {
-    const response = await putIn(access, item, { who, content })
-    if (!response.ok) return { is: 'failed', parcel, reason: response.reason }
+    const response = await importSubmission(access, item, { who, content })
+    if (!response.ok) return { is: 'failed', verified, reason: response.reason }
     who = { student: response.value.student }
   }
-  return { is: 'filed', parcel, name: isNew ? to : to.name, isNew }
+  return { is: 'filed', verified, name: isNew ? to : to.name, isNew }
 }
 
 /**
  * Saves a verified code if its owner is certain and nothing would be overwritten. Otherwise leaves the decision to the
  * instructor.
  */
-export async function file(access: Access, parcel: Parcel): Promise<Filed> {
+export async function importVerifiedCode(access: ClassAccess, verified: VerifiedCode): Promise<ImportResult> {
   // Refetch for every code, because the previous one may have added a student. Importing a whole class can hit the rate
   // limit, hence the retries.
   const [work, passes] = await Promise.all([
-    insist(() => fetchClassWork(access)),
-    insist(() => fetchPasses(access, parcel.task.exercise.id)),
+    retryWithBackoff(() => fetchClassWork(access)),
+    retryWithBackoff(() => fetchPasses(access, verified.task.exercise.id)),
   ])
-  if (!work.ok) return { is: 'failed', parcel, reason: work.reason }
-  if (!passes.ok) return { is: 'failed', parcel, reason: passes.reason }
-  const owner = findCodeOwner(parcel, work.value.students, passes.value)
-  if (owner.is === 'new') return put(access, parcel, owner.freeName)
-  const held = heldBy(work.value, owner.student)
-  const pieces = await newFor(access, parcel, owner.student, held)
-  const replaces = pieces.some(({ item }) => held.has(itemKey(item)))
-  if (pieces.length === 0) return { is: 'known', parcel, name: owner.student.name }
+  if (!work.ok) return { is: 'failed', verified, reason: work.reason }
+  if (!passes.ok) return { is: 'failed', verified, reason: passes.reason }
+  const owner = findCodeOwner(verified, work.value.students, passes.value)
+  if (owner.is === 'new') return savePieces(access, verified, owner.freeName)
+  const existingKeys = itemKeysOf(work.value, owner.student)
+  const pieces = await findChangedPieces(access, verified, owner.student, existingKeys)
+  const replaces = pieces.some(({ item }) => existingKeys.has(itemKey(item)))
+  if (pieces.length === 0) return { is: 'known', verified, name: owner.student.name }
   return owner.is === 'seat' && !replaces
-    ? put(access, parcel, owner.student, pieces)
-    : { is: 'asks', parcel, owner, pieces, replaces }
+    ? savePieces(access, verified, owner.student, pieces)
+    : { is: 'asks', verified, owner, pieces, replaces }
 }

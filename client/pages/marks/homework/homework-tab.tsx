@@ -4,22 +4,22 @@ import { exerciseParSteps } from '#shared/lesson/homework/par.ts'
 import { belongsToExercise, roundItemOf } from '#shared/wire/homework.ts'
 import { itemKey } from '#shared/wire/work.ts'
 import { Button } from '../../../components/controls.tsx'
-import { exerciseTitle, momentText } from '../../../components/homework/exercise-words.ts'
+import { exerciseTitle, formatDateTime } from '../../../components/homework/exercise-words.ts'
 import { useFileDrop } from '../../../components/hooks/use-file-drop.ts'
 import { useSteps } from '../../../components/hooks/use-steps.ts'
-import { changeExercise } from '../../../link/api/homework.ts'
-import { followOrigins } from '../../../link/api/origins.ts'
+import { updateExercise } from '../../../link/api/homework.ts'
+import { startPollingOrigins } from '../../../link/api/origins.ts'
 import { allMissions } from '../../../localized/all-missions.ts'
 import { texts } from '../../../texts/homework-tab.ts'
-import { pieceInAddress } from '../piece-address.ts'
+import { findPieceInUrl } from '../piece-address.ts'
 import type { TabProps } from '../tab.ts'
-import { Codes } from './codes.tsx'
+import { CodeImport } from './codes.tsx'
 import { ExerciseView } from './exercise-view.tsx'
-import { SetForm } from './set-form.tsx'
-import { useTray } from './use-tray.ts'
+import { AssignForm } from './set-form.tsx'
+import { useImportQueue } from './use-tray.ts'
 import './homework-tab.css'
 
-type Shown = 'form' | 'codes' | { exercise: string }
+type View = 'form' | 'codes' | { exercise: string }
 
 /** Computes and stores the bots' reference score for each exercise that lacks one, one exercise at a time. */
 function useMissingPar({ access, refresh }: TabProps, tasks: readonly HomeworkTask[]): void {
@@ -29,7 +29,7 @@ function useMissingPar({ access, refresh }: TabProps, tasks: readonly HomeworkTa
     [task?.exercise.id],
   )
   useEffect(() => {
-    if (task !== undefined && par !== null) void changeExercise(access, task.exercise.id, { par }).then(refresh)
+    if (task !== undefined && par !== null) void updateExercise(access, task.exercise.id, { par }).then(refresh)
   }, [par])
 }
 
@@ -40,25 +40,26 @@ export function HomeworkTab(props: TabProps) {
     const mission = allMissions[exercise.mission]
     return mission === undefined ? [] : [{ exercise, mission }]
   })
-  const named = pieceInAddress(work.pieces)
-  const first = tasks.find(({ exercise }) => named !== undefined && belongsToExercise(exercise, named.item)) ?? tasks[0]
-  const [shown, setShown] = useState<Shown>(first === undefined ? 'form' : { exercise: first.exercise.id })
-  const task = typeof shown === 'string' ? undefined : tasks.find(({ exercise }) => exercise.id === shown.exercise)
-  const tray = useTray(props, tasks)
-  useEffect(followOrigins, [])
+  const linkedPiece = findPieceInUrl(work.pieces)
+  const initialTask =
+    tasks.find(({ exercise }) => linkedPiece !== undefined && belongsToExercise(exercise, linkedPiece.item)) ?? tasks[0]
+  const [view, setView] = useState<View>(initialTask === undefined ? 'form' : { exercise: initialTask.exercise.id })
+  const task = typeof view === 'string' ? undefined : tasks.find(({ exercise }) => exercise.id === view.exercise)
+  const queue = useImportQueue(props, tasks)
+  useEffect(startPollingOrigins, [])
   useMissingPar(props, tasks)
   useFileDrop((...files) => {
-    setShown('codes')
-    void tray.takeFiles(files)
+    setView('codes')
+    void queue.addFiles(files)
   })
   return (
     <div class="homework-tab">
       <nav aria-label={texts.list}>
-        <Button icon="plus" pressed={shown === 'form'} onClick={() => setShown('form')}>
+        <Button icon="plus" pressed={view === 'form'} onClick={() => setView('form')}>
           {texts.form.title}
         </Button>
         {tasks.length > 0 && (
-          <Button icon="open" pressed={shown === 'codes'} onClick={() => setShown('codes')}>
+          <Button icon="open" pressed={view === 'codes'} onClick={() => setView('codes')}>
             {texts.codes.title}
           </Button>
         )}
@@ -68,12 +69,12 @@ export function HomeworkTab(props: TabProps) {
             type="button"
             class="homework-entry"
             aria-current={exercise === task?.exercise}
-            onClick={() => setShown({ exercise: exercise.id })}
+            onClick={() => setView({ exercise: exercise.id })}
           >
             <b>{exerciseTitle(exercise)}</b>
-            <small>{momentText(exercise.dueAtMs)}</small>
+            <small>{formatDateTime(exercise.dueAtMs)}</small>
             <small>
-              {texts.handedOf(
+              {texts.submittedOf(
                 work.pieces.filter(({ item }) => itemKey(item) === itemKey(roundItemOf(exercise))).length,
                 work.students.length,
               )}
@@ -83,10 +84,10 @@ export function HomeworkTab(props: TabProps) {
       </nav>
       {task !== undefined ? (
         <ExerciseView key={task.exercise.id} {...props} task={task} />
-      ) : shown === 'codes' ? (
-        <Codes tray={tray} />
+      ) : view === 'codes' ? (
+        <CodeImport queue={queue} />
       ) : (
-        <SetForm {...props} onSet={exercise => setShown({ exercise })} />
+        <AssignForm {...props} onAssigned={exercise => setView({ exercise })} />
       )}
     </div>
   )

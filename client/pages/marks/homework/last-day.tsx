@@ -3,7 +3,7 @@ import { texts } from '../../../texts/homework-tab.ts'
 const twoDigits = (number: number): string => String(number).padStart(2, '0')
 
 /** Formats an epoch time as a local date for a date input, such as `2030-01-31`. */
-export function dayOf(atMs: number): string {
+export function formatLocalDate(atMs: number): string {
   const date = new Date(atMs)
   return `${date.getFullYear()}-${twoDigits(date.getMonth() + 1)}-${twoDigits(date.getDate())}`
 }
@@ -12,7 +12,7 @@ export function dayOf(atMs: number): string {
 export const endOfDay = (day: string): number => new Date(`${day}T23:59:59.999`).getTime()
 
 /** Input for the due date. `min` is the earliest selectable date. */
-export function LastDay({ day, min, onInput }: { day: string; min?: string; onInput: (day: string) => void }) {
+export function DueDateField({ day, min, onInput }: { day: string; min?: string; onInput: (day: string) => void }) {
   return (
     <label class="homework-field">
       <span>{texts.lastDay}</span>

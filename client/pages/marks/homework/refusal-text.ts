@@ -6,7 +6,7 @@ import { texts } from '../../../texts/homework-tab.ts'
 const t = texts.refusals
 
 /** Returns a sentence that tells the instructor why a code was rejected. */
-export function refusalText(refusal: CodeRejection): string {
+export function formatCodeRefusal(refusal: CodeRejection): string {
   switch (refusal.code) {
     case 'cut-off':
       return t.cutOff[refusal.at]

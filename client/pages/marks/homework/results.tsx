@@ -9,80 +9,82 @@ import { encodeRecording, inputsOf } from '#shared/recording/format.ts'
 import { recordInputs } from '#shared/recording/play-headless.ts'
 import { belongsToExercise } from '#shared/wire/homework.ts'
 import type { Submission } from '#shared/wire/work.ts'
-import { momentText } from '../../../components/homework/exercise-words.ts'
+import { formatDateTime } from '../../../components/homework/exercise-words.ts'
 import { Icon } from '../../../components/icon.tsx'
 import { Notice } from '../../../components/slips.tsx'
 import { openReplay } from '../../../link/page/open-replay.ts'
 import { texts as tabTexts } from '../../../texts/homework-tab.ts'
 import { language } from '../../../texts/language.ts'
 import type { TabProps } from '../tab.ts'
-import { refusalText } from './refusal-text.ts'
+import { formatCodeRefusal } from './refusal-text.ts'
 import { useReplayed } from './use-replayed.ts'
 
 const texts = tabTexts.results
 const HOUR_MS = 3_600_000
 
-function textOf({ task, outcome: { recording } }: AcceptedCode): string {
+function encodeAcceptedRound({ task, outcome: { recording } }: AcceptedCode): string {
   const { seed, settings, cluster } = recording.header
   return encodeRecording(recordInputs(task.mission, seed, settings, inputsOf(recording), cluster))
 }
 
 /** Lists the students who submitted an exercise, with the result of replaying their round, and those who did not. */
-export function Results({ access, work, task }: TabProps & { task: HomeworkTask }) {
+export function ExerciseResults({ access, work, task }: TabProps & { task: HomeworkTask }) {
   const { exercise } = task
   const { par } = exercise
   const pieces = work.pieces.filter(({ item }) => belongsToExercise(exercise, item))
   const rounds = pieces.filter(({ item }) => item.kind === 'round')
   const replayed = useReplayed(access, task, rounds)
-  const [trouble, setTrouble] = useState<string | null>(null)
+  const [errorText, setErrorText] = useState<string | null>(null)
   const students = work.students.toSorted((a, b) => a.name.localeCompare(b.name, language))
   const rows = students.flatMap(student => {
-    const piece = rounds.find(one => one.student === student.id)
-    return piece === undefined ? [] : [{ student, handed: piece.submission, checked: replayed(piece) }]
+    const piece = rounds.find(candidate => candidate.student === student.id)
+    return piece === undefined ? [] : [{ student, submission: piece.submission, checked: replayed(piece) }]
   })
   const missing = students.filter(student => !rows.some(row => row.student === student))
-  const tries = rows.flatMap(({ student, checked }) =>
+  const attempts = rows.flatMap(({ student, checked }) =>
     checked?.ok === true ? [[student.name, checked.solution.moves] as const] : [],
   )
-  const copies = useMemo(() => findSimilarAttempts(new Map(tries)), [work, tries.length])
+  const duplicates = useMemo(() => findSimilarAttempts(new Map(attempts)), [work, attempts.length])
   const watch = async (accepted: AcceptedCode): Promise<void> => {
-    const failed = await openReplay(textOf(accepted), '#above')
-    setTrouble(failed === null ? null : texts[failed])
+    const errorCode = await openReplay(encodeAcceptedRound(accepted), '#above')
+    setErrorText(errorCode === null ? null : texts[errorCode])
   }
   return (
     <>
-      <p aria-live="polite">{par === null ? texts.reckoning : texts.par(par.total, par.low, par.high)}</p>
-      {trouble !== null && <Notice kind="error">{trouble}</Notice>}
+      <p aria-live="polite">{par === null ? texts.computing : texts.par(par.total, par.low, par.high)}</p>
+      {errorText !== null && <Notice kind="error">{errorText}</Notice>}
       {rows.length > 0 && (
         <table class="homework-table">
           <thead>
             <tr>
-              {[texts.name, texts.earned, texts.quality, texts.came, texts.sheets, texts.replay].map(head => (
+              {[texts.name, texts.earned, texts.quality, texts.received, texts.sheets, texts.replay].map(head => (
                 <th scope="col">{head}</th>
               ))}
             </tr>
           </thead>
           <tbody>
-            {rows.map(({ student, handed, checked }) => {
-              const result = homeworkResultOf(exercise, handed)
-              const same = copies.get(student.name) ?? []
-              const sheets = pieces.filter(one => one.student === student.id && one.item.kind === 'sheet')
+            {rows.map(({ student, submission, checked }) => {
+              const result = homeworkResultOf(exercise, submission)
+              const duplicateNames = duplicates.get(student.name) ?? []
+              const sheets = pieces.filter(
+                candidate => candidate.student === student.id && candidate.item.kind === 'sheet',
+              )
               const lateSheets = sheets.filter(
-                one => result.lateness.is === 'in-time' && one.submission.atMs > exercise.dueAtMs,
+                candidate => result.lateness.is === 'in-time' && candidate.submission.atMs > exercise.dueAtMs,
               )
               return (
                 <tr key={student.id}>
                   <th scope="row">
                     <bdi>{student.name}</bdi>
-                    {same.length > 0 && <Flag text={texts.sameAs(same.join(', '))} />}
+                    {duplicateNames.length > 0 && <Flag text={texts.sameAs(duplicateNames.join(', '))} />}
                   </th>
                   <ScoreCells result={result} />
-                  <Came result={result} handed={handed} />
+                  <SubmittedAtCell result={result} submission={submission} />
                   <td>
                     {exercise.sheets.length === 0 ? '–' : texts.countOf(sheets.length, exercise.sheets.length)}
                     {lateSheets.length > 0 && <Flag text={texts.lateSheets(lateSheets.length)} />}
                   </td>
-                  <Replay name={student.name} checked={checked} onWatch={accepted => void watch(accepted)} />
+                  <ReplayCell name={student.name} checked={checked} onWatch={accepted => void watch(accepted)} />
                 </tr>
               )
             })}
@@ -126,10 +128,16 @@ function ScoreCells({ result }: { result: HomeworkResult }) {
   )
 }
 
-function Came({ result: { lateness, madeAtMs }, handed }: { result: HomeworkResult; handed: Submission }) {
+function SubmittedAtCell({
+  result: { lateness, madeAtMs },
+  submission,
+}: {
+  result: HomeworkResult
+  submission: Submission
+}) {
   return (
     <td>
-      {(handed.by === 'student' ? texts.online : texts.putIn)(momentText(handed.atMs))}
+      {(submission.by === 'student' ? texts.online : texts.putIn)(formatDateTime(submission.atMs))}
       {lateness.is === 'in-time' ? (
         <small>{texts.inTime}</small>
       ) : (
@@ -137,7 +145,7 @@ function Came({ result: { lateness, madeAtMs }, handed }: { result: HomeworkResu
           text={
             lateness.is === 'late'
               ? texts.late(Math.ceil(lateness.byMs / HOUR_MS))
-              : texts.reportedTime(momentText(madeAtMs))
+              : texts.reportedTime(formatDateTime(madeAtMs))
           }
         />
       )}
@@ -145,18 +153,20 @@ function Came({ result: { lateness, madeAtMs }, handed }: { result: HomeworkResu
   )
 }
 
-interface ReplayProps {
+interface ReplayCellProps {
   name: string
   checked: CodeCheckResult | undefined
   onWatch: (accepted: AcceptedCode) => void
 }
 
-function Replay({ name, checked, onWatch }: ReplayProps) {
+function ReplayCell({ name, checked, onWatch }: ReplayCellProps) {
   if (checked === undefined) return <td class="quiet">{texts.playing}</td>
   if (!checked.ok)
     return (
       <td>
-        <small>{checked.refusal.code === 'other-version' ? texts.olderVersion : refusalText(checked.refusal)}</small>
+        <small>
+          {checked.refusal.code === 'other-version' ? texts.olderVersion : formatCodeRefusal(checked.refusal)}
+        </small>
       </td>
     )
   return (

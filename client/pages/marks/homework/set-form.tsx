@@ -7,18 +7,18 @@ import type { Mission } from '#shared/sim/model/scenario.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import { Button, Segmented } from '../../../components/controls.tsx'
 import { Notice } from '../../../components/slips.tsx'
-import { setExercise } from '../../../link/api/homework.ts'
+import { createExercise } from '../../../link/api/homework.ts'
 import { allMissions } from '../../../localized/all-missions.ts'
 import { courseStops, getCourseEntryText } from '../../../localized/course.ts'
-import { freshSeed, isSeed } from '../../../solo/choice-address.ts'
+import { randomSeed, isSeed } from '../../../solo/choice-address.ts'
 import { texts as common } from '../../../texts/common.ts'
 import { texts as tabTexts } from '../../../texts/homework-tab.ts'
 import { language } from '../../../texts/language.ts'
 import { texts as playTexts } from '../../../texts/play.ts'
 import { texts as soloTexts } from '../../../texts/solo.ts'
-import { RoleChoice, roleIn } from '../../solo/role-choice.tsx'
+import { RolePicker, selectedRole } from '../../solo/role-choice.tsx'
 import type { TabProps } from '../tab.ts'
-import { dayOf, endOfDay, LastDay } from './last-day.tsx'
+import { formatLocalDate, endOfDay, DueDateField } from './last-day.tsx'
 
 const texts = tabTexts.form
 const WEEK_MS = 7 * 86_400_000
@@ -26,55 +26,55 @@ const WEEK_MS = 7 * 86_400_000
 type Choice = Pick<ExerciseSpec, 'level' | 'sheets' | 'role'> & { mission: Mission }
 
 /** Returns a mission's default settings, with the first worksheet that the class has not submitted before. */
-function defaultChoice(id: string, done: ReadonlySet<string>): Choice {
+function defaultChoice(id: string, submittedSheets: ReadonlySet<string>): Choice {
   const mission = allMissions[id] ?? fail(`there is no mission ${id}`)
   return {
     mission,
     level: mission.defaultLevel ?? 'L2',
     sheets: sheetsForMission(id)
-      .filter(sheet => !done.has(sheet))
+      .filter(sheet => !submittedSheets.has(sheet))
       .slice(0, 1),
   }
 }
 
 /** Form that assigns an exercise. Calls `onAssigned` with its id after the class's work has been refreshed. */
-export function SetForm({ access, work, refresh, onSet }: TabProps & { onSet: (id: string) => void }) {
-  const done = new Set(work.pieces.flatMap(({ item }) => (item.kind === 'sheet' ? [item.name] : [])))
-  const [choice, setChoice] = useState(() => defaultChoice(courseStops[0]?.id ?? '', done))
+export function AssignForm({ access, work, refresh, onAssigned }: TabProps & { onAssigned: (id: string) => void }) {
+  const submittedSheets = new Set(work.pieces.flatMap(({ item }) => (item.kind === 'sheet' ? [item.name] : [])))
+  const [choice, setChoice] = useState(() => defaultChoice(courseStops[0]?.id ?? '', submittedSheets))
   const [minutes, setMinutes] = useState(3)
-  const [seedText, setSeedText] = useState(() => String(freshSeed()))
-  const [day, setDay] = useState(() => dayOf(Date.now() + WEEK_MS))
+  const [seedText, setSeedText] = useState(() => String(randomSeed()))
+  const [day, setDay] = useState(() => formatLocalDate(Date.now() + WEEK_MS))
   const [isBusy, setBusy] = useState(false)
-  const [refused, setRefused] = useState<string | null>(null)
+  const [errorText, setErrorText] = useState<string | null>(null)
   const { mission, level, sheets } = choice
   const seed = Number(seedText)
   const offered = sheetsForMission(mission.id)
   const toggle = (id: string): void =>
-    setChoice({ ...choice, sheets: offered.filter(one => sheets.includes(one) !== (one === id)) })
-  const set = async (): Promise<void> => {
+    setChoice({ ...choice, sheets: offered.filter(sheetId => sheets.includes(sheetId) !== (sheetId === id)) })
+  const submit = async (): Promise<void> => {
     if (isBusy || !isSeed(seed)) return
     setBusy(true)
-    const response = await setExercise(access, {
+    const response = await createExercise(access, {
       mission: mission.id,
       level,
       nodes: mission.nodes.defaultCount,
       minutes,
       seed,
-      role: roleIn(choice),
+      role: selectedRole(choice),
       sheets,
       dueAtMs: endOfDay(day),
     })
     if (response.ok) await refresh()
     setBusy(false)
-    if (response.ok) onSet(response.value.id)
-    else setRefused(response.reason)
+    if (response.ok) onAssigned(response.value.id)
+    else setErrorText(response.reason)
   }
   return (
     <form
       class="homework-form"
       onSubmit={event => {
         event.preventDefault()
-        void set()
+        void submit()
       }}
     >
       <h2>{texts.title}</h2>
@@ -85,7 +85,7 @@ export function SetForm({ access, work, refresh, onSet }: TabProps & { onSet: (i
           <select
             class="field"
             value={mission.id}
-            onChange={event => setChoice(defaultChoice(event.currentTarget.value, done))}
+            onChange={event => setChoice(defaultChoice(event.currentTarget.value, submittedSheets))}
           >
             {courseStops.map(stop => (
               <option value={stop.id}>
@@ -103,7 +103,7 @@ export function SetForm({ access, work, refresh, onSet }: TabProps & { onSet: (i
             options={EXERCISE_MINUTES.map(value => ({ value, label: soloTexts.minutesOf(value) }))}
           />
         </div>
-        <LastDay day={day} min={dayOf(Date.now())} onInput={setDay} />
+        <DueDateField day={day} min={formatLocalDate(Date.now())} onInput={setDay} />
       </div>
       <div class="homework-row">
         <div class="homework-field">
@@ -116,7 +116,7 @@ export function SetForm({ access, work, refresh, onSet }: TabProps & { onSet: (i
           />
           <small>{playTexts.levels[level]}</small>
         </div>
-        <RoleChoice choice={choice} onChange={role => setChoice({ ...choice, role })} />
+        <RolePicker choice={choice} onChange={role => setChoice({ ...choice, role })} />
       </div>
       <fieldset>
         <legend>{texts.sheets(EXERCISE_SHEETS_MAX)}</legend>
@@ -129,7 +129,7 @@ export function SetForm({ access, work, refresh, onSet }: TabProps & { onSet: (i
               onChange={() => toggle(id)}
             />
             {sheetTitle(id, language)}
-            {done.has(id) && <small>{texts.done}</small>}
+            {submittedSheets.has(id) && <small>{texts.done}</small>}
           </label>
         ))}
       </fieldset>
@@ -145,7 +145,7 @@ export function SetForm({ access, work, refresh, onSet }: TabProps & { onSet: (i
         />
         <small role={isSeed(seed) ? undefined : 'alert'}>{isSeed(seed) ? texts.seedNote : soloTexts.seedWrong}</small>
       </label>
-      {refused !== null && <Notice kind="error">{refused}</Notice>}
+      {errorText !== null && <Notice kind="error">{errorText}</Notice>}
       <div>
         <Button kind="primary" type="submit">
           {texts.set}

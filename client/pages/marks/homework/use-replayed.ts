@@ -4,44 +4,45 @@ import type { CodeCheckResult } from '#shared/lesson/homework/check.ts'
 import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
 import type { SubmittedPiece } from '#shared/wire/work.ts'
 import { fetchSubmission } from '../../../link/api/work.ts'
-import type { Access } from '../../../link/api/access.ts'
-import { inSlices } from '../../../model/what-if/in-slices.ts'
+import type { ClassAccess } from '../../../link/api/access.ts'
+import { runInSlices } from '../../../model/what-if/in-slices.ts'
 
 const RETRY_DELAY_MS = 3_000
 
-const keyOf = ({ student, submission: handed }: SubmittedPiece): string => `${student} ${handed.n}`
+const submissionKey = ({ student, submission }: SubmittedPiece): string => `${student} ${submission.n}`
 
 /**
  * Fetches and replays the submitted rounds one at a time. The returned lookup gives undefined for a round that is not
  * finished yet.
  */
 export function useReplayed(
-  access: Access,
+  access: ClassAccess,
   task: HomeworkTask,
   pieces: readonly SubmittedPiece[],
 ): (piece: SubmittedPiece) => CodeCheckResult | undefined {
-  const [done, setDone] = useState<ReadonlyMap<string, CodeCheckResult>>(new Map())
-  const next = pieces.find(piece => !done.has(keyOf(piece)))
+  const [results, setResults] = useState<ReadonlyMap<string, CodeCheckResult>>(new Map())
+  const next = pieces.find(piece => !results.has(submissionKey(piece)))
   useEffect(() => {
     if (next === undefined) return
-    const mine = new AbortController()
+    const controller = new AbortController()
     const play = async (): Promise<void> => {
       const response = await fetchSubmission(access, next)
-      if (mine.signal.aborted) return
+      if (controller.signal.aborted) return
       if (!response.ok) return void setTimeout(begin, RETRY_DELAY_MS)
       const { content } = response.value
-      const checked = await inSlices(
+      const checked = await runInSlices(
         checkCodeSteps(typeof content === 'string' ? content : '', [task]),
-        mine.signal,
+        controller.signal,
         () => undefined,
       )
-      setDone(before => new Map([...before, [keyOf(next), checked]]))
+      setResults(previous => new Map([...previous, [submissionKey(next), checked]]))
     }
     const begin = (): void => {
-      if (!mine.signal.aborted) play().catch((error: unknown) => mine.signal.aborted || console.error(error))
+      if (!controller.signal.aborted)
+        play().catch((error: unknown) => controller.signal.aborted || console.error(error))
     }
     begin()
-    return () => mine.abort()
-  }, [next && keyOf(next)])
-  return piece => done.get(keyOf(piece))
+    return () => controller.abort()
+  }, [next && submissionKey(next)])
+  return piece => results.get(submissionKey(piece))
 }

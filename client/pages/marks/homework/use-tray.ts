@@ -1,88 +1,91 @@
 import { useEffect, useState } from 'preact/hooks'
 import { findCodes } from '#shared/lesson/homework/code/letters.ts'
 import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
-import type { Access } from '../../../link/api/access.ts'
-import { inSlices } from '../../../model/what-if/in-slices.ts'
+import type { ClassAccess } from '../../../link/api/access.ts'
+import { runInSlices } from '../../../model/what-if/in-slices.ts'
 import { texts } from '../../../texts/homework-tab.ts'
 import type { TabProps } from '../tab.ts'
-import { file, parcelSteps } from './filing.ts'
-import type { Filed } from './filing.ts'
+import { importVerifiedCode, verifyCodeSteps } from './filing.ts'
+import type { ImportResult } from './filing.ts'
 
 /** Limits for one text or file: enough for a few codes from each student of the largest class. */
 const CODES_MAX = 300
 const TEXT_LENGTH_MAX = 4_000_000
 
 /** `fileName` is '' for pasted text. `result` is null while the code is queued or being replayed. */
-export interface Entry {
+export interface ImportEntry {
   n: number
   code: string
-  from: string
-  filed: Filed | null
+  fileName: string
+  result: ImportResult | null
 }
 
 /** The codes added since the tab was opened. They are imported one at a time, in order. */
-export interface Tray {
-  entries: readonly Entry[]
+export interface ImportQueue {
+  entries: readonly ImportEntry[]
   /** Errors about the latest text or files as a whole. */
-  troubles: readonly string[]
+  errors: readonly string[]
   /** Returns whether the text was accepted. */
-  takeText(text: string): boolean
-  takeFiles(files: readonly File[]): Promise<void>
+  addText(text: string): boolean
+  addFiles(files: readonly File[]): Promise<void>
   /** Runs an import action for an entry, such as the instructor's decision, and records the result. */
-  settle(entry: Entry, doing: (access: Access) => Promise<Filed>): Promise<void>
+  settle(entry: ImportEntry, action: (access: ClassAccess) => Promise<ImportResult>): Promise<void>
 }
 
-export function useTray({ access, refresh }: TabProps, tasks: readonly HomeworkTask[]): Tray {
-  const [entries, setEntries] = useState<readonly Entry[]>([])
-  const [troubles, setTroubles] = useState<readonly string[]>([])
-  const next = entries.find(({ filed }) => filed === null)
-  const settle: Tray['settle'] = async ({ n }, doing) => {
-    const filed = await doing(access)
-    setEntries(all => all.map(one => (one.n === n ? { ...one, filed } : one)))
+export function useImportQueue({ access, refresh }: TabProps, tasks: readonly HomeworkTask[]): ImportQueue {
+  const [entries, setEntries] = useState<readonly ImportEntry[]>([])
+  const [errors, setErrors] = useState<readonly string[]>([])
+  const next = entries.find(({ result }) => result === null)
+  const settle: ImportQueue['settle'] = async ({ n }, action) => {
+    const result = await action(access)
+    setEntries(previous => previous.map(item => (item.n === n ? { ...item, result } : item)))
     await refresh()
   }
   useEffect(() => {
     if (next === undefined) return
-    const mine = new AbortController()
+    const controller = new AbortController()
     settle(next, async () => {
-      const made = await inSlices(parcelSteps(next.code, tasks), mine.signal, () => undefined).catch(
-        (error: unknown): Filed => {
+      const verified = await runInSlices(verifyCodeSteps(next.code, tasks), controller.signal, () => undefined).catch(
+        (error: unknown): ImportResult => {
           // A code that makes the mission throw must not block the rest of the queue.
-          if (mine.signal.aborted) throw error
+          if (controller.signal.aborted) throw error
           console.error(error)
           return { is: 'refused', refusal: { code: 'runaway' }, name: null }
         },
       )
-      return 'is' in made ? made : file(access, made)
+      return 'is' in verified ? verified : importVerifiedCode(access, verified)
     }).catch(() => undefined)
-    return () => mine.abort()
+    return () => controller.abort()
   }, [next?.n])
 
   /** Queues the codes in a text. Returns an error message, or null on success. */
-  function take(text: string | null, from: string): string | null {
+  function enqueue(text: string | null, fileName: string): string | null {
     const codes = text === null || text.length > TEXT_LENGTH_MAX ? null : findCodes(text)
     if (codes === null || codes.length > CODES_MAX) return texts.codes.tooMuch(CODES_MAX)
     if (codes.length === 0) return texts.codes.none
-    setEntries(all => [...all, ...codes.map((code, at) => ({ n: all.length + at + 1, code, from, filed: null }))])
+    setEntries(previous => [
+      ...previous,
+      ...codes.map((code, index) => ({ n: previous.length + index + 1, code, fileName, result: null })),
+    ])
     return null
   }
 
   return {
     entries,
-    troubles,
+    errors,
     settle,
-    takeText(text) {
-      const trouble = take(text, '')
-      setTroubles(trouble === null ? [] : [trouble])
-      return trouble === null
+    addText(text) {
+      const errorText = enqueue(text, '')
+      setErrors(errorText === null ? [] : [errorText])
+      return errorText === null
     },
-    async takeFiles(files) {
-      const found: string[] = []
-      for (const one of files) {
-        const trouble = take(one.size > TEXT_LENGTH_MAX ? null : await one.text().catch(() => ''), one.name)
-        if (trouble !== null) found.push(`${one.name}: ${trouble}`)
+    async addFiles(files) {
+      const fileErrors: string[] = []
+      for (const item of files) {
+        const errorText = enqueue(item.size > TEXT_LENGTH_MAX ? null : await item.text().catch(() => ''), item.name)
+        if (errorText !== null) fileErrors.push(`${item.name}: ${errorText}`)
       }
-      setTroubles(found)
+      setErrors(fileErrors)
     },
   }
 }

@@ -1,41 +1,50 @@
 import type { SheetId } from '#shared/lesson/sheets/ids.ts'
 import { FEEDBACK_LENGTH_MAX, GRADE_LEVELS } from '#shared/wire/work.ts'
 import type { GradeLevel } from '#shared/wire/work.ts'
-import { KeyButton } from '../../../components/index.ts'
+import { ShortcutButton } from '../../../components/index.ts'
 import { getSheetText } from '../../../localized/sheets.ts'
 import { texts as all } from '../../../texts/marks.ts'
 
 const texts = all.sheets
-export const LINE_ID = 'marking-line'
+export const FEEDBACK_INPUT_ID = 'marking-line'
 
-interface MarkKeysProps {
+interface GradeButtonsProps {
   sheet: SheetId
   /** The grade of this version of the worksheet, if any. */
-  given: GradeLevel | null
+  currentLevel: GradeLevel | null
   /** False until the latest version of the worksheet is displayed. */
-  canMark: boolean
-  line: string
-  onLine: (text: string) => void
-  onLineDone: () => void
-  onMark: (level: GradeLevel) => void
-  onTakeBack: () => void
+  canGrade: boolean
+  feedback: string
+  onFeedbackInput: (text: string) => void
+  onFeedbackBlur: () => void
+  onGrade: (level: GradeLevel) => void
+  onClearGrade: () => void
 }
 
 /** Shows the rubric as four buttons, and a field for one line of feedback. */
-export function MarkKeys({ sheet, given, canMark, line, onLine, onLineDone, onMark, onTakeBack }: MarkKeysProps) {
+export function GradeButtons({
+  sheet,
+  currentLevel,
+  canGrade,
+  feedback,
+  onFeedbackInput,
+  onFeedbackBlur,
+  onGrade,
+  onClearGrade,
+}: GradeButtonsProps) {
   const rubric = { 'not-yet': texts.belowMinimum, ...getSheetText(sheet).rubric }
   return (
     <div class="marking-keys">
-      {GRADE_LEVELS.map((level, at) => (
-        <KeyButton
+      {GRADE_LEVELS.map((level, index) => (
+        <ShortcutButton
           key={level}
-          number={at + 1}
-          label={level === given ? texts.given(texts.levels[level]) : texts.levels[level]}
+          shortcut={index + 1}
+          label={level === currentLevel ? texts.currentGrade(texts.levels[level]) : texts.levels[level]}
           consequence={rubric[level]}
-          state={!canMark ? 'refused' : level === given ? 'hot' : 'rest'}
+          state={!canGrade ? 'refused' : level === currentLevel ? 'hot' : 'rest'}
           onPress={isDoubleClick => {
             // The second click would grade the next worksheet unread.
-            if (!isDoubleClick) onMark(level)
+            if (!isDoubleClick) onGrade(level)
           }}
         />
       ))}
@@ -44,25 +53,25 @@ export function MarkKeys({ sheet, given, canMark, line, onLine, onLineDone, onMa
           L
         </span>
         <input
-          id={LINE_ID}
+          id={FEEDBACK_INPUT_ID}
           class="field"
-          aria-label={texts.line}
+          aria-label={texts.comment}
           aria-keyshortcuts="L"
-          placeholder={texts.line}
+          placeholder={texts.comment}
           autocomplete="off"
           maxLength={FEEDBACK_LENGTH_MAX}
-          value={line}
-          onInput={event => onLine(event.currentTarget.value)}
-          onBlur={onLineDone}
+          value={feedback}
+          onInput={event => onFeedbackInput(event.currentTarget.value)}
+          onBlur={onFeedbackBlur}
           onKeyDown={event => {
             if (!event.isComposing && (event.key === 'Enter' || event.key === 'Escape')) event.currentTarget.blur()
           }}
         />
       </label>
-      {given === null ? (
-        line !== '' && <small>{texts.lineGoes}</small>
+      {currentLevel === null ? (
+        feedback !== '' && <small>{texts.commentHint}</small>
       ) : (
-        <button type="button" class="link" onClick={onTakeBack}>
+        <button type="button" class="link" onClick={onClearGrade}>
           {texts.takeBack}
         </button>
       )}

@@ -2,44 +2,48 @@ import { useState } from 'preact/hooks'
 import { sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import { parseOccasion } from '#shared/wire/work.ts'
 import { Notice } from '../../../components/index.ts'
-import { markPiece } from '../../../link/api/work.ts'
-import { Outbox, pieceKey } from '../../../model/marks/outbox.ts'
-import type { Post } from '../../../model/marks/outbox.ts'
-import { pilesOf, waits } from '../../../model/marks/piles.ts'
-import type { Pile } from '../../../model/marks/piles.ts'
+import { gradeSubmission } from '../../../link/api/work.ts'
+import { GradeOutbox, submissionKey } from '../../../model/marks/outbox.ts'
+import type { GradeApi } from '../../../model/marks/outbox.ts'
+import { buildGradingQueues, needsGrading } from '../../../model/marks/piles.ts'
+import type { GradingQueue } from '../../../model/marks/piles.ts'
 import { language } from '../../../texts/language.ts'
 import { texts as all } from '../../../texts/marks.ts'
-import { pieceInAddress } from '../piece-address.ts'
+import { findPieceInUrl } from '../piece-address.ts'
 import type { TabProps } from '../tab.ts'
-import { Marking } from './marking.tsx'
+import { Grading } from './marking.tsx'
 import './sheets-tab.css'
 
 const texts = all.sheets
-const dayOf = new Intl.DateTimeFormat(language, { day: 'numeric', month: 'short' })
+const dayFormat = new Intl.DateTimeFormat(language, { day: 'numeric', month: 'short' })
 
 /** Module-level, so that grades continue to be sent while another tab is open. */
-const outbox = new Outbox()
+const outbox = new GradeOutbox()
 addEventListener('beforeunload', event => {
-  if (outbox.onTheirWay.value.size > 0) event.preventDefault()
+  if (outbox.pending.value.size > 0) event.preventDefault()
 })
 
-function formatPileLabel({ item, sheet, pieces }: Pile): string {
+function formatPileLabel({ item, sheet, submissions }: GradingQueue): string {
   const occasion = parseOccasion(item.occasion)
   const when =
     occasion === null ? item.occasion : 'round' in occasion ? texts.afterRound(occasion.round) : texts.homework
   return [
     sheetTitle(sheet, language),
-    `${when}, ${dayOf.format(pieces[0]?.submission.firstAtMs)}`,
-    texts.toMark(pieces.filter(waits).length),
+    `${when}, ${dayFormat.format(submissions[0]?.submission.firstAtMs)}`,
+    texts.toGrade(submissions.filter(needsGrading).length),
   ].join(' · ')
 }
 
 /** The worksheets tab, where submissions are read and graded one worksheet at a time. */
 export function SheetsTab({ access, work, refresh }: TabProps) {
-  const piles = pilesOf(work.pieces.map(outbox.withMark))
-  const [chosen, choose] = useState(() => piles.find(({ pieces }) => pieceInAddress(pieces))?.key ?? null)
+  const piles = buildGradingQueues(work.pieces.map(outbox.withPendingGrade))
+  const [selectedKey, setSelectedKey] = useState(
+    () => piles.find(({ submissions }) => findPieceInUrl(submissions))?.key ?? null,
+  )
   const pile =
-    piles.find(({ key }) => key === chosen) ?? piles.findLast(({ pieces }) => pieces.some(waits)) ?? piles.at(-1)
+    piles.find(({ key }) => key === selectedKey) ??
+    piles.findLast(({ submissions }) => submissions.some(needsGrading)) ??
+    piles.at(-1)
   if (pile === undefined)
     return (
       <div class="marks-plain">
@@ -48,35 +52,35 @@ export function SheetsTab({ access, work, refresh }: TabProps) {
       </div>
     )
   // Pin the selection, so that it does not change when the last submission is graded or a new worksheet appears.
-  if (pile.key !== chosen) choose(pile.key)
-  const post: Post = { send: (piece, wanted) => markPiece(access, piece, wanted), refresh }
+  if (pile.key !== selectedKey) setSelectedKey(pile.key)
+  const post: GradeApi = { send: (piece, grade) => gradeSubmission(access, piece, grade), refresh }
   const nameOf = (student: string): string => work.students.find(({ id }) => id === student)?.name ?? ''
-  const underWay = outbox.onTheirWay.value.size
+  const pendingCount = outbox.pending.value.size
   return (
     <div class="marking">
       <div class="marking-head">
-        <select aria-label={texts.which} value={pile.key} onChange={event => choose(event.currentTarget.value)}>
-          {piles.map(one => (
-            <option key={one.key} value={one.key}>
-              {formatPileLabel(one)}
+        <select aria-label={texts.which} value={pile.key} onChange={event => setSelectedKey(event.currentTarget.value)}>
+          {piles.map(candidate => (
+            <option key={candidate.key} value={candidate.key}>
+              {formatPileLabel(candidate)}
             </option>
           ))}
         </select>
-        <span class="quiet">{underWay === 0 ? texts.allSaved : texts.saving(underWay)}</span>
-        {outbox.unkept.value.map(({ piece, reason }) => (
-          <div key={pieceKey(piece)} role="alert" class="marking-unkept">
+        <span class="quiet">{pendingCount === 0 ? texts.allSaved : texts.saving(pendingCount)}</span>
+        {outbox.failed.value.map(({ submission, reason }) => (
+          <div key={submissionKey(submission)} role="alert" class="marking-unkept">
             <Notice kind="error">
-              {texts.unkept(nameOf(piece.student))} {reason ?? texts.again}
+              {texts.notSaved(nameOf(submission.student))} {reason ?? texts.again}
             </Notice>
           </div>
         ))}
       </div>
-      <Marking
+      <Grading
         key={pile.key}
         access={access}
         pile={pile}
         students={work.students}
-        give={(piece, wanted) => void outbox.give(post, piece, wanted)}
+        saveGrade={(piece, grade) => void outbox.submit(post, piece, grade)}
       />
     </div>
   )

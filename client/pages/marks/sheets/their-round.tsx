@@ -2,7 +2,7 @@ import type { SheetOrigin } from '#shared/lesson/sheets/sheet-work.ts'
 import type { Report } from '#shared/report/report.ts'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
 import { pathTo } from '../../../link/page/paths.ts'
-import { stopOf, getCourseEntryText } from '../../../localized/course.ts'
+import { findCourseEntry, getCourseEntryText } from '../../../localized/course.ts'
 import { texts as all } from '../../../texts/marks.ts'
 
 const texts = all.sheets.round
@@ -10,32 +10,32 @@ const texts = all.sheets.round
 /** Reports by recording id, which the students of a cluster share. Failures are not cached. */
 const reports = new Map<string, Promise<Report | null>>()
 
-async function reckon(recording: string): Promise<Report | null> {
+async function computeReport(recording: string): Promise<Report | null> {
   const { loadReport } = await import('../../report/load-report.ts')
   let report: Report | null = null
   await loadReport(
     recording,
-    now => {
-      if (now.state === 'ready') report = now.loaded.report
-      else if (now.state === 'failed') reports.delete(recording)
+    progress => {
+      if (progress.state === 'ready') report = progress.loaded.report
+      else if (progress.state === 'failed') reports.delete(recording)
     },
     new AbortController().signal,
   )
   return report
 }
 
-function reportOf(recording: string): Promise<Report | null> {
-  const report = reports.get(recording) ?? reckon(recording)
+function cachedReport(recording: string): Promise<Report | null> {
+  const report = reports.get(recording) ?? computeReport(recording)
   reports.set(recording, report)
   return report
 }
 
 /** Summarises the round that a worksheet refers to, with a link to its replay. */
-export function TheirRound({ from }: { from: SheetOrigin | null }) {
+export function RoundSummary({ from }: { from: SheetOrigin | null }) {
   const recording = from?.recording ?? null
-  const report = useLoaded(() => (recording === null ? undefined : reportOf(recording)), [recording])
+  const report = useLoaded(() => (recording === null ? undefined : cachedReport(recording)), [recording])
   if (from === null) return <p class="marking-round quiet">{texts.none}</p>
-  const stop = stopOf(from.mission)
+  const stop = findCourseEntry(from.mission)
   return (
     <section class="marking-round">
       <h3>{stop === undefined ? from.mission : getCourseEntryText(stop).question}</h3>
@@ -53,7 +53,7 @@ export function TheirRound({ from }: { from: SheetOrigin | null }) {
 }
 
 function Summary({ report: { seats, metrics, violations }, node }: { report: Report; node: string }) {
-  const seat = seats.find(one => one.node === node)
+  const seat = seats.find(candidate => candidate.node === node)
   const quality = seat?.quality ?? null
   const [worst] = violations
   return (

@@ -1,42 +1,42 @@
 import { useState } from 'preact/hooks'
-import { Button, Notice, Sheet } from '../../../components/index.ts'
-import { takeOff } from '../../../link/api/work.ts'
+import { Button, Notice, Dialog } from '../../../components/index.ts'
+import { removeStudents } from '../../../link/api/work.ts'
 import { texts as all } from '../../../texts/marks.ts'
 import type { TabProps } from '../tab.ts'
 
-const texts = all.students
+const t = all.students
 
 /** Confirms the removal of students, listing their names and how many submissions will be deleted. */
-export function TakeOff({
+export function RemoveStudentsDialog({
   access,
   work,
   refresh,
-  chosen,
+  selectedIds,
   onClose,
-}: TabProps & { chosen: string[]; onClose: () => void }) {
-  const [refused, setRefused] = useState('')
+}: TabProps & { selectedIds: string[]; onClose: () => void }) {
+  const [errorText, setErrorText] = useState('')
   const [busy, setBusy] = useState(false)
-  const names = work.students.filter(({ id }) => chosen.includes(id)).map(({ name }) => name)
-  const pieces = work.pieces.filter(({ student }) => chosen.includes(student))
+  const names = work.students.filter(({ id }) => selectedIds.includes(id)).map(({ name }) => name)
+  const pieces = work.pieces.filter(({ student }) => selectedIds.includes(student))
   const remove = async (): Promise<void> => {
     if (busy) return
     setBusy(true)
-    const response = await takeOff(access, chosen)
+    const response = await removeStudents(access, selectedIds)
     setBusy(false)
-    if (!response.ok) return setRefused(response.reason)
+    if (!response.ok) return setErrorText(response.reason)
     onClose()
     await refresh()
   }
   return (
-    <Sheet title={texts.takeOff(names.length)} closeLabel={texts.close} onClose={onClose}>
+    <Dialog title={t.takeOff(names.length)} closeLabel={t.close} onClose={onClose}>
       <p>{names.join(', ')}</p>
-      <p>{texts.goes(pieces.length)}</p>
+      <p>{t.goes(pieces.length)}</p>
       <div>
         <Button kind="halt" onClick={() => void remove()}>
-          {texts.yesTakeOff}
+          {t.yesTakeOff}
         </Button>
       </div>
-      {refused !== '' && <Notice kind="error">{refused}</Notice>}
-    </Sheet>
+      {errorText !== '' && <Notice kind="error">{errorText}</Notice>}
+    </Dialog>
   )
 }

@@ -8,7 +8,7 @@ import { describeSurveyStatus } from '../../../localized/sitting-words.ts'
 import { language } from '../../../texts/language.ts'
 import { texts as all } from '../../../texts/survey.ts'
 import type { TabProps } from '../tab.ts'
-import { Misconceptions, percentOf, RightAnswers } from './tables.tsx'
+import { MisconceptionsTable, percentOf, CorrectAnswersTable } from './tables.tsx'
 import './survey.css'
 
 const texts = all.results
@@ -16,24 +16,24 @@ const POLL_INTERVAL_MS = 3_000
 
 /** Compares the pre- and post-course surveys: what the class has learnt, and which misconceptions remain. */
 export function SurveyTab({ access }: TabProps) {
-  const { value: surveys, trouble } = usePolled(fetchSurveySummaries, access, POLL_INTERVAL_MS)
-  if (surveys === null) return trouble === null ? null : <Notice kind="error">{trouble}</Notice>
+  const { value: surveys, errorText } = usePolled(fetchSurveySummaries, access, POLL_INTERVAL_MS)
+  if (surveys === null) return errorText === null ? null : <Notice kind="error">{errorText}</Notice>
   const results = computeSurveyResults(surveys)
   const { before, after } = surveys
   return (
     <div class="marks-plain marks-survey">
       <div class="survey-figures">
         {SURVEY_TIMES.map(time => {
-          const right = results?.correct[time] ?? null
+          const correctShare = results?.correct[time] ?? null
           return (
             <section key={time}>
               <h2>{all.times[time]}</h2>
-              {right !== null && <b>{texts.right(percentOf(right))}</b>}
+              {correctShare !== null && <b>{texts.right(percentOf(correctShare))}</b>}
               <p>{describeSurveyStatus(surveys[time])}</p>
             </section>
           )
         })}
-        <Gain results={results} />
+        <LearningGain results={results} />
       </div>
       {before?.counts && after?.counts && before.responseCount !== after.responseCount && (
         <p>{texts.others(before.responseCount, after.responseCount)}</p>
@@ -43,15 +43,15 @@ export function SurveyTab({ access }: TabProps) {
         <p class="quiet">{all.instructor.description}</p>
       ) : (
         <>
-          <Misconceptions results={results} />
-          <RightAnswers results={results} />
+          <MisconceptionsTable results={results} />
+          <CorrectAnswersTable results={results} />
         </>
       )}
     </div>
   )
 }
 
-function Gain({ results }: { results: SurveyResults | null }) {
+function LearningGain({ results }: { results: SurveyResults | null }) {
   const gain = results?.gain ?? null
   const hasBoth = results !== null && results.correct.before !== null && results.correct.after !== null
   return (

@@ -16,8 +16,8 @@ const ideas = language === 'en' ? english : (await import('#shared/lesson/survey
 export const percentOf = (share: Share): number => Math.round(100 * fractionOf(share))
 
 /** Lists each misconception with the share of students who chose it, most pressing first. */
-export function Misconceptions({ results: { misconceptions } }: { results: SurveyResults }) {
-  const hasFates = misconceptions.some(({ trend: fate }) => fate !== null)
+export function MisconceptionsTable({ results: { misconceptions } }: { results: SurveyResults }) {
+  const hasFates = misconceptions.some(({ trend }) => trend !== null)
   return (
     <section>
       <h2>{texts.misconceptions}</h2>
@@ -33,10 +33,10 @@ export function Misconceptions({ results: { misconceptions } }: { results: Surve
           </tr>
         </thead>
         <tbody>
-          {misconceptions.map(({ misconceptionId: idea, question, option, card, chosen, trend: fate }) => (
-            <tr key={idea}>
+          {misconceptions.map(({ misconceptionId, question, option, card, chosen, trend }) => (
+            <tr key={misconceptionId}>
               <th scope="row">
-                <b>{ideas[idea]}</b>
+                <b>{ideas[misconceptionId]}</b>
                 <small>
                   {surveyText[question].question} <i>{surveyText[question].options[option]}</i>
                 </small>
@@ -44,7 +44,7 @@ export function Misconceptions({ results: { misconceptions } }: { results: Surve
               {SURVEY_TIMES.map(time => (
                 <ShareCell key={time} share={chosen[time]} />
               ))}
-              {fate !== null && <td class={`fate-${fate}`}>{texts.fates[fate]}</td>}
+              {trend !== null && <td class={`fate-${trend}`}>{texts.fates[trend]}</td>}
               <td>
                 <a class="link" href={pathTo(`/cards#${card}`)} target="_blank" rel="noopener">
                   {cardRegistry[card][language].title}
@@ -59,7 +59,7 @@ export function Misconceptions({ results: { misconceptions } }: { results: Surve
 }
 
 /** Lists each question with the share of correct answers and the number of "don't know" answers. */
-export function RightAnswers({ results: { questions } }: { results: SurveyResults }) {
+export function CorrectAnswersTable({ results: { questions } }: { results: SurveyResults }) {
   return (
     <section>
       <h2>{texts.questions}</h2>
@@ -72,13 +72,13 @@ export function RightAnswers({ results: { questions } }: { results: SurveyResult
           </tr>
         </thead>
         <tbody>
-          {questions.map(({ id, correct: right, unknown }, at) => (
+          {questions.map(({ id, correct, unknown }, index) => (
             <tr key={id}>
               <th scope="row">
-                {surveyText[id].question} <b>{surveyText[id].options[CORRECT_OPTIONS[at] ?? -1]}</b>
+                {surveyText[id].question} <b>{surveyText[id].options[CORRECT_OPTIONS[index] ?? -1]}</b>
               </th>
               {SURVEY_TIMES.map(time => (
-                <ShareCell key={time} share={right[time]}>
+                <ShareCell key={time} share={correct[time]}>
                   <small>{texts.unknown(unknown[time]?.count ?? 0)}</small>
                 </ShareCell>
               ))}

@@ -9,7 +9,7 @@ import type { SubmittedPiece } from '#shared/wire/work.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 import { language } from '../../../texts/language.ts'
 import { texts } from '../../../texts/term.ts'
-import { addressOf } from '../piece-address.ts'
+import { pieceUrl } from '../piece-address.ts'
 
 const { text: t } = texts
 
@@ -18,7 +18,7 @@ export interface Column {
   key: string
   kind: 'summary' | 'work' | 'round'
   title: string
-  about?: string
+  subtitle?: string
   value: (row: StudentRow) => number | null
   cell: (row: StudentRow) => ComponentChildren
 }
@@ -29,18 +29,18 @@ export type Measure = (typeof MEASURES)[number]
 
 const quiet = (text: string) => <span class="term-none">{text}</span>
 /** Renders a symbol with an accessible label. */
-const sign = (shown: string, label: string) => (
+const symbolWithLabel = (symbol: string, label: string) => (
   <span class="term-none" role="img" aria-label={label} title={label}>
-    {shown}
+    {symbol}
   </span>
 )
-const pending = () => sign('…', t.parts.pending)
+const pending = () => symbolWithLabel('…', t.parts.pending)
 
 export function summaryColumns({ rounds, items }: TermTableData, points: PointScale): Column[] {
   const column = (
     key: keyof typeof t.summary,
     text: (value: number, row: StudentRow) => string,
-    ofRounds: boolean,
+    roundSummaries: boolean,
   ): Column => {
     const value: Column['value'] = row => summaryOf(row, points)[key]
     return {
@@ -49,33 +49,36 @@ export function summaryColumns({ rounds, items }: TermTableData, points: PointSc
       title: t.summary[key],
       value,
       cell: row => {
-        const one = value(row)
-        if (one !== null) return text(one, row)
-        if (!ofRounds) return sign('–', texts.gradebook.nothingMarked)
-        return row.participations.some(({ status: is }) => is === 'pending') ? pending() : sign('–', texts.noDecisions)
+        const cellValue = value(row)
+        if (cellValue !== null) return text(cellValue, row)
+        if (!roundSummaries) return symbolWithLabel('–', texts.gradebook.nothingGraded)
+        return row.participations.some(({ status }) => status === 'pending')
+          ? pending()
+          : symbolWithLabel('–', texts.noDecisions)
       },
     }
   }
-  const ofRounds = [
+  const roundSummaries = [
     column(
       'rounds',
-      (count, { participations: parts }) => texts.of(count, parts.filter(({ status: is }) => is !== 'unknown').length),
+      (count, { participations }) =>
+        texts.of(count, participations.filter(({ status }) => status !== 'unknown').length),
       true,
     ),
     column('quality', share => `${share}%`, true),
   ]
-  const ofWork = [
+  const workSummaries = [
     column('handedIn', count => texts.of(count, items.length), false),
     column('pointsMean', mean => mean.toLocaleString(language), false),
   ]
-  return [...(rounds.length > 0 ? ofRounds : []), ...(items.length > 0 ? ofWork : [])]
+  return [...(rounds.length > 0 ? roundSummaries : []), ...(items.length > 0 ? workSummaries : [])]
 }
 
 const earnedText = (earned: number, par: PlayedParticipation['par']): string =>
   par === null || par === 'pending' ? String(earned) : texts.againstPar(earned, par.total)
 
 function pieceCell(piece: SubmittedPiece, naming: LabelContext) {
-  const { grade: mark } = piece
+  const { grade } = piece
   const result = homeworkResult(piece, naming)
   const quality = qualityPercentOf(result)
   const notes = [
@@ -85,16 +88,16 @@ function pieceCell(piece: SubmittedPiece, naming: LabelContext) {
   ]
   return (
     <a
-      href={addressOf(piece)}
+      href={pieceUrl(piece)}
       tabIndex={-1}
-      title={result === null ? mark?.line : `${t.head.earned}: ${earnedText(result.earned, result.par)}`}
+      title={result === null ? grade?.line : `${t.head.earned}: ${earnedText(result.earned, result.par)}`}
     >
-      {mark !== null ? (
-        t.levels[mark.level]
+      {grade !== null ? (
+        t.levels[grade.level]
       ) : result !== null ? (
         earnedText(result.earned, result.par)
       ) : (
-        <i>{texts.toMark}</i>
+        <i>{texts.toGrade}</i>
       )}
       {notes.length > 0 && <small> {notes.join(', ')}</small>}
     </a>
@@ -102,44 +105,44 @@ function pieceCell(piece: SubmittedPiece, naming: LabelContext) {
 }
 
 export const workColumns = ({ items, rows }: TermTableData, naming: LabelContext): Column[] =>
-  items.map((item, at) => {
-    const isMarked = rows.some(({ pieces }) => pieces[at]?.grade)
+  items.map((item, index) => {
+    const isGraded = rows.some(({ pieces }) => pieces[index]?.grade)
     return {
       key: itemKey(item),
       kind: 'work',
       title: occasionTitle(item, naming),
-      about: itemTitle(item, naming),
+      subtitle: itemTitle(item, naming),
       value({ pieces }) {
-        const piece = pieces[at] ?? null
+        const piece = pieces[index] ?? null
         if (piece === null) return null
-        if (!isMarked) return homeworkResult(piece, naming)?.earned ?? 0
+        if (!isGraded) return homeworkResult(piece, naming)?.earned ?? 0
         return piece.grade === null ? -1 : GRADE_LEVELS.indexOf(piece.grade.level)
       },
       cell({ pieces }) {
-        const piece = pieces[at] ?? null
-        return piece === null ? sign('–', t.statuses.none) : pieceCell(piece, naming)
+        const piece = pieces[index] ?? null
+        return piece === null ? symbolWithLabel('–', t.statuses.none) : pieceCell(piece, naming)
       },
     }
   })
 
-const measured: { readonly [M in Measure]: (part: PlayedParticipation) => number | null } = {
+const MEASURE_GETTERS: { readonly [M in Measure]: (part: PlayedParticipation) => number | null } = {
   quality: ({ decisions }) => qualityPercentOf(decisions),
   par: overPar,
   played: ({ played }) => played,
 }
 
-function measureShown(part: PlayedParticipation, measure: Measure): ComponentChildren {
-  const value = measured[measure](part)
+function renderMeasure(part: PlayedParticipation, measure: Measure): ComponentChildren {
+  const value = MEASURE_GETTERS[measure](part)
   const { par, earned, decisions } = part
-  if (measure !== 'par') return value === null ? quiet(decisions ? texts.noDecisions : texts.notJudged) : `${value}%`
+  if (measure !== 'par') return value === null ? quiet(decisions ? texts.noDecisions : texts.notEvaluated) : `${value}%`
   if (par === 'pending') return pending()
   if (par === null || value === null) return quiet(texts.noPar)
-  const mayBeLuck = earned >= par.low && earned <= par.high
-  return `${mayBeLuck ? '≈ ' : ''}${value > 0 ? '+' : value < 0 ? '−' : ''}${Math.abs(value)}`
+  const isWithinBotRange = earned >= par.low && earned <= par.high
+  return `${isWithinBotRange ? '≈ ' : ''}${value > 0 ? '+' : value < 0 ? '−' : ''}${Math.abs(value)}`
 }
 
 /** Returns the tooltip with all details of a student's participation in a round. */
-const partTitle = ({ cluster, node, level, played, decisions, earned, par }: PlayedParticipation): string =>
+const formatTooltip = ({ cluster, node, level, played, decisions, earned, par }: PlayedParticipation): string =>
   [
     `${texts.seat(cluster, node)}, ${level}`,
     `${t.head.played}: ${played}%`,
@@ -149,17 +152,17 @@ const partTitle = ({ cluster, node, level, played, decisions, earned, par }: Pla
   ].join('\n')
 
 export const roundColumns = ({ rounds }: TermTableData, measure: Measure, naming: LabelContext): Column[] =>
-  rounds.map(({ round, mission }, at) => ({
+  rounds.map(({ round, mission }, index) => ({
     key: `round ${round}`,
     kind: 'round',
     title: t.round(round),
-    about: missionTitle(mission, naming),
-    value({ participations: parts }) {
-      const part = parts[at]
-      return part?.status === 'played' ? measured[measure](part) : null
+    subtitle: missionTitle(mission, naming),
+    value({ participations }) {
+      const part = participations[index]
+      return part?.status === 'played' ? MEASURE_GETTERS[measure](part) : null
     },
-    cell({ participations: parts }) {
-      const part = parts[at] ?? { status: 'unknown' }
+    cell({ participations }) {
+      const part = participations[index] ?? { status: 'unknown' }
       if (part.status !== 'played') return part.status === 'pending' ? pending() : quiet(t.parts[part.status])
       return (
         <a
@@ -167,9 +170,9 @@ export const roundColumns = ({ rounds }: TermTableData, measure: Measure, naming
           target="_blank"
           rel="noreferrer"
           tabIndex={-1}
-          title={partTitle(part)}
+          title={formatTooltip(part)}
         >
-          {measureShown(part, measure)}
+          {renderMeasure(part, measure)}
         </a>
       )
     },

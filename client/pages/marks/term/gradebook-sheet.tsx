@@ -8,19 +8,19 @@ import type { LabelContext } from '#shared/lesson/term/items.ts'
 import type { PointScale } from '#shared/lesson/term/points.ts'
 import type { TermTableData } from '#shared/lesson/term/table.ts'
 import { GRADE_LEVELS } from '#shared/wire/work.ts'
-import { Button, FilePick, Notice, Sheet } from '../../../components/index.ts'
+import { Button, FilePicker, Notice, Dialog } from '../../../components/index.ts'
 import { saveFile } from '../../../link/storage/save-file.ts'
 import { language } from '../../../texts/language.ts'
 import { texts as all } from '../../../texts/term.ts'
 import { storeTerm, loadStoredTerm } from './kept.ts'
-import type { Listed } from './listed.ts'
+import type { RosterImport } from './listed.ts'
 import { MatchList } from './match-list.tsx'
 
 const texts = all.gradebook
 /** Maximum number of unmatched people listed by name. The roster may cover a whole year group. */
-const NAMED_MAX = 20
+const UNMATCHED_NAMES_MAX = 20
 
-interface Grades {
+interface GradebookData {
   code: string
   /** Class title. It prefixes each column heading, so that two classes can export to one course. */
   title: string
@@ -28,11 +28,11 @@ interface Grades {
   points: PointScale
   naming: LabelContext
   /** Why the rounds cannot be counted yet, or null if they can. */
-  waiting: string | null
+  roundsPendingText: string | null
 }
 
-interface GradebookSheetProps extends Grades {
-  listed: Listed
+interface GradebookSheetProps extends GradebookData {
+  rosterImport: RosterImport
   onFile: (file: File) => void
   onClose: () => void
 }
@@ -41,9 +41,9 @@ interface GradebookSheetProps extends Grades {
  * Dialog that reads a learning platform's roster and exports grades in that platform's import format. All processing
  * happens in the browser.
  */
-export function GradebookSheet({ listed: { roster, refusal }, onFile, onClose, ...grades }: GradebookSheetProps) {
+export function GradebookSheet({ rosterImport: { roster, refusal }, onFile, onClose, ...grades }: GradebookSheetProps) {
   return (
-    <Sheet title={texts.title} closeLabel={all.close} onClose={onClose}>
+    <Dialog title={texts.title} closeLabel={all.close} onClose={onClose}>
       {roster === null && (
         <>
           <p>{texts.why}</p>
@@ -58,8 +58,8 @@ export function GradebookSheet({ listed: { roster, refusal }, onFile, onClose, .
         </>
       )}
       <div class="term-line">
-        {roster !== null && <b>{texts.found(texts.platforms[roster.platform], roster.people.length)}</b>}
-        <FilePick
+        {roster !== null && <b>{texts.listSummary(texts.platforms[roster.platform], roster.people.length)}</b>}
+        <FilePicker
           label={roster === null ? texts.choose : texts.another}
           kind={`button button-${roster === null ? 'primary' : 'plain'}`}
           icon="open"
@@ -69,24 +69,32 @@ export function GradebookSheet({ listed: { roster, refusal }, onFile, onClose, .
         <small>{texts.private}</small>
       </div>
       {refusal !== null && <Notice kind="error">{texts.refused[refusal]}</Notice>}
-      {roster !== null && <Matching key={roster} roster={roster} {...grades} />}
-    </Sheet>
+      {roster !== null && <MatchAndExport key={roster} roster={roster} {...grades} />}
+    </Dialog>
   )
 }
 
-function Matching({ roster, code, title, term, points, naming, waiting }: Grades & { roster: Roster }) {
+function MatchAndExport({
+  roster,
+  code,
+  title,
+  term,
+  points,
+  naming,
+  roundsPendingText,
+}: GradebookData & { roster: Roster }) {
   const [choices, setChoices] = useState(() => loadStoredTerm(code).choices)
   const [withRounds, setWithRounds] = useState(false)
   const matches = useMemo(() => matchStudents(term.rows, roster.people, choices), [term, roster, choices])
-  const choose = (more: ManualMatches): void => {
-    setChoices({ ...choices, ...more })
-    storeTerm(code, { choices: { ...choices, ...more } })
+  const choose = (newChoices: ManualMatches): void => {
+    setChoices({ ...choices, ...newChoices })
+    storeTerm(code, { choices: { ...choices, ...newChoices } })
   }
   const matched = [...matches.values()].flatMap(match => personOf(match) ?? [])
   const guesses = [...matches].flatMap(([id, match]) => (match.is === 'guess' ? [[id, match.person.key] as const] : []))
-  const without = roster.people.filter(person => !matched.includes(person)).map(({ name }) => name)
-  const isMarked = term.rows.some(({ pieces }) => pieces.some(piece => piece?.grade))
-  const lacking = withRounds ? waiting : isMarked ? null : texts.nothingMarked
+  const unmatchedNames = roster.people.filter(person => !matched.includes(person)).map(({ name }) => name)
+  const hasGrades = term.rows.some(({ pieces }) => pieces.some(piece => piece?.grade))
+  const blockerText = withRounds ? roundsPendingText : hasGrades ? null : texts.nothingGraded
   const save = (): void => {
     const text = gradebookCsv(term, roster, matches, {
       points,
@@ -108,9 +116,12 @@ function Matching({ roster, code, title, term, points, naming, waiting }: Grades
       <div class="term-matches-box">
         <MatchList students={term.rows} people={roster.people} matches={matches} onChoose={choose} />
       </div>
-      {without.length > 0 && (
+      {unmatchedNames.length > 0 && (
         <small>
-          {texts.without(without.slice(0, NAMED_MAX).join('; ') + (without.length > NAMED_MAX ? ' …' : ''))}
+          {texts.without(
+            unmatchedNames.slice(0, UNMATCHED_NAMES_MAX).join('; ') +
+              (unmatchedNames.length > UNMATCHED_NAMES_MAX ? ' …' : ''),
+          )}
         </small>
       )}
       {term.rounds.length > 0 && (
@@ -123,13 +134,13 @@ function Matching({ roster, code, title, term, points, naming, waiting }: Grades
         <Button
           kind="primary"
           icon="save"
-          refusal={matched.length === 0 ? texts.nobodyMatched : lacking}
+          disabledReason={matched.length === 0 ? texts.nobodyMatched : blockerText}
           onClick={save}
         >
           {texts.save(texts.platforms[roster.platform])}
         </Button>
         <small>
-          {lacking ??
+          {blockerText ??
             GRADE_LEVELS.map(level => `${all.text.levels[level]}: ${points[level].toLocaleString(language)}`).join(
               '; ',
             )}

@@ -3,13 +3,13 @@ import { texts } from '../../../texts/term.ts'
 import type { Column } from './columns.tsx'
 
 /** `key` is a column key or `BY_NAME`. */
-export interface Order {
+export interface SortOrder {
   key: string
   descending: boolean
 }
 export const BY_NAME = 'name'
 
-const STEPS: { readonly [key: string]: readonly [rows: number, columns: number] } = {
+const ARROW_DELTAS: { readonly [key: string]: readonly [rows: number, columns: number] } = {
   ArrowUp: [-1, 0],
   ArrowDown: [1, 0],
   ArrowLeft: [0, -1],
@@ -20,15 +20,15 @@ const STEPS: { readonly [key: string]: readonly [rows: number, columns: number] 
  * Moves the focus with the arrow keys to the next cell that has a link or button. The whole table is a single tab stop.
  */
 function moveFocus(event: KeyboardEvent): void {
-  const step = event.altKey || event.metaKey ? undefined : STEPS[event.key]
-  const from = event.target instanceof Element ? event.target.closest<HTMLTableCellElement>('th, td') : null
-  const rows = from?.closest('table')?.rows
-  if (step === undefined || !from || rows === undefined) return
+  const step = event.altKey || event.metaKey ? undefined : ARROW_DELTAS[event.key]
+  const currentCell = event.target instanceof Element ? event.target.closest<HTMLTableCellElement>('th, td') : null
+  const rows = currentCell?.closest('table')?.rows
+  if (step === undefined || !currentCell || rows === undefined) return
   event.preventDefault()
   const [down, right] = step
-  const row = from.closest('tr')?.rowIndex ?? 0
+  const row = currentCell.closest('tr')?.rowIndex ?? 0
   for (let n = 1; ; n++) {
-    const cell = rows[row + n * down]?.cells[from.cellIndex + n * right]
+    const cell = rows[row + n * down]?.cells[currentCell.cellIndex + n * right]
     const next = cell?.querySelector<HTMLElement>('a, button')
     if (cell === undefined) return
     if (!next) continue
@@ -41,12 +41,12 @@ interface GridProps {
   columns: readonly Column[]
   rows: readonly StudentRow[]
   /** Omitted when printing. */
-  sorting?: { order: Order; onOrder: (order: Order) => void }
+  sorting?: { order: SortOrder; onOrder: (order: SortOrder) => void }
 }
 
 /** Table with one row per student. Clicking a heading sorts by its column, and clicking again reverses the order. */
-export function Grid({ columns, rows, sorting }: GridProps) {
-  const heading = ({ key, title, about }: Pick<Column, 'key' | 'title' | 'about'>, classes?: string) => {
+export function TermGrid({ columns, rows, sorting }: GridProps) {
+  const heading = ({ key, title, subtitle }: Pick<Column, 'key' | 'title' | 'subtitle'>, classes?: string) => {
     const order = sorting?.order.key === key ? sorting.order : null
     const content = (
       <>
@@ -54,7 +54,7 @@ export function Grid({ columns, rows, sorting }: GridProps) {
           {title}
           {order !== null && <span aria-hidden="true">{order.descending ? '\u00a0↓' : '\u00a0↑'}</span>}
         </b>{' '}
-        <small>{about}</small>
+        <small>{subtitle}</small>
       </>
     )
     return (
@@ -78,13 +78,15 @@ export function Grid({ columns, rows, sorting }: GridProps) {
       </th>
     )
   }
-  const classes = columns.map(({ kind }, at) => `term-${kind}${columns[at - 1]?.kind === kind ? '' : ' term-first'}`)
+  const classes = columns.map(
+    ({ kind }, index) => `term-${kind}${columns[index - 1]?.kind === kind ? '' : ' term-first'}`,
+  )
   return (
     <table class="term-grid" aria-label={texts.title} onKeyDown={moveFocus}>
       <thead>
         <tr>
           {heading({ key: BY_NAME, title: texts.text.student })}
-          {columns.map((column, at) => heading(column, classes[at]))}
+          {columns.map((column, index) => heading(column, classes[index]))}
         </tr>
       </thead>
       <tbody>
@@ -93,8 +95,8 @@ export function Grid({ columns, rows, sorting }: GridProps) {
             <th scope="row">
               <bdi>{row.name}</bdi>
             </th>
-            {columns.map(({ key, cell }, at) => (
-              <td key={key} class={classes[at]}>
+            {columns.map(({ key, cell }, index) => (
+              <td key={key} class={classes[index]}>
                 {cell(row)}
               </td>
             ))}

@@ -8,11 +8,11 @@ import type { PointScale } from '#shared/lesson/term/points.ts'
 import type { ScoreRange } from '#shared/report/par.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import { GRADE_LEVELS } from '#shared/wire/work.ts'
-import { attempt } from '../../../link/storage/attempt.ts'
-import { termKey } from '../../../link/storage/held-classes.ts'
+import { tryOr } from '../../../link/storage/attempt.ts'
+import { termStorageKey } from '../../../link/storage/held-classes.ts'
 
 /** Maps grades to points. If `thresholds` is null, homework rounds are not graded automatically. */
-export interface Scale {
+export interface GradingScale {
   points: PointScale
   thresholds: GradeThresholds | null
 }
@@ -21,7 +21,7 @@ export interface Scale {
  * What this browser stores about a class's term. It contains no names or addresses. A finished round never changes, so
  * its metrics are computed once and remain valid when an update changes the mission.
  */
-export interface StoredTerm extends Scale {
+export interface StoredTerm extends GradingScale {
   figures: { readonly [recording: string]: RoundMetrics }
   pars: { readonly [recording: string]: ScoreRange }
   choices: ManualMatches
@@ -30,7 +30,7 @@ export interface StoredTerm extends Scale {
 // The Content-Security-Policy forbids zod from compiling validators at run time.
 config({ jitless: true })
 
-const seat = z.object({
+const seatSchema = z.object({
   node: z.string(),
   played: z.int(),
   decisions: z.object({ offered: z.int(), agreed: z.int() }).nullable(),
@@ -38,9 +38,9 @@ const seat = z.object({
 /**
  * Each field falls back independently, so that outdated metrics are recomputed while the instructor's choices survive.
  */
-const shape = z.object({
+const storedTermSchema = z.object({
   figures: z
-    .record(z.string(), z.object({ level: z.enum(LEVELS), earned: z.number(), seats: z.array(seat) }))
+    .record(z.string(), z.object({ level: z.enum(LEVELS), earned: z.number(), seats: z.array(seatSchema) }))
     .catch({}),
   pars: z.record(z.string(), z.object({ total: z.number(), low: z.number(), high: z.number() })).catch({}),
   points: z.record(z.enum(GRADE_LEVELS), z.number().min(0).max(POINTS_MAX)).catch(DEFAULT_POINTS),
@@ -52,9 +52,15 @@ const shape = z.object({
 })
 
 export const loadStoredTerm = (code: string): StoredTerm =>
-  attempt(() => shape.parse(JSON.parse(localStorage.getItem(termKey(code)) ?? '{}')), shape.parse({}))
+  tryOr(
+    () => storedTermSchema.parse(JSON.parse(localStorage.getItem(termStorageKey(code)) ?? '{}')),
+    storedTermSchema.parse({}),
+  )
 
 /** Merges a change into storage. If storage is unavailable, everything is recomputed on the next visit. */
 export function storeTerm(code: string, change: Partial<StoredTerm>): void {
-  attempt(() => localStorage.setItem(termKey(code), JSON.stringify({ ...loadStoredTerm(code), ...change })), undefined)
+  tryOr(
+    () => localStorage.setItem(termStorageKey(code), JSON.stringify({ ...loadStoredTerm(code), ...change })),
+    undefined,
+  )
 }

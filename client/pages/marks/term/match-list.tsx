@@ -7,17 +7,17 @@ import { Button } from '../../../components/index.ts'
 import { language } from '../../../texts/language.ts'
 import { texts as all } from '../../../texts/term.ts'
 
-const texts = all.gradebook
+const t = all.gradebook
 /** Matches that need the instructor's attention come first. */
-const ORDER: readonly RosterMatch['is'][] = ['open', 'guess', 'chosen', 'same']
+const MATCH_ORDER: readonly RosterMatch['is'][] = ['open', 'guess', 'chosen', 'same']
 /** Value of a select with nothing chosen. No person has this key. */
-const OPEN = '?'
+const NO_SELECTION = '?'
 
 interface MatchListProps {
   students: readonly StudentRow[]
   people: readonly Person[]
   matches: ReadonlyMap<string, RosterMatch>
-  onChoose: (more: ManualMatches) => void
+  onChoose: (newChoices: ManualMatches) => void
 }
 
 /**
@@ -25,18 +25,18 @@ interface MatchListProps {
  * corrected.
  */
 export function MatchList({ students, people, matches, onChoose }: MatchListProps) {
-  const [first] = useState(matches)
-  const place = ({ id }: StudentRow): number => ORDER.indexOf(first.get(id)?.is ?? 'open')
-  const taken = [...matches.values()].map(personOf)
+  const [initialMatches] = useState(matches)
+  const rank = ({ id }: StudentRow): number => MATCH_ORDER.indexOf(initialMatches.get(id)?.is ?? 'open')
+  const matchedPeople = [...matches.values()].map(personOf)
   const byName = people.toSorted((a, b) => a.name.localeCompare(b.name, language))
-  const options = (some: readonly Person[]) =>
-    some.map(({ key, name, id }) => (
+  const renderOptions = (subset: readonly Person[]) =>
+    subset.map(({ key, name, id }) => (
       <option key={key} value={key}>
         {`${name} (${id})`}
       </option>
     ))
-  const row = ({ id, name }: StudentRow, match: RosterMatch) => {
-    const fitting = match.is === 'open' ? match.candidates : []
+  const renderRow = ({ id, name }: StudentRow, match: RosterMatch) => {
+    const candidates = match.is === 'open' ? match.candidates : []
     const person = personOf(match)
     return (
       <tr key={id}>
@@ -45,30 +45,30 @@ export function MatchList({ students, people, matches, onChoose }: MatchListProp
         </th>
         <td>
           <select
-            aria-label={texts.personFor(name)}
-            value={match.is === 'open' ? OPEN : (match.person?.key ?? '')}
+            aria-label={t.personFor(name)}
+            value={match.is === 'open' ? NO_SELECTION : (match.person?.key ?? '')}
             onChange={event => onChoose({ [id]: event.currentTarget.value })}
           >
-            <option value={OPEN} disabled>
-              {texts.pick}
+            <option value={NO_SELECTION} disabled>
+              {t.pick}
             </option>
-            <option value="">{texts.nobody}</option>
-            {fitting.length > 0 && <optgroup label={texts.fitting}>{options(fitting)}</optgroup>}
-            {fitting.length > 0 ? (
-              <optgroup label={texts.others}>{options(byName.filter(one => !fitting.includes(one)))}</optgroup>
+            <option value="">{t.nobody}</option>
+            {candidates.length > 0 && <optgroup label={t.fitting}>{renderOptions(candidates)}</optgroup>}
+            {candidates.length > 0 ? (
+              <optgroup label={t.others}>{renderOptions(byName.filter(other => !candidates.includes(other)))}</optgroup>
             ) : (
-              options(byName)
+              renderOptions(byName)
             )}
           </select>
         </td>
         <td>
-          {match.is === 'open' || match.is === 'guess' ? <b>{texts.matches[match.is]}</b> : texts.matches[match.is]}{' '}
+          {match.is === 'open' || match.is === 'guess' ? <b>{t.matches[match.is]}</b> : t.matches[match.is]}{' '}
           {match.is === 'guess' && (
-            <Button label={`${texts.right}: ${name}`} onClick={() => onChoose({ [id]: match.person.key })}>
-              {texts.right}
+            <Button label={`${t.right}: ${name}`} onClick={() => onChoose({ [id]: match.person.key })}>
+              {t.right}
             </Button>
           )}
-          {person !== null && taken.filter(one => one === person).length > 1 && <small>{texts.twice}</small>}
+          {person !== null && matchedPeople.filter(other => other === person).length > 1 && <small>{t.twice}</small>}
         </td>
       </tr>
     )
@@ -77,15 +77,15 @@ export function MatchList({ students, people, matches, onChoose }: MatchListProp
     <table class="term-matches">
       <thead>
         <tr>
-          <th scope="col">{texts.here}</th>
-          <th scope="col">{texts.there}</th>
-          <th scope="col">{texts.how}</th>
+          <th scope="col">{t.here}</th>
+          <th scope="col">{t.there}</th>
+          <th scope="col">{t.how}</th>
         </tr>
       </thead>
       <tbody>
         {students
-          .toSorted((a, b) => place(a) - place(b))
-          .map(student => row(student, matches.get(student.id) ?? { is: 'open', candidates: [] }))}
+          .toSorted((a, b) => rank(a) - rank(b))
+          .map(student => renderRow(student, matches.get(student.id) ?? { is: 'open', candidates: [] }))}
       </tbody>
     </table>
   )

@@ -2,27 +2,27 @@ import { render } from 'preact'
 import { useEffect, useRef } from 'preact/hooks'
 import type { StudentRow } from '#shared/lesson/term/table.ts'
 import type { Column } from './columns.tsx'
-import { Grid } from './grid.tsx'
+import { TermGrid } from './grid.tsx'
 
 /** Relative column widths on an A4 page. `PAGE_WIDTH` excludes the name column. */
-const WIDTH: { readonly [K in Column['kind']]: number } = { summary: 3, work: 4, round: 3 }
+const COLUMN_WIDTH: { readonly [K in Column['kind']]: number } = { summary: 3, work: 4, round: 3 }
 const PAGE_WIDTH = 27
 
-function pagesOf(columns: readonly Column[]): Column[][] {
+function paginateColumns(columns: readonly Column[]): Column[][] {
   const pages: Column[][] = []
-  let room = 0
+  let remainingWidth = 0
   for (const column of columns) {
-    if (room < WIDTH[column.kind]) {
+    if (remainingWidth < COLUMN_WIDTH[column.kind]) {
       pages.push([])
-      room = PAGE_WIDTH
+      remainingWidth = PAGE_WIDTH
     }
     pages.at(-1)?.push(column)
-    room -= WIDTH[column.kind]
+    remainingWidth -= COLUMN_WIDTH[column.kind]
   }
   return pages
 }
 
-interface PaperProps {
+interface PrintViewProps {
   title: string
   note: string
   columns: readonly Column[]
@@ -33,21 +33,21 @@ interface PaperProps {
  * Lays out the table for A4, with as many columns as fit on each page and the names repeated. Renders synchronously on
  * `beforeprint`, because the browser does not wait.
  */
-export function Paper({ title, note, columns, rows }: PaperProps) {
-  const paper = useRef<HTMLDivElement>(null)
+export function PrintView({ title, note, columns, rows }: PrintViewProps) {
+  const containerRef = useRef<HTMLDivElement>(null)
   useEffect(() => {
     const draw = (): void => {
-      const pages = pagesOf(columns).map(some => (
-        <section key={some[0]?.key}>
+      const pages = paginateColumns(columns).map(pageColumns => (
+        <section key={pageColumns[0]?.key}>
           <h2>{title}</h2>
           <p>{note}</p>
-          <Grid columns={some} rows={rows} />
+          <TermGrid columns={pageColumns} rows={rows} />
         </section>
       ))
-      if (paper.current !== null) render(pages, paper.current)
+      if (containerRef.current !== null) render(pages, containerRef.current)
     }
     addEventListener('beforeprint', draw)
     return () => removeEventListener('beforeprint', draw)
   })
-  return <div class="term-paper" data-theme="light" ref={paper} />
+  return <div class="term-paper" data-theme="light" ref={containerRef} />
 }

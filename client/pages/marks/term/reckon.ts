@@ -4,7 +4,7 @@
 
 import type { RoundMetrics } from '#shared/lesson/term/figures.ts'
 import type { ScoreRange } from '#shared/report/par.ts'
-import { recordingText } from '../../../link/api/recording-text.ts'
+import { fetchRecordingText } from '../../../link/api/recording-text.ts'
 import { watchWorker } from '../../../link/page/updates.ts'
 import type { TermRequest, TermResponse } from '../../../workers/term-worker.ts'
 
@@ -14,7 +14,7 @@ import type { TermRequest, TermResponse } from '../../../workers/term-worker.ts'
 const WORKERS_MAX = 4
 
 /** Results by recording id, filled in as they are computed. */
-export interface Reckoning {
+export interface MutableTermResults {
   metrics: Map<string, RoundMetrics | null>
   pars: Map<string, ScoreRange | null>
 }
@@ -28,40 +28,45 @@ interface Job {
  * Computes the entries that `results` lacks for these recordings, in order: first all metrics, then the bots' reference
  * scores, which take much longer. Calls `onStep` after each entry, and stops when `signal` aborts.
  */
-export function reckon(ids: readonly string[], into: Reckoning, onStep: () => void, signal: AbortSignal): void {
+export function computeTermResults(
+  ids: readonly string[],
+  results: MutableTermResults,
+  onStep: () => void,
+  signal: AbortSignal,
+): void {
   const jobs: Job[] = [
-    ...ids.filter(id => !into.metrics.has(id)).map(id => ({ id, want: 'figures' as const })),
-    ...ids.filter(id => !into.pars.has(id)).map(id => ({ id, want: 'par' as const })),
+    ...ids.filter(id => !results.metrics.has(id)).map(id => ({ id, want: 'figures' as const })),
+    ...ids.filter(id => !results.pars.has(id)).map(id => ({ id, want: 'par' as const })),
   ]
-  const work = async (): Promise<void> => {
+  const runWorker = async (): Promise<void> => {
     const worker = watchWorker(
       new Worker(new URL('../../../workers/term-worker.ts', import.meta.url), { type: 'module' }),
     )
     signal.addEventListener('abort', () => worker.terminate())
     for (let job = jobs.shift(); job !== undefined; job = jobs.shift()) {
-      const response = await answerTo(job, worker, signal)
+      const response = await runJob(job, worker, signal)
       if (signal.aborted) return
-      if (job.want === 'par') into.pars.set(job.id, response?.par ?? null)
-      else into.metrics.set(job.id, response?.metrics ?? null)
+      if (job.want === 'par') results.pars.set(job.id, response?.par ?? null)
+      else results.metrics.set(job.id, response?.metrics ?? null)
       onStep()
     }
     worker.terminate()
   }
-  const workers = Math.min(jobs.length, WORKERS_MAX, Math.max(1, navigator.hardwareConcurrency - 1 || 1))
-  for (let n = 0; n < workers; n++) void work()
+  const workerCount = Math.min(jobs.length, WORKERS_MAX, Math.max(1, navigator.hardwareConcurrency - 1 || 1))
+  for (let n = 0; n < workerCount; n++) void runWorker()
 }
 
 /** Runs one job in a worker. Resolves to null if the server does not have the data that it needs. */
-async function answerTo({ id, want }: Job, worker: Worker, signal: AbortSignal): Promise<TermResponse | null> {
+async function runJob({ id, want }: Job, worker: Worker, signal: AbortSignal): Promise<TermResponse | null> {
   const postRequest = (request: TermRequest): Promise<TermResponse> =>
-    new Promise(done => {
-      worker.addEventListener('message', ({ data }: MessageEvent<TermResponse>) => done(data), { once: true })
+    new Promise(resolve => {
+      worker.addEventListener('message', ({ data }: MessageEvent<TermResponse>) => resolve(data), { once: true })
       worker.postMessage(request)
     })
-  const text = await recordingText(id, signal)
+  const text = await fetchRecordingText(id, signal)
   if (text === null) return null
   const response = await postRequest({ want, text })
   if (want === 'par' || response.metrics !== null) return response
-  const storedFacts = await recordingText(id, signal, '/facts')
+  const storedFacts = await fetchRecordingText(id, signal, '/facts')
   return storedFacts === null ? null : postRequest({ want, text, storedFacts })
 }

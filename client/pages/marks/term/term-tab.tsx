@@ -7,32 +7,32 @@ import type { ComputedRounds, StudentRow } from '#shared/lesson/term/table.ts'
 import type { SeatedRound } from '#shared/wire/rounds.ts'
 import { useFileDrop } from '../../../components/hooks/use-file-drop.ts'
 import { Button, Notice, Segmented } from '../../../components/index.ts'
-import { SaveTables } from '../../../components/tables/save-tables.tsx'
+import { SaveTablesDialog } from '../../../components/tables/save-tables.tsx'
 import { language } from '../../../texts/language.ts'
 import { texts } from '../../../texts/term.ts'
 import type { TabProps } from '../tab.ts'
 import { MEASURES, roundColumns, summaryColumns, workColumns } from './columns.tsx'
 import type { Column, Measure } from './columns.tsx'
 import { GradebookSheet } from './gradebook-sheet.tsx'
-import { BY_NAME, Grid } from './grid.tsx'
-import type { Order } from './grid.tsx'
+import { BY_NAME, TermGrid } from './grid.tsx'
+import type { SortOrder } from './grid.tsx'
 import { storeTerm, loadStoredTerm } from './kept.ts'
-import type { Scale } from './kept.ts'
-import { listedAfter } from './listed.ts'
-import type { Listed } from './listed.ts'
-import { Paper } from './paper.tsx'
+import type { GradingScale } from './kept.ts'
+import { importRosterFile } from './listed.ts'
+import type { RosterImport } from './listed.ts'
+import { PrintView } from './paper.tsx'
 import { PointsSheet } from './points-sheet.tsx'
-import { useRounds, useReckoned } from './use-rounds.ts'
+import { useFinishedRounds, useTermResults } from './use-rounds.ts'
 import './term.css'
 
-const SHOWN = ['all', 'work', 'rounds'] as const
+const COLUMN_FILTERS = ['all', 'work', 'rounds'] as const
 
 /** The term tab: each student's results over all rounds, worksheets and homework, for reading, printing and export. */
 export function TermTab({ access, work }: TabProps) {
-  const rounds = useRounds(access)
+  const rounds = useFinishedRounds(access)
   if (rounds === null) return null
   const isEmpty = rounds.length + work.pieces.length === 0
-  if (!isEmpty && work.students.length > 0) return <Table code={access.code} work={work} rounds={rounds} />
+  if (!isEmpty && work.students.length > 0) return <TermTable code={access.code} work={work} rounds={rounds} />
   return (
     <div class="marks-plain">
       <h2>{texts.title}</h2>
@@ -44,63 +44,67 @@ export function TermTab({ access, work }: TabProps) {
 /** Returns the current stage of the computation and its progress, or null when it has finished. */
 function progressOf(
   ids: readonly string[],
-  reckoned: ComputedRounds,
-): { of: keyof ComputedRounds; done: number } | null {
-  for (const of of ['figures', 'pars'] as const) {
-    const done = ids.filter(id => reckoned[of].has(id)).length
-    if (done < ids.length) return { of, done }
+  results: ComputedRounds,
+): { stage: keyof ComputedRounds; done: number } | null {
+  for (const stage of ['figures', 'pars'] as const) {
+    const done = ids.filter(id => results[stage].has(id)).length
+    if (done < ids.length) return { stage, done }
   }
   return null
 }
 
 /** Sorts rows by a column, breaking ties by name. */
-function inOrder(rows: readonly StudentRow[], columns: readonly Column[], { key, descending }: Order): StudentRow[] {
+function sortRows(
+  rows: readonly StudentRow[],
+  columns: readonly Column[],
+  { key, descending }: SortOrder,
+): StudentRow[] {
   const { compare } = new Intl.Collator(language, { numeric: true })
   const byName = rows.toSorted((a, b) => compare(a.name, b.name))
-  const column = columns.find(one => one.key === key)
+  const column = columns.find(candidate => candidate.key === key)
   if (column !== undefined) return sortedBy(byName, column.value, descending)
   return key === BY_NAME && descending ? byName.toReversed() : byName
 }
 
-function Table({ code, work, rounds }: Pick<TabProps, 'work'> & { code: string; rounds: readonly SeatedRound[] }) {
-  const [scale, setScale] = useState<Scale>(() => loadStoredTerm(code))
+function TermTable({ code, work, rounds }: Pick<TabProps, 'work'> & { code: string; rounds: readonly SeatedRound[] }) {
+  const [scale, setScale] = useState<GradingScale>(() => loadStoredTerm(code))
   const { points, thresholds } = scale
   const ids = rounds.toReversed().flatMap(({ clusters }) => clusters.map(({ id }) => id))
-  const reckoned = useReckoned(code, ids)
+  const results = useTermResults(code, ids)
   const term = useMemo(
-    () => buildTermTable(withAutomaticGrades(work, thresholds), rounds, reckoned),
-    [work, thresholds, rounds, reckoned],
+    () => buildTermTable(withAutomaticGrades(work, thresholds), rounds, results),
+    [work, thresholds, rounds, results],
   )
   const naming: LabelContext = { language, t: texts.text, exercises: work.exercises }
-  const [shown, setShown] = useState<(typeof SHOWN)[number]>('all')
+  const [columnFilter, setColumnFilter] = useState<(typeof COLUMN_FILTERS)[number]>('all')
   const [measure, setMeasure] = useState<Measure>('quality')
-  const [order, setOrder] = useState<Order>({ key: BY_NAME, descending: false })
-  const [open, setOpen] = useState<'points' | 'csv' | 'gradebook' | null>(null)
-  const [listed, setListed] = useState<Listed>({ roster: null, refusal: null })
-  const close = (): void => setOpen(null)
-  const chooseScale = (chosen: Scale): void => {
+  const [order, setOrder] = useState<SortOrder>({ key: BY_NAME, descending: false })
+  const [openDialog, setOpenDialog] = useState<'points' | 'csv' | 'gradebook' | null>(null)
+  const [rosterImport, setRosterImport] = useState<RosterImport>({ roster: null, refusal: null })
+  const close = (): void => setOpenDialog(null)
+  const chooseScale = (chosen: GradingScale): void => {
     setScale(chosen)
     storeTerm(code, chosen)
   }
-  const takeList = (file: File): void => {
-    setOpen('gradebook')
-    void listedAfter(file, listed).then(setListed)
+  const importRoster = (file: File): void => {
+    setOpenDialog('gradebook')
+    void importRosterFile(file, rosterImport).then(setRosterImport)
   }
-  useFileDrop(takeList)
+  useFileDrop(importRoster)
 
-  const hasRounds = term.rounds.length > 0 && shown !== 'work'
+  const hasRounds = term.rounds.length > 0 && columnFilter !== 'work'
   const columns = [
     ...summaryColumns(term, points),
-    ...(shown === 'rounds' ? [] : workColumns(term, naming)),
+    ...(columnFilter === 'rounds' ? [] : workColumns(term, naming)),
     ...(hasRounds ? roundColumns(term, measure, naming) : []),
   ]
-  const rows = inOrder(term.rows, columns, order)
+  const rows = sortRows(term.rows, columns, order)
   const sorted = { ...term, rows }
   const note = `${hasRounds ? texts.explained[measure] : texts.points.rule} ${texts.absentIsNoZero}`
-  const progress = progressOf(ids, reckoned)
-  const progressText = progress === null ? null : texts.progress[progress.of](progress.done, ids.length)
-  const waiting = progress?.of === 'figures' ? progressText : null
-  const unreadable = ids.filter(id => reckoned.figures.get(id) === null).length
+  const progress = progressOf(ids, results)
+  const progressText = progress === null ? null : texts.progress[progress.stage](progress.done, ids.length)
+  const roundsPendingText = progress?.stage === 'figures' ? progressText : null
+  const unreadableCount = ids.filter(id => results.figures.get(id) === null).length
   return (
     <>
       <div class="term">
@@ -108,9 +112,9 @@ function Table({ code, work, rounds }: Pick<TabProps, 'work'> & { code: string; 
           {term.rounds.length > 0 && term.items.length > 0 && (
             <Segmented
               label={texts.columns.label}
-              value={shown}
-              onChange={setShown}
-              options={SHOWN.map(value => ({ value, label: texts.columns[value] }))}
+              value={columnFilter}
+              onChange={setColumnFilter}
+              options={COLUMN_FILTERS.map(value => ({ value, label: texts.columns[value] }))}
             />
           )}
           {hasRounds && (
@@ -122,19 +126,19 @@ function Table({ code, work, rounds }: Pick<TabProps, 'work'> & { code: string; 
             />
           )}
           <div class="term-line term-actions">
-            <Button onClick={() => setOpen('points')}>{texts.points.title}</Button>
+            <Button onClick={() => setOpenDialog('points')}>{texts.points.title}</Button>
             <Button onClick={() => print()}>{texts.print}</Button>
-            <Button icon="save" onClick={() => setOpen('csv')}>
+            <Button icon="save" onClick={() => setOpenDialog('csv')}>
               {texts.csv}
             </Button>
-            <Button icon="save" onClick={() => setOpen('gradebook')}>
+            <Button icon="save" onClick={() => setOpenDialog('gradebook')}>
               {texts.gradebook.title}
             </Button>
           </div>
         </div>
-        {unreadable > 0 && <Notice kind="info">{texts.unreadable(unreadable)}</Notice>}
+        {unreadableCount > 0 && <Notice kind="info">{texts.unreadable(unreadableCount)}</Notice>}
         <div class="term-scroll">
-          <Grid columns={columns} rows={rows} sorting={{ order, onOrder: setOrder }} />
+          <TermGrid columns={columns} rows={rows} sorting={{ order, onOrder: setOrder }} />
         </div>
         <footer>
           <small>
@@ -147,28 +151,28 @@ function Table({ code, work, rounds }: Pick<TabProps, 'work'> & { code: string; 
             </label>
           )}
         </footer>
-        {open === 'points' && <PointsSheet scale={scale} onChange={chooseScale} onClose={close} />}
-        {open === 'csv' && (
-          <SaveTables
+        {openDialog === 'points' && <PointsSheet scale={scale} onChange={chooseScale} onClose={close} />}
+        {openDialog === 'csv' && (
+          <SaveTablesDialog
             onClose={close}
             tables={TERM_TABLES.map(table => ({
               ...texts.tables[table],
               ...(table === 'rounds' && progress !== null ? { note: texts.tables.withoutPar } : {}),
               file: `netsplit-${code}-${table}`,
-              refusal: table === 'work' ? null : waiting,
+              disabledReason: table === 'work' ? null : roundsPendingText,
               csv: dialect => termCsv(table, sorted, points, naming, dialect),
             }))}
           />
         )}
-        {open === 'gradebook' && (
+        {openDialog === 'gradebook' && (
           <GradebookSheet
-            {...{ code, title: work.title, term: sorted, points, naming, waiting, listed }}
-            onFile={takeList}
+            {...{ code, title: work.title, term: sorted, points, naming, roundsPendingText, rosterImport }}
+            onFile={importRoster}
             onClose={close}
           />
         )}
       </div>
-      <Paper title={`${texts.title}: ${work.title}`} note={note} columns={columns} rows={rows} />
+      <PrintView title={`${texts.title}: ${work.title}`} note={note} columns={columns} rows={rows} />
     </>
   )
 }

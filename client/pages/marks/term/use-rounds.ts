@@ -3,44 +3,44 @@ import type { ComputedRounds } from '#shared/lesson/term/table.ts'
 import type { SeatedRound } from '#shared/wire/rounds.ts'
 import { usePolled } from '../../../components/hooks/use-polled.ts'
 import { fetchSeatings } from '../../../link/api/rounds.ts'
-import type { Access } from '../../../link/api/access.ts'
+import type { ClassAccess } from '../../../link/api/access.ts'
 import { storeTerm, loadStoredTerm } from './kept.ts'
-import { reckon } from './reckon.ts'
-import type { Reckoning } from './reckon.ts'
+import { computeTermResults } from './reckon.ts'
+import type { MutableTermResults } from './reckon.ts'
 
 const POLL_INTERVAL_MS = 10_000
 /** Minimum interval between re-rendering and storing the results while they are being computed. */
-const DRAW_EVERY_MS = 700
+const FLUSH_INTERVAL_MS = 700
 
 /**
  * Returns a class's finished rounds, or null until they have loaded. The array's identity changes only when its content
  * does. Errors are ignored here, because the page shows them above all tabs.
  */
-export const useRounds = (access: Access): readonly SeatedRound[] | null =>
+export const useFinishedRounds = (access: ClassAccess): readonly SeatedRound[] | null =>
   usePolled(fetchSeatings, access, POLL_INTERVAL_MS).value?.rounds ?? null
 
 /** Drops the missing results before storing, so that they are tried again on the next visit. */
-const known = <T>(all: ReadonlyMap<string, T | null>): { [id: string]: T } =>
-  Object.fromEntries([...all].flatMap(([id, one]) => (one === null ? [] : [[id, one]])))
+const withoutNulls = <T>(entries: ReadonlyMap<string, T | null>): { [id: string]: T } =>
+  Object.fromEntries([...entries].flatMap(([id, value]) => (value === null ? [] : [[id, value]])))
 
 /** Returns the results of these recordings: cached ones immediately, and the others as they are computed. */
-export function useReckoned(code: string, ids: readonly string[]): ComputedRounds {
-  const reckoning = useMemo((): Reckoning => {
+export function useTermResults(code: string, ids: readonly string[]): ComputedRounds {
+  const results = useMemo((): MutableTermResults => {
     const { figures: metrics, pars } = loadStoredTerm(code)
     return { metrics: new Map(Object.entries(metrics)), pars: new Map(Object.entries(pars)) }
   }, [code])
-  const copy = (): ComputedRounds => ({ figures: new Map(reckoning.metrics), pars: new Map(reckoning.pars) })
-  const [shown, setShown] = useState(copy)
+  const takeSnapshot = (): ComputedRounds => ({ figures: new Map(results.metrics), pars: new Map(results.pars) })
+  const [snapshot, setSnapshot] = useState(takeSnapshot)
   useEffect(() => {
-    const mine = new AbortController()
+    const controller = new AbortController()
     let timer: number | undefined
-    const draw = (): void => {
+    const flush = (): void => {
       timer = undefined
-      setShown(copy())
-      storeTerm(code, { figures: known(reckoning.metrics), pars: known(reckoning.pars) })
+      setSnapshot(takeSnapshot())
+      storeTerm(code, { figures: withoutNulls(results.metrics), pars: withoutNulls(results.pars) })
     }
-    reckon(ids, reckoning, () => (timer ??= window.setTimeout(draw, DRAW_EVERY_MS)), mine.signal)
-    return () => mine.abort()
-  }, [reckoning, ids.join()])
-  return shown
+    computeTermResults(ids, results, () => (timer ??= window.setTimeout(flush, FLUSH_INTERVAL_MS)), controller.signal)
+    return () => controller.abort()
+  }, [results, ids.join()])
+  return snapshot
 }

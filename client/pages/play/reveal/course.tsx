@@ -12,7 +12,7 @@ const SCORE_SPAN_MIN = 6
 const MARKER_GAP_MIN = 2.4
 
 /** Plots the cluster's score relative to par over time, with the numbered moments on the curve. */
-export function Course({
+export function ScoreTimeline({
   debrief: { earned, endMs, faults },
   par,
   moments,
@@ -21,13 +21,13 @@ export function Course({
   par: Par | null
   moments: readonly Moment[]
 }) {
-  const over = [0, ...earned.timeline.map((total, step) => total - (par?.timeline[step] ?? total))]
-  const high = Math.max(SCORE_SPAN_MIN / 2, ...over)
-  const low = Math.min(-SCORE_SPAN_MIN / 2, ...over)
+  const differences = [0, ...earned.timeline.map((total, step) => total - (par?.timeline[step] ?? total))]
+  const high = Math.max(SCORE_SPAN_MIN / 2, ...differences)
+  const low = Math.min(-SCORE_SPAN_MIN / 2, ...differences)
   const xOf = (ms: number): number => Math.min(100, (100 * ms) / Math.max(1, endMs))
   const yOf = (points = 0): number => (100 * (high - points)) / (high - low)
-  const placeOf = (at: number): number =>
-    Math.min(...moments.slice(at).map(({ atMs }, later) => xOf(atMs) - later * MARKER_GAP_MIN))
+  const markerX = (index: number): number =>
+    Math.min(...moments.slice(index).map(({ atMs }, offset) => xOf(atMs) - offset * MARKER_GAP_MIN))
   const tickMs = 60_000 * Math.max(1, Math.ceil(endMs / 360_000))
   // Omit long-lasting faults, which would hide the short ones.
   const events = faults.filter(({ atMs, durationMs }) => (durationMs ?? endMs - atMs) <= 90_000)
@@ -39,17 +39,20 @@ export function Course({
           {par !== null && (
             <path
               class="course-own"
-              d={`M0 ${yOf(0)}${over.map((points, step) => `H${(100 * Math.max(0, step - 0.5)) / TIMELINE_STEPS}V${yOf(points)}`).join('')}H100`}
+              d={`M0 ${yOf(0)}${differences.map((points, step) => `H${(100 * Math.max(0, step - 0.5)) / TIMELINE_STEPS}V${yOf(points)}`).join('')}H100`}
             />
           )}
         </svg>
         <small style={{ top: `${yOf(0)}%` }}>{texts.projector.par}</small>
-        {moments.map(({ atMs }, at) => (
+        {moments.map(({ atMs }, index) => (
           <b
             class="moment-number"
-            style={{ left: `${placeOf(at)}%`, top: `${yOf(over[Math.ceil((xOf(atMs) * TIMELINE_STEPS) / 100)])}%` }}
+            style={{
+              left: `${markerX(index)}%`,
+              top: `${yOf(differences[Math.ceil((xOf(atMs) * TIMELINE_STEPS) / 100)])}%`,
+            }}
           >
-            {at + 1}
+            {index + 1}
           </b>
         ))}
       </div>

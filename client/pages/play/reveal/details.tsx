@@ -6,10 +6,10 @@ import type { Mission } from '#shared/sim/model/scenario.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import { isUnsound } from '#shared/reveal/moments.ts'
 
-const DOUBTFUL_SHOWN = 12
+const DOUBTFUL_DECISIONS_MAX = 12
 
 /** Lists the outcome of each bet and the doubtful decisions with their reasons. */
-export function Details({
+export function DebriefDetails({
   debrief: { bets, moments },
   mission,
   onReplay,
@@ -26,8 +26,8 @@ export function Details({
         <section class="settled-bets">
           <h2>{t.title}</h2>
           <ul>
-            {bets.map(({ promptedAtMs, question, answer, outcome }, at) => (
-              <li key={at}>
+            {bets.map(({ promptedAtMs, question, answer, outcome }, index) => (
+              <li key={index}>
                 <Icon name={outcome === null ? 'help' : outcome.isWon ? 'check' : 'cross'} />
                 <span>
                   <time class="mono">{formatClock(promptedAtMs, 'm:ss')}</time> {question}{' '}
@@ -45,8 +45,10 @@ export function Details({
       {doubtful.length > 0 && (
         <section>
           <h2>{texts.moment.doubtful}</h2>
-          <MomentList moments={doubtful.slice(0, DOUBTFUL_SHOWN)} mission={mission} onReplay={onReplay} />
-          {doubtful.length > DOUBTFUL_SHOWN && <p>{texts.moment.more(doubtful.length - DOUBTFUL_SHOWN)}</p>}
+          <MomentList moments={doubtful.slice(0, DOUBTFUL_DECISIONS_MAX)} mission={mission} onReplay={onReplay} />
+          {doubtful.length > DOUBTFUL_DECISIONS_MAX && (
+            <p>{texts.moment.more(doubtful.length - DOUBTFUL_DECISIONS_MAX)}</p>
+          )}
         </section>
       )}
     </>

@@ -1,19 +1,19 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
-import { useKeys } from '../../../components/hooks/use-keys.ts'
+import { useShortcutKeys } from '../../../components/hooks/use-keys.ts'
 import { replaySteps } from '#shared/recording/replay.ts'
 import { texts } from '../../../texts/reveal.ts'
 import { Counterfactual } from '../../../components/class/counterfactual.tsx'
-import { Course } from './course.tsx'
-import { Details } from './details.tsx'
+import { ScoreTimeline } from './course.tsx'
+import { DebriefDetails } from './details.tsx'
 import type { MetricsUpdate } from '#shared/wire/messages.ts'
-import { KeyButton } from '../../../components/controls.tsx'
-import { LiftedMap } from './lifted-map.tsx'
-import { justBefore, MomentList } from './moment-list.tsx'
+import { ShortcutButton } from '../../../components/controls.tsx'
+import { BeliefMap } from './lifted-map.tsx'
+import { replayStartMs, MomentList } from './moment-list.tsx'
 import type { Par } from '#shared/report/par.ts'
 import type { Recording } from '#shared/recording/format.ts'
-import { Result } from './result.tsx'
+import { ScoreSummary } from './result.tsx'
 import type { Debrief } from '#shared/reveal/reveal.ts'
-import { STEADY_MS } from '../../../model/student/selection.ts'
+import { SHORTCUT_GUARD_MS } from '../../../model/student/selection.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { selectKeyMoments } from '#shared/reveal/chief-moments.ts'
@@ -25,7 +25,7 @@ import { debriefSteps } from '#shared/reveal/reveal.ts'
 import { useSteps } from '../../../components/hooks/use-steps.ts'
 import { isUnsound } from '#shared/reveal/moments.ts'
 import { findSlumps } from '#shared/reveal/slump.ts'
-import { FUTURES } from '../../../model/what-if/what-if.ts'
+import { FUTURE_COUNT } from '../../../model/what-if/what-if.ts'
 import { findPosition } from '#shared/sim/model/shown/position.ts'
 import { OwnClosing } from '../../../components/position/closing.tsx'
 
@@ -33,19 +33,22 @@ import { OwnClosing } from '../../../components/position/closing.tsx'
  * Duration of the fog-lifting animation. A key press during it only skips the animation, since it may have been meant
  * for the round.
  */
-const LIFTING_MS = 2_400
+const FOG_ANIMATION_MS = 2_400
 /** Time slices can be long because the page is not interactive until the debrief is computed. */
 const DEBRIEF_SLICE_MS = 250
 
 /** Counts the futures forked at `atMs` that violate an invariant, in the same way as the replay's "what if". */
-function* brokenFutures(mission: Mission, recording: Recording, atMs: SimMs): Generator<unknown, number, void> {
-  const future = createFutureRunner(forkOriginOf(mission, yield* replaySteps(recording), atMs), { atMs, changes: [] })
-  let broken = 0
-  for (let n = 1; n <= FUTURES; n++) {
-    if (future(n).length > 0) broken++
+function* countViolatingFutures(mission: Mission, recording: Recording, atMs: SimMs): Generator<unknown, number, void> {
+  const runFuture = createFutureRunner(forkOriginOf(mission, yield* replaySteps(recording), atMs), {
+    atMs,
+    changes: [],
+  })
+  let violatingCount = 0
+  for (let n = 1; n <= FUTURE_COUNT; n++) {
+    if (runFuture(n).length > 0) violatingCount++
     yield
   }
-  return broken
+  return violatingCount
 }
 
 /** Computes a seat's debrief in time slices. Returns null until it is done. */
@@ -65,7 +68,7 @@ export const useDebrief = (
   )
 
 /** Placeholder displayed while the debrief is computed. */
-export const StillFog = () => (
+export const SummaryPlaceholder = () => (
   <section class="reveal reveal-waiting" role="status">
     <h2>{texts.lifting}</h2>
   </section>
@@ -78,68 +81,74 @@ interface Props {
   par: Par | null
   metrics: MetricsUpdate['values'] | null
   /** Score of the previous attempt on the same network. */
-  before?: number | undefined
+  previousScore?: number | undefined
   onAgain: () => void
   /** Opens the replay at the URL fragment `hash`. */
   onReplay: (hash: string) => void
 }
 
 /** Summarises a round: the student's beliefs against the true state, the key moments, the score and the next steps. */
-export function FogLifts({ mission, recording, debrief, par, metrics, before, onAgain, onReplay }: Props) {
+export function RoundSummary({ mission, recording, debrief, par, metrics, previousScore, onAgain, onReplay }: Props) {
   const [isLifting, setLifting] = useState(true)
-  const below = useRef<HTMLDivElement>(null)
-  const shownMs = useMemo(() => performance.now(), [])
+  const detailsRef = useRef<HTMLDivElement>(null)
+  const mountedAtMs = useMemo(() => performance.now(), [])
   useEffect(() => {
-    const timer = setTimeout(() => setLifting(false), LIFTING_MS)
+    const timer = setTimeout(() => setLifting(false), FOG_ANIMATION_MS)
     return () => clearTimeout(timer)
   }, [])
-  const own = useMemo(() => selectKeyMoments(debrief.moments), [debrief])
+  const ownMoments = useMemo(() => selectKeyMoments(debrief.moments), [debrief])
   const moments = useMemo(
-    () => (par === null ? own : selectKeyMoments([...own, ...findSlumps(debrief, par)])),
-    [own, par],
+    () => (par === null ? ownMoments : selectKeyMoments([...ownMoments, ...findSlumps(debrief, par)])),
+    [ownMoments, par],
   )
   const recordings = useMemo(() => [recording], [recording])
   const position = findPosition(mission, recording.header.settings.position)
   const t = texts.keys
-  const doubtful = own.find(one => isUnsound(one) && one.cost > 0) ?? own.find(isUnsound)
-  const forkMs = justBefore((doubtful ?? own[0])?.atMs ?? 0)
+  const doubtful = ownMoments.find(moment => isUnsound(moment) && moment.cost > 0) ?? ownMoments.find(isUnsound)
+  const forkMs = replayStartMs((doubtful ?? ownMoments[0])?.atMs ?? 0)
   // Wait for par, and skip the count if there was no doubtful decision, since no future would then have a violation.
-  const isCounted = par !== null && doubtful !== undefined
-  const broken = useSteps(() => (isCounted ? brokenFutures(mission, recording, forkMs) : null), [debrief, isCounted])
-  const settled = debrief.bets.flatMap(({ outcome }) => outcome ?? [])
-  const ways = [
-    { label: t.again, note: t.beat(debrief.earned.total), go: onAgain },
-    { label: t.above, note: t.whole, go: () => onReplay('#above') },
+  const shouldCountFutures = par !== null && doubtful !== undefined
+  const violatingCount = useSteps(
+    () => (shouldCountFutures ? countViolatingFutures(mission, recording, forkMs) : null),
+    [debrief, shouldCountFutures],
+  )
+  const settledBets = debrief.bets.flatMap(({ outcome }) => outcome ?? [])
+  const nextSteps = [
+    { label: t.again, note: t.scoreToBeat(debrief.earned.total), run: onAgain },
+    { label: t.above, note: t.whole, run: () => onReplay('#above') },
     {
       label: t.whatIf(formatClock(forkMs, 'm:ss')),
       // Bots play the futures. If they avoid every violation, a count of 0 would seem to contradict the one that just
       // happened.
-      note: broken === null || broken === 0 ? t.change : t.futures(broken, FUTURES),
-      go: () => onReplay(`#what-if=${forkMs}`),
+      note: violatingCount === null || violatingCount === 0 ? t.change : t.futures(violatingCount, FUTURE_COUNT),
+      run: () => onReplay(`#what-if=${forkMs}`),
     },
     {
       label: t.more,
-      note: settled.length === 0 ? null : texts.bets.won(settled.filter(({ isWon }) => isWon).length, settled.length),
-      go: () => {
-        below.current?.focus()
-        below.current?.scrollIntoView()
+      note:
+        settledBets.length === 0
+          ? null
+          : texts.bets.won(settledBets.filter(({ isWon }) => isWon).length, settledBets.length),
+      run: () => {
+        detailsRef.current?.focus()
+        detailsRef.current?.scrollIntoView()
       },
     },
   ]
-  const press = (at: number): void => {
-    if (performance.now() - shownMs >= STEADY_MS) ways[at]?.go()
+  const press = (index: number): void => {
+    if (performance.now() - mountedAtMs >= SHORTCUT_GUARD_MS) nextSteps[index]?.run()
   }
-  useKeys(event => (isLifting ? setLifting(false) : press((digitOf(event) ?? 0) - 1)))
+  useShortcutKeys(event => (isLifting ? setLifting(false) : press((digitOf(event) ?? 0) - 1)))
   return (
     <>
       <section class={isLifting ? 'reveal is-lifting' : 'reveal'} aria-label={texts.lifting}>
         {position === undefined ? (
-          <LiftedMap debrief={debrief} />
+          <BeliefMap debrief={debrief} />
         ) : (
-          <OwnClosing mission={mission} position={position} recordings={recordings} own={debrief.node} />
+          <OwnClosing mission={mission} position={position} recordings={recordings} ownNode={debrief.node} />
         )}
         <div class="reveal-story">
-          <Course debrief={debrief} par={par} moments={moments} />
+          <ScoreTimeline debrief={debrief} par={par} moments={moments} />
           <h3 class="sr-only">{texts.moment.title}</h3>
           {moments.length === 0 ? (
             <p>{texts.moment.none}</p>
@@ -148,22 +157,22 @@ export function FogLifts({ mission, recording, debrief, par, metrics, before, on
           )}
           <Counterfactual mission={mission} recordings={recordings} />
           <div class="reveal-ways">
-            {ways.map(({ label, note }, at) => (
-              <KeyButton
-                key={at}
-                number={at + 1}
+            {nextSteps.map(({ label, note }, index) => (
+              <ShortcutButton
+                key={index}
+                shortcut={index + 1}
                 label={label}
                 consequence={note}
-                state={at === 0 ? 'hot' : 'rest'}
-                onPress={() => press(at)}
+                state={index === 0 ? 'hot' : 'rest'}
+                onPress={() => press(index)}
               />
             ))}
           </div>
         </div>
-        <Result mission={mission} debrief={debrief} par={par} before={before} metrics={metrics} />
+        <ScoreSummary mission={mission} debrief={debrief} par={par} previousScore={previousScore} metrics={metrics} />
       </section>
-      <div class="reveal-details" ref={below} tabIndex={-1}>
-        <Details debrief={debrief} mission={mission} onReplay={onReplay} />
+      <div class="reveal-details" ref={detailsRef} tabIndex={-1}>
+        <DebriefDetails debrief={debrief} mission={mission} onReplay={onReplay} />
       </div>
     </>
   )

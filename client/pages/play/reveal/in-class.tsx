@@ -1,10 +1,10 @@
 import { useEffect, useState } from 'preact/hooks'
 import { texts } from '../../../texts/reveal.ts'
 
-import { Playing } from '../../solo/playing.tsx'
+import { SoloRound } from '../../solo/playing.tsx'
 import { Button } from '../../../components/controls.tsx'
 import type { MetricsUpdate } from '#shared/wire/messages.ts'
-import { FogLifts, StillFog, useDebrief } from './fog-lifts.tsx'
+import { RoundSummary, SummaryPlaceholder, useDebrief } from './fog-lifts.tsx'
 import { NODE_IDS } from '#shared/sim/model/types.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import type { Par } from '#shared/report/par.ts'
@@ -14,11 +14,11 @@ import { useRecordings } from '../../../components/hooks/use-recordings.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
-import { inSlices } from '../../../model/what-if/in-slices.ts'
+import { runInSlices } from '../../../model/what-if/in-slices.ts'
 import { nodeIds } from '#shared/sim/create.ts'
 import { parseReplayable } from '#shared/recording/replay.ts'
 import { debriefSteps } from '#shared/reveal/reveal.ts'
-import { missionNow } from '../../../localized/missions.ts'
+import { getMissionIfLoaded } from '../../../localized/missions.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 import { findPosition } from '#shared/sim/model/shown/position.ts'
 
@@ -42,23 +42,23 @@ export function ClassDebrief({
   node: NodeId
   par: Par | null
   metrics: MetricsUpdate['values'] | null
-  onDone: (how: 'shown' | 'failed') => void
+  onDone: (outcome: 'shown' | 'failed') => void
   onAgain: (choice: SoloChoice) => void
 }) {
   const recordings = useRecordings(id === null ? [] : [id])
   const recording = recordings?.[0] ?? null
   const seat = NODE_IDS.indexOf(node)
-  const mission = recording === null ? null : missionNow(recording.header.scenario)
+  const mission = recording === null ? null : getMissionIfLoaded(recording.header.scenario)
   const debrief = useDebrief(mission, recording, seat, () => onDone('failed'))
   useEffect(() => {
     if (debrief !== null) onDone('shown')
     else if (id !== null && recordings?.length === 0) onDone('failed')
   }, [debrief, recordings])
-  if (recording === null || mission === null || debrief === null) return <StillFog />
+  if (recording === null || mission === null || debrief === null) return <SummaryPlaceholder />
   const { seed, settings } = recording.header
   // Reuse a start position's own fault plan: its steps wait for node behaviour, so their times differ between attempts.
   const steps = findPosition(mission, settings.position)?.chaos ?? debrief.faults
-  const again = (): void =>
+  const retry = (): void =>
     onAgain({
       mission: mission,
       seed,
@@ -68,17 +68,17 @@ export function ClassDebrief({
       chaos: true,
       hidden: false,
       position: settings.position,
-      before: debrief.earned.total,
+      previousScore: debrief.earned.total,
       again: { seat, settings: { ...settings, durationMs: Math.max(1_000, debrief.endMs) }, steps },
     })
   return (
-    <FogLifts
+    <RoundSummary
       mission={mission}
       recording={recording}
       debrief={debrief}
       par={par}
       metrics={metrics}
-      onAgain={again}
+      onAgain={retry}
       onReplay={hash => window.open(pathTo(`/replay/${id}${hash}`), '_blank', 'noopener')}
     />
   )
@@ -88,13 +88,13 @@ export function ClassDebrief({
  * Plays the same network again with bots. It stays within the class page, so the student returns when the class moves
  * on.
  */
-export function Rematch({ choice, onBack }: { choice: SoloChoice; onBack: () => void }) {
+export function RetryWithBots({ choice, onBack }: { choice: SoloChoice; onBack: () => void }) {
   const [solo, setSolo] = useState(() => startSolo(choice))
   return (
-    <Playing
+    <SoloRound
       solo={solo}
       onAgain={next => setSolo(startSolo(next))}
-      ways={<Button onClick={onBack}>{texts.keys.back}</Button>}
+      navButtons={<Button onClick={onBack}>{texts.keys.back}</Button>}
     />
   )
 }
@@ -118,5 +118,5 @@ export async function warmUp(mission: Mission, signal: AbortSignal): Promise<voi
       entries: [{ t: 'input', input: { kind: 'end', atMs: WARM_UP_MS } }],
     }),
   )
-  if (recording !== null) await inSlices(debriefSteps(mission, recording, 0), signal, () => undefined)
+  if (recording !== null) await runInSlices(debriefSteps(mission, recording, 0), signal, () => undefined)
 }

@@ -6,8 +6,8 @@ import { formatClock } from '#shared/i18n/format.ts'
 import { describeMoment } from '../../../localized/reveal-words.ts'
 
 /** How long before a moment the replay starts. */
-const RUN_UP_MS = 3_000
-export const justBefore = (atMs: SimMs): SimMs => Math.max(0, atMs - RUN_UP_MS)
+const LEAD_IN_MS = 3_000
+export const replayStartMs = (atMs: SimMs): SimMs => Math.max(0, atMs - LEAD_IN_MS)
 
 /** Lists moments with their explanations. Each one opens the replay at that time. */
 export function MomentList({
@@ -24,23 +24,24 @@ export function MomentList({
 }) {
   return (
     <ol class="moment-list">
-      {moments.map((moment, at) => {
+      {moments.map((moment, index) => {
         const [what, why] = describeMoment(moment, mission)
         const time = formatClock(moment.atMs, 'm:ss')
-        const broken = moment.kind === 'decision' ? mission.invariants[moment.violatedInvariant ?? ''] : undefined
+        const violatedInvariant =
+          moment.kind === 'decision' ? mission.invariants[moment.violatedInvariant ?? ''] : undefined
         return (
-          <li key={at}>
+          <li key={index}>
             <button
               type="button"
               title={texts.moment.watch(time)}
-              onClick={() => onReplay(`#t=${justBefore(moment.atMs)}`)}
+              onClick={() => onReplay(`#t=${replayStartMs(moment.atMs)}`)}
             >
               <b class="moment-number" aria-hidden="true">
-                {isNumbered ? at + 1 : '?'}
+                {isNumbered ? index + 1 : '?'}
               </b>
               <span>
                 <time class="mono">{time}</time> {what} <b>{why}</b>
-                {broken !== undefined && <small>{texts.moment.promise(broken.statement)}</small>}
+                {violatedInvariant !== undefined && <small>{texts.moment.promise(violatedInvariant.statement)}</small>}
               </span>
             </button>
           </li>

@@ -1,4 +1,4 @@
-import { formatMetric, objectiveText } from '../../../model/cluster/figure-words.ts'
+import { formatMetric, formatObjective } from '../../../model/cluster/figure-words.ts'
 import { texts as common } from '../../../texts/common.ts'
 import { texts } from '../../../texts/reveal.ts'
 import type { MetricsUpdate } from '#shared/wire/messages.ts'
@@ -11,7 +11,7 @@ import type { Debrief } from '#shared/reveal/reveal.ts'
  * Shows the score beside par, its breakdown and the previous attempt's score. `metrics` is null if the mission's
  * metrics are unavailable.
  */
-export function Result({
+export function ScoreSummary({
   mission,
   debrief: {
     node,
@@ -19,27 +19,27 @@ export function Result({
     earned: { total, right, wrong, wrongCosts, degraded = 0, forfeited },
   },
   par,
-  before,
+  previousScore,
   metrics,
 }: {
   mission: Mission
   debrief: Debrief
   par: Par | null
-  before: number | undefined
+  previousScore: number | undefined
   metrics: MetricsUpdate['values'] | null
 }) {
   const t = texts.number
-  const paid = mission.metrics[mission.pay.metric ?? '']
+  const scoredMetric = mission.metrics[mission.pay.metric ?? '']
   const ownCost = moments
-    .filter(one => one.kind !== 'breach' || mission.pay.payer?.(one.violation) === node)
+    .filter(moment => moment.kind !== 'breach' || mission.pay.payer?.(moment.violation) === node)
     .reduce((sum, { cost }) => sum + cost, 0)
-  const missed = Object.entries(mission.metrics).flatMap(([id, metric]) =>
+  const missedObjectives = Object.entries(mission.metrics).flatMap(([id, metric]) =>
     meetsObjective(metric, metrics?.[id] ?? null) === false
       ? [
           t.missedBy(
             metric.title,
             formatMetric({ unit: metric.unit, value: metrics?.[id] ?? null }, ''),
-            objectiveText(metric) ?? '',
+            formatObjective(metric) ?? '',
           ),
         ]
       : [],
@@ -47,14 +47,15 @@ export function Result({
   return (
     <div class="result">
       <p class="result-par" aria-live="polite">
-        <b>{par === null ? t.reckoning : t.par(par.total)}</b> {before !== undefined && <b>{t.before(before)}</b>}
+        <b>{par === null ? t.computing : t.par(par.total)}</b>{' '}
+        {previousScore !== undefined && <b>{t.before(previousScore)}</b>}
       </p>
       <strong class={String(total).length > 3 ? 'is-long' : undefined}>{total}</strong>
       <p>
-        {paid === undefined ? t.served(right) : t.metric(paid.title, right)}{' '}
+        {scoredMetric === undefined ? t.served(right) : t.metric(scoredMetric.title, right)}{' '}
         {wrong * wrongCosts > 0 && `${t.wrong(wrong, wrongCosts)} ${t.own(ownCost / wrongCosts)}`}{' '}
         {degraded > 0 && common.degraded(degraded)} {forfeited > 0 && t.forfeited(forfeited)} {t.parIs}{' '}
-        {missed.length > 0 && <b>{t.missed(missed)}</b>}
+        {missedObjectives.length > 0 && <b>{t.missed(missedObjectives)}</b>}
       </p>
     </div>
   )

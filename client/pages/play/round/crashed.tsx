@@ -1,33 +1,33 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { crashQuestionOf } from '#shared/seat/prediction.ts'
 import { Segmented } from '../../../components/controls.tsx'
-import type { Crash, Seat } from '../../../model/student/known.ts'
+import type { CrashState, SeatState } from '../../../model/student/known.ts'
 import { texts } from '../../../texts/play.ts'
-import type { Game } from '../../../model/student/game.ts'
-import { HowSure } from './question.tsx'
+import type { StudentSession } from '../../../model/student/game.ts'
+import { ConfidencePicker } from './question.tsx'
 import type { Confidence } from './question.tsx'
 import { useTick } from '../../../components/hooks/use-tick.ts'
 import { formatDuration } from '#shared/i18n/format.ts'
 
 /** Stage overlay for a crashed node, with a countdown to its restart. */
-export function Crashed({ game, speed }: { game: Game; speed: number }) {
+export function CrashedOverlay({ game, speed }: { game: StudentSession; speed: number }) {
   useTick(250)
-  const leftMs = useLeft(game.student.crash.value, speed, game.now())
+  const remainingMs = useRestartCountdown(game.student.crash.value, speed, game.now())
   // Without a connection, the page cannot learn that the node has restarted.
-  const unseen = leftMs === 0 && game.link.state.value === 'lost'
+  const isRestartUnconfirmed = remainingMs === 0 && game.link.state.value === 'lost'
   return (
     <section class="crashed">
       <div>
         <h1>{texts.crashed}</h1>
         <p>{texts.crashedNote}</p>
       </div>
-      {leftMs === null || unseen ? (
+      {remainingMs === null || isRestartUnconfirmed ? (
         <p class="crashed-count">
-          <b>{unseen ? texts.backUnseen : texts.backUnknown}</b>
+          <b>{isRestartUnconfirmed ? texts.backUnseen : texts.backUnknown}</b>
         </p>
       ) : (
         <p class="crashed-count">
-          <span>{texts.backIn}</span> <b class="mono">{formatDuration(leftMs)}</b>
+          <span>{texts.backIn}</span> <b class="mono">{formatDuration(remainingMs)}</b>
         </p>
       )}
     </section>
@@ -38,22 +38,22 @@ export function Crashed({ game, speed }: { game: Game; speed: number }) {
  * Asks the student to predict what the node will remember after its restart. Gives feedback on unmount, when the node
  * restarts.
  */
-export function PredictionForm({ game, seat }: { game: Game; seat: Seat }) {
+export function PredictionForm({ game, seat }: { game: StudentSession; seat: SeatState }) {
   const [question] = useState(() => crashQuestionOf(seat.mission.view(seat.self).statePanel))
   const [guess, setGuess] = useState('')
-  const [sure, setSure] = useState<Confidence>(75)
-  const last = useRef({ guess, sure })
-  last.current = { guess, sure }
+  const [confidence, setConfidence] = useState<Confidence>(75)
+  const last = useRef({ guess, confidence })
+  last.current = { guess, confidence }
   useEffect(
     () => () => {
-      const { guess: guessed, sure: how } = last.current
+      const { guess: guessed, confidence: lastConfidence } = last.current
       if (question === null || guessed === '') return
-      const place = question.target === 'kept' ? texts.onDisk : texts.inMemory
-      const was = texts.youWereSure[how]
+      const storageText = question.target === 'kept' ? texts.onDisk : texts.inMemory
+      const confidenceText = texts.youWereSure[lastConfidence]
       game.student.notify(
         guessed === question.answer
-          ? texts.predictionRight(question.answer, place, was)
-          : texts.predictionWrong(question.answer, place, was),
+          ? texts.predictionRight(question.answer, storageText, confidenceText)
+          : texts.predictionWrong(question.answer, storageText, confidenceText),
         'info',
       )
     },
@@ -62,10 +62,10 @@ export function PredictionForm({ game, seat }: { game: Game; seat: Seat }) {
   if (question === null) return null
   const questionText = question.target === 'kept' ? texts.predictDurable : texts.predictGone
   // Sends the prediction so that the replay can show it. The local feedback does not depend on the request succeeding.
-  const foresee = (nextGuess: string, nextSure: Confidence): void => {
+  const predict = (nextGuess: string, nextConfidence: Confidence): void => {
     setGuess(nextGuess)
-    setSure(nextSure)
-    void game.answer(null, question.options.indexOf(nextGuess), nextSure)
+    setConfidence(nextConfidence)
+    void game.answer(null, question.options.indexOf(nextGuess), nextConfidence)
   }
   return (
     <div class="prediction">
@@ -73,12 +73,12 @@ export function PredictionForm({ game, seat }: { game: Game; seat: Seat }) {
       <Segmented
         label={questionText}
         value={guess}
-        onChange={next => foresee(next, sure)}
+        onChange={next => predict(next, confidence)}
         options={question.options.map(value => ({ value, label: value }))}
       />
       {guess !== '' && (
         <>
-          <HowSure value={sure} onChange={next => foresee(guess, next)} />
+          <ConfidencePicker value={confidence} onChange={next => predict(guess, next)} />
           <span class="quiet" role="status">
             {texts.predicted}
           </span>
@@ -89,21 +89,21 @@ export function PredictionForm({ game, seat }: { game: Game; seat: Seat }) {
 }
 
 /** Returns the simulated ms until the restart, counting down at the round's speed from when the crash was reported. */
-function useLeft(crash: Crash | null, speed: number, now: number): number | null {
-  const state = useRef<{ crash: Crash | null; leftMs: number | null; atMs: number; speed: number }>({
+function useRestartCountdown(crash: CrashState | null, speed: number, now: number): number | null {
+  const state = useRef<{ crash: CrashState | null; remainingMs: number | null; atMs: number; speed: number }>({
     crash: null,
-    leftMs: null,
+    remainingMs: null,
     atMs: now,
     speed,
   })
   if (state.current.crash !== crash)
-    state.current = { crash, leftMs: crash?.backInMs ?? null, atMs: crash?.receivedAtMs ?? now, speed }
+    state.current = { crash, remainingMs: crash?.backInMs ?? null, atMs: crash?.receivedAtMs ?? now, speed }
   const last = state.current
   state.current = {
     crash,
-    leftMs: last.leftMs === null ? null : Math.max(0, last.leftMs - (now - last.atMs) * last.speed),
+    remainingMs: last.remainingMs === null ? null : Math.max(0, last.remainingMs - (now - last.atMs) * last.speed),
     atMs: now,
     speed,
   }
-  return state.current.leftMs
+  return state.current.remainingMs
 }

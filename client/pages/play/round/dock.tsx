@@ -1,59 +1,60 @@
 import { useState } from 'preact/hooks'
 import type { ClockMs } from '#shared/sim/model/types.ts'
 import { Icon } from '../../../components/icon.tsx'
-import type { Desk } from '../../../model/student/desk.ts'
-import type { Seat } from '../../../model/student/known.ts'
-import { hintsOf } from '../../../model/student/hint.ts'
-import { nowLine } from '../../../model/student/now-line.ts'
+import type { ActionPanel } from '../../../model/student/desk.ts'
+import type { SeatState } from '../../../model/student/known.ts'
+import { computeHints } from '../../../model/student/hint.ts'
+import { buildStatusLine } from '../../../model/student/now-line.ts'
 import { texts } from '../../../texts/play.ts'
 import { PredictionForm } from './crashed.tsx'
-import type { Game } from '../../../model/student/game.ts'
-import { Glossed } from './glossed.tsx'
-import { Keys } from './keys.tsx'
-import { Policy, policyLine } from './policy.tsx'
+import type { StudentSession } from '../../../model/student/game.ts'
+import { GlossaryText } from './glossed.tsx'
+import { ActionButtons } from './keys.tsx'
+import { PolicyPanel, policyPrompt } from './policy.tsx'
 
 /** With more buttons than this, the help level's description would wrap onto its own row and is hidden. */
-const keysBesideLevel = 2
+const BUTTONS_BESIDE_LEVEL_MAX = 2
 
 /** The bottom bar: what needs attention now, and the actions that the node can take on its own initiative. */
 export function Dock({
   game,
-  desk,
+  controls,
   seat,
   clockMs,
   crashed,
 }: {
-  game: Game
-  desk: Desk
-  seat: Seat
+  game: StudentSession
+  controls: ActionPanel
+  seat: SeatState
   clockMs: ClockMs
   crashed: boolean
 }) {
   const question = game.student.question.value
   const questionPrompt =
-    question === null ? null : question.open && question.ownAnswer === null ? texts.answerFirst : texts.answerGiven
+    question === null ? null : question.open && question.ownAnswer === null ? texts.answerFirst : texts.answered
   const isPolicy = seat.level === 'L3'
   const {
-    seen,
+    visible,
     spoken,
     verbs = [],
-  }: { seen: string[]; spoken: string; verbs?: string[] } = questionPrompt !== null
-    ? { seen: [questionPrompt], spoken: questionPrompt }
+  }: { visible: string[]; spoken: string; verbs?: string[] } = questionPrompt !== null
+    ? { visible: [questionPrompt], spoken: questionPrompt }
     : isPolicy
-      ? policyLine(seat)
-      : nowLine(desk, clockMs)
-  const [hinting, setHinting] = useState(false)
-  const hints = hinting && !crashed ? hintsOf(seat.mission, seat.level, { ...seat.self, clockMs }, desk) : []
+      ? policyPrompt(seat)
+      : buildStatusLine(controls, clockMs)
+  const [isHintOpen, setHintOpen] = useState(false)
+  const hints =
+    isHintOpen && !crashed ? computeHints(seat.mission, seat.level, { ...seat.self, clockMs }, controls) : []
   return (
     <section class="dock" aria-label={texts.dock}>
-      {hinting && !crashed && (
+      {isHintOpen && !crashed && (
         <div class="hint" id="hint" role="status">
           {hints.length > 0 && <b>{texts.hintTitle}</b>}{' '}
           {hints.length === 0
             ? texts.noHint
             : hints.map(sentence => (
                 <span>
-                  <Glossed text={sentence} glossary={seat.mission.lesson.glossary} />
+                  <GlossaryText text={sentence} glossary={seat.mission.lesson.glossary} />
                 </span>
               ))}
         </div>
@@ -62,16 +63,16 @@ export function Dock({
         <button
           type="button"
           class="hint-key"
-          aria-expanded={hinting}
+          aria-expanded={isHintOpen}
           aria-controls="hint"
-          onClick={() => setHinting(!hinting)}
+          onClick={() => setHintOpen(!isHintOpen)}
         >
-          {hinting ? texts.hideHint : texts.hint}
+          {isHintOpen ? texts.hideHint : texts.hint}
         </button>
       )}
       <p class="now" aria-hidden="true">
         <Icon name="right" sizePx={22} />
-        {(crashed ? [texts.crashed] : seen).map(part => (
+        {(crashed ? [texts.crashed] : visible).map(part => (
           <span>{part}</span>
         ))}
       </p>
@@ -82,18 +83,18 @@ export function Dock({
         {crashed ? (
           <PredictionForm game={game} seat={seat} />
         ) : isPolicy ? (
-          <Policy game={game} desk={desk} seat={seat} />
+          <PolicyPanel game={game} controls={controls} seat={seat} />
         ) : (
-          <Keys
+          <ActionButtons
             game={game}
-            choices={desk.dock}
-            hot={({ id, action, warning }) =>
-              (verbs.includes(id) || desk.view.suggestedChoices?.includes(action.kind) === true) && warning === null
+            choices={controls.dock}
+            isHighlighted={({ id, action, warning }) =>
+              (verbs.includes(id) || controls.view.suggestedChoices?.includes(action.kind) === true) && warning === null
             }
             peers={seat.self.peers}
           />
         )}
-        {desk.dock.length <= keysBesideLevel && !isPolicy && (
+        {controls.dock.length <= BUTTONS_BESIDE_LEVEL_MAX && !isPolicy && (
           <p class="dock-level">
             <b>{texts.levelName(seat.level)}</b> {texts.levels[seat.level]}
           </p>

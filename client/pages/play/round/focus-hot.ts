@@ -2,7 +2,7 @@
  * Focuses the first action button inside `selector` after the next render. Selecting a card replaces the focused
  * element with its action buttons.
  */
-export function focusHot(selector: string): void {
+export function focusFirstButton(selector: string): void {
   requestAnimationFrame(() =>
     requestAnimationFrame(() => document.querySelector<HTMLElement>(`${selector} .key`)?.focus()),
   )

@@ -1,93 +1,100 @@
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { ClockMs, Level } from '#shared/sim/model/types.ts'
-import { Card } from '../../../components/slips.tsx'
-import type { Desk, MessageCard } from '../../../model/student/desk.ts'
+import { InboxCard } from '../../../components/slips.tsx'
+import type { ActionPanel, MessageCard } from '../../../model/student/desk.ts'
 import { texts } from '../../../texts/play.ts'
-import type { Game } from '../../../model/student/game.ts'
-import { focusHot } from './focus-hot.ts'
-import { Glossed } from './glossed.tsx'
-import { Keys } from './keys.tsx'
+import type { StudentSession } from '../../../model/student/game.ts'
+import { focusFirstButton } from './focus-hot.ts'
+import { GlossaryText } from './glossed.tsx'
+import { ActionButtons } from './keys.tsx'
 import { RuleCard } from './rule-card.tsx'
 import { formatSecondsWithUnit } from '#shared/i18n/format.ts'
 
-function Slip({
+function InboxCardView({
   game,
   card,
   mission,
   clockMs,
-  desk,
+  controls,
 }: {
-  game: Game
+  game: StudentSession
   card: MessageCard
   mission: Mission
   clockMs: ClockMs
-  desk: Desk
+  controls: ActionPanel
 }) {
   const spec = mission.messages[card.letter.body.kind]
   if (spec === undefined) return null
-  const answered = card.letter.handled ? game.student.answered.get(card.letter.n) : undefined
-  const pickable = card.choices.length > 0 && card.state !== 'hot'
+  const answered = card.letter.handled ? game.student.answerLabels.get(card.letter.n) : undefined
+  const isSelectable = card.buttons.length > 0 && card.state !== 'hot'
   const { glossary } = mission.lesson
-  const why = answered === undefined ? card.description.why : texts.youDid(answered)
+  const explanation = answered === undefined ? card.description.why : texts.youDid(answered)
   return (
-    <Card
+    <InboxCard
       packet={{ family: spec.family, letter: spec.letter, hollow: spec.isHollow?.(card.letter.body) ?? false }}
-      sentence={<Glossed text={card.description.text} glossary={glossary} />}
-      why={why && <Glossed text={why} glossary={glossary} />}
-      kind={card.times > 1 ? texts.times(spec.name, card.times) : spec.name}
+      sentence={<GlossaryText text={card.description.text} glossary={glossary} />}
+      explanation={explanation && <GlossaryText text={explanation} glossary={glossary} />}
+      kind={card.repeatCount > 1 ? texts.times(spec.name, card.repeatCount) : spec.name}
       age={texts.ago(formatSecondsWithUnit(clockMs - card.letter.atMs, 'running'))}
       state={card.state}
-      {...(pickable
+      {...(isSelectable
         ? {
             onPick: () => {
-              game.hands.take('letter', card.letter.n)
-              focusHot('.slip-hot')
+              game.controller.select('letter', card.letter.n)
+              focusFirstButton('.slip-hot')
             },
           }
         : {})}
     >
       {card.state === 'hot' && (
-        <Keys
+        <ActionButtons
           game={game}
-          choices={card.choices}
-          hot={() => card.description.early !== true}
-          peers={Object.keys(desk.view.peers)}
+          choices={card.buttons}
+          isHighlighted={() => card.description.early !== true}
+          peers={Object.keys(controls.view.peers)}
         />
       )}
-    </Card>
+    </InboxCard>
   )
 }
 
 /** Lists received messages: those awaiting a response first, then newest first. */
 export function Inbox({
   game,
-  desk,
+  controls,
   mission,
   level,
   clockMs,
   onRules,
 }: {
-  game: Game
-  desk: Desk
+  game: StudentSession
+  controls: ActionPanel
   mission: Mission
   level: Level
   clockMs: ClockMs
   onRules: () => void
 }) {
   // If no card has a button, the list itself must be focusable so that it can be scrolled by keyboard.
-  const isBare = desk.cards.length > 0 && desk.cards.every(card => card.choices.length === 0)
+  const hasNoActions = controls.cards.length > 0 && controls.cards.every(card => card.buttons.length === 0)
   return (
     <section class="side side-left" aria-label={texts.inboxTitle}>
       <h2 class="side-head">
         {texts.inboxTitle}
         <span>{texts.waitsFirst}</span>
       </h2>
-      <div class="side-list" {...(isBare ? { tabIndex: 0, role: 'group', 'aria-label': texts.inboxTitle } : {})}>
-        {desk.cards.length === 0 && (
+      <div class="side-list" {...(hasNoActions ? { tabIndex: 0, role: 'group', 'aria-label': texts.inboxTitle } : {})}>
+        {controls.cards.length === 0 && (
           <p class="side-empty">{game.student.crash.value === null ? texts.inboxEmpty : texts.inboxDown}</p>
         )}
-        {desk.cards.map(card => (
-          <Slip key={card.letter.n} game={game} card={card} mission={mission} clockMs={clockMs} desk={desk} />
+        {controls.cards.map(card => (
+          <InboxCardView
+            key={card.letter.n}
+            game={game}
+            card={card}
+            mission={mission}
+            clockMs={clockMs}
+            controls={controls}
+          />
         ))}
       </div>
       <RuleCard mission={mission} level={level} onOpen={onRules} />

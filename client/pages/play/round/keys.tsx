@@ -2,25 +2,25 @@ import { useEffect, useRef, useState } from 'preact/hooks'
 import { formatLogicalTimestamp } from '#shared/sim/model/fields.ts'
 import { NODE_IDS } from '#shared/sim/model/types.ts'
 import type { Json, NodeId } from '#shared/sim/model/types.ts'
-import { Button, KeyButton, Slider } from '../../../components/controls.tsx'
-import type { OpenField, Choice } from '../../../model/student/desk.ts'
-import { valueText } from '../../../model/student/sliders.ts'
+import { Button, ShortcutButton, Slider } from '../../../components/controls.tsx'
+import type { OpenField, ActionButton } from '../../../model/student/desk.ts'
+import { formatValueWithUnit } from '../../../model/student/sliders.ts'
 import { texts } from '../../../texts/play.ts'
-import type { Game } from '../../../model/student/game.ts'
+import type { StudentSession } from '../../../model/student/game.ts'
 import { latinKey } from '../../../model/student/digit-key.ts'
 
 /** Returns a slider's initial value: the current value, rounded to a step and clamped, or else the default. */
-function startOf(
-  { now }: Choice,
+function initialSliderValue(
+  { currentValues }: ActionButton,
   name: string,
   { min, max, step, defaultValue }: Extract<OpenField['field'], { type: 'integer' }>,
 ): number {
-  const value = now[name]
+  const value = currentValues[name]
   return value === undefined ? defaultValue : Math.max(min, Math.min(max, Math.round(value / step) * step))
 }
 
 /** Input for a logical timestamp: one box for the Lamport clock and one for each entry of the vector clock. */
-export function StampInput({
+export function TimestampInput({
   label,
   peers,
   value,
@@ -31,12 +31,12 @@ export function StampInput({
   value: readonly number[]
   onInput: (value: number[]) => void
 }) {
-  const own = NODE_IDS.slice(0, peers.length + 1)
-  const names = [texts.clockBox, ...own]
+  const nodeIds = NODE_IDS.slice(0, peers.length + 1)
+  const names = [texts.clockBox, ...nodeIds]
   return (
     <fieldset class="stamp-input">
       <legend>{label}</legend>
-      {names.map((name, at) => (
+      {names.map((name, boxIndex) => (
         <label key={name}>
           <span>{name}</span>
           <input
@@ -45,12 +45,12 @@ export function StampInput({
             min={0}
             step={1}
             inputMode="numeric"
-            value={value[at] ?? 0}
+            value={value[boxIndex] ?? 0}
             onFocus={event => event.currentTarget.select()}
             onInput={event =>
               onInput(
-                value.map((one, index) =>
-                  index === at ? Math.max(0, Math.round(event.currentTarget.valueAsNumber) || 0) : one,
+                value.map((component, index) =>
+                  index === boxIndex ? Math.max(0, Math.round(event.currentTarget.valueAsNumber) || 0) : component,
                 ),
               )
             }
@@ -62,14 +62,22 @@ export function StampInput({
 }
 
 /** Form for the arguments that an action still needs: a number, a timestamp, one of several options, or a peer. */
-function ArgumentForm({ game, choice: now, peers }: { game: Game; choice: Choice; peers: readonly NodeId[] }) {
+function ArgumentForm({
+  game,
+  choice: currentChoice,
+  peers,
+}: {
+  game: StudentSession
+  choice: ActionButton
+  peers: readonly NodeId[]
+}) {
   // Freeze the choice as it was when the form opened, since the button's target peer may change meanwhile.
-  const [choice] = useState(now)
+  const [choice] = useState(currentChoice)
   const [values, setValues] = useState<{ [name: string]: Json }>(() =>
     Object.fromEntries(
-      choice.asks.flatMap(({ name, field }): [string, Json][] =>
+      choice.openFields.flatMap(({ name, field }): [string, Json][] =>
         field.type === 'integer'
-          ? [[name, startOf(choice, name, field)]]
+          ? [[name, initialSliderValue(choice, name, field)]]
           : field.type === 'stamp'
             ? [[name, Array.from({ length: peers.length + 2 }, () => 0)]]
             : [],
@@ -80,15 +88,15 @@ function ArgumentForm({ game, choice: now, peers }: { game: Game; choice: Choice
   useEffect(() => {
     form.current?.querySelector<HTMLElement>('input,button')?.focus()
   }, [])
-  const numbers = choice.asks.every(({ field }) => field.type === 'integer' || field.type === 'stamp')
-  const settle = (name: string, value: string): void => {
+  const isNumeric = choice.openFields.every(({ field }) => field.type === 'integer' || field.type === 'stamp')
+  const setArgument = (name: string, value: string): void => {
     const all = { ...values, [name]: value }
     setValues(all)
-    if (choice.asks.every(argument => Object.hasOwn(all, argument.name))) game.hands.fill(choice, all)
+    if (choice.openFields.every(argument => Object.hasOwn(all, argument.name))) game.controller.submitForm(choice, all)
   }
-  const input = ({ name, field }: OpenField) => {
+  const renderInput = ({ name, field }: OpenField) => {
     if (field.type === 'integer') {
-      const value = Number(values[name] ?? startOf(choice, name, field))
+      const value = Number(values[name] ?? initialSliderValue(choice, name, field))
       return (
         <Slider
           label={field.label}
@@ -96,14 +104,14 @@ function ArgumentForm({ game, choice: now, peers }: { game: Game; choice: Choice
           max={field.max}
           step={field.step}
           value={value}
-          text={valueText(value, field.unit)}
+          text={formatValueWithUnit(value, field.unit)}
           onInput={next => setValues({ ...values, [name]: next })}
         />
       )
     }
     if (field.type === 'stamp')
       return (
-        <StampInput
+        <TimestampInput
           label={field.label}
           peers={peers}
           value={values[name] as number[]}
@@ -115,7 +123,7 @@ function ArgumentForm({ game, choice: now, peers }: { game: Game; choice: Choice
       <div class="ask-options" role="group" aria-label={field.type === 'peer' ? texts.toWhom : field.label}>
         <span>{field.type === 'peer' ? texts.toWhom : field.label}</span>
         {options.map(option => (
-          <Button onClick={() => settle(name, option)} pressed={values[name] === option}>
+          <Button onClick={() => setArgument(name, option)} pressed={values[name] === option}>
             {field.type === 'choice' ? (field.names?.[option] ?? option) : option}
           </Button>
         ))}
@@ -129,30 +137,30 @@ function ArgumentForm({ game, choice: now, peers }: { game: Game; choice: Choice
       onKeyDown={event => {
         // Typing a peer's letter selects it.
         const peer = peers.find(id => id === latinKey(event).toUpperCase())
-        const argument = choice.asks.find(({ field }) => field.type === 'peer')
-        if (peer !== undefined && argument !== undefined) settle(argument.name, peer)
+        const argument = choice.openFields.find(({ field }) => field.type === 'peer')
+        if (peer !== undefined && argument !== undefined) setArgument(argument.name, peer)
       }}
       onSubmit={event => {
         event.preventDefault()
-        if (numbers) game.hands.fill(choice, values)
+        if (isNumeric) game.controller.submitForm(choice, values)
       }}
       ref={form}
     >
-      {choice.asks.map(input)}
-      {numbers && (
+      {choice.openFields.map(renderInput)}
+      {isNumeric && (
         <Button kind="light" type="submit">
           {texts.setTo(
-            choice.asks
+            choice.openFields
               .map(({ name, field }) =>
                 field.type === 'stamp'
                   ? formatLogicalTimestamp(values[name] as number[])
-                  : valueText(Number(values[name]), field.type === 'integer' ? field.unit : ''),
+                  : formatValueWithUnit(Number(values[name]), field.type === 'integer' ? field.unit : ''),
               )
               .join(', '),
           )}
         </Button>
       )}
-      <Button kind="quiet" onClick={() => game.hands.cancel()}>
+      <Button kind="quiet" onClick={() => game.controller.cancel()}>
         {texts.cancel}
       </Button>
     </form>
@@ -160,40 +168,40 @@ function ArgumentForm({ game, choice: now, peers }: { game: Game; choice: Choice
 }
 
 /** A row of action buttons, with the argument form of the one being edited. */
-export function Keys({
+export function ActionButtons({
   game,
   choices,
-  hot,
+  isHighlighted,
   peers,
 }: {
-  game: Game
-  choices: readonly Choice[]
-  hot: (choice: Choice) => boolean
+  game: StudentSession
+  choices: readonly ActionButton[]
+  isHighlighted: (choice: ActionButton) => boolean
   peers: readonly NodeId[]
 }) {
-  const { hands, link } = game
-  const lost = link.state.value !== 'live'
-  const open = choices.find(choice => choice.id === hands.editing.value)
+  const { controller, link } = game
+  const isDisconnected = link.state.value !== 'live'
+  const editingChoice = choices.find(choice => choice.id === controller.editingId.value)
   // While a question is open, the digit keys answer it and no action is highlighted.
   const isQuestionOpen = game.student.question.value?.open === true
   return (
     <>
       {choices.map(choice => {
-        const warned = hands.warned.value === choice.id
-        const sending = hands.sending.value.has(choice.id)
+        const warned = controller.confirmingId.value === choice.id
+        const sending = controller.sending.value.has(choice.id)
         // While the node is paused, a pressed button stays down and its text does not change.
-        const underWay = !game.student.frozen.value && hands.underWay.value.has(choice.id)
-        const refusal = lost ? texts.goneShort : choice.refusal
+        const isInProgress = !game.student.isPaused.value && controller.queued.value.has(choice.id)
+        const refusal = isDisconnected ? texts.goneShort : choice.refusal
         return (
-          <KeyButton
+          <ShortcutButton
             key={choice.id}
-            number={isQuestionOpen ? null : choice.number}
+            shortcut={isQuestionOpen ? null : choice.shortcut}
             label={choice.label}
             consequence={
               sending
                 ? texts.sending
-                : underWay
-                  ? texts.underWay
+                : isInProgress
+                  ? texts.pending
                   : choice.consequence === ''
                     ? null
                     : choice.consequence
@@ -201,21 +209,23 @@ export function Keys({
             state={
               refusal !== null
                 ? 'refused'
-                : sending || hands.isDown(choice)
+                : sending || controller.isHeldDown(choice)
                   ? 'pressed'
                   : warned
                     ? 'warned'
-                    : hot(choice) && !isQuestionOpen
+                    : isHighlighted(choice) && !isQuestionOpen
                       ? 'hot'
                       : 'rest'
             }
             reason={refusal ?? (warned ? choice.warning : null)}
             inRow={choice.inRow}
-            onPress={isDoubleClick => hands.press(choice, isDoubleClick)}
+            onPress={isDoubleClick => controller.press(choice, isDoubleClick)}
           />
         )
       })}
-      {open !== undefined && <ArgumentForm key={open.id} game={game} choice={open} peers={peers} />}
+      {editingChoice !== undefined && (
+        <ArgumentForm key={editingChoice.id} game={game} choice={editingChoice} peers={peers} />
+      )}
     </>
   )
 }

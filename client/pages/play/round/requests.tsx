@@ -4,35 +4,39 @@ import { Icon } from '../../../components/icon.tsx'
 import type { IconName } from '../../../components/icon.tsx'
 import { RequestTicket } from '../../../components/slips.tsx'
 import { ViewPanels } from '../../../components/view-panels.tsx'
-import type { Desk } from '../../../model/student/desk.ts'
-import type { Outcome } from '../../../model/student/known.ts'
+import type { ActionPanel } from '../../../model/student/desk.ts'
+import type { RequestOutcome } from '../../../model/student/known.ts'
 import { texts } from '../../../texts/play.ts'
-import { focusHot } from './focus-hot.ts'
-import type { Game } from '../../../model/student/game.ts'
-import { Glossed } from './glossed.tsx'
+import { focusFirstButton } from './focus-hot.ts'
+import type { StudentSession } from '../../../model/student/game.ts'
+import { GlossaryText } from './glossed.tsx'
 import type { Glossary } from './glossed.tsx'
-import { Keys } from './keys.tsx'
+import { ActionButtons } from './keys.tsx'
 import { formatClock } from '#shared/i18n/format.ts'
 
 /** A reply gets no check mark, because the node cannot know whether it was correct. */
-const marks: Record<Outcome['how'], IconName> = { replied: 'said', redirected: 'right', expired: 'cross' }
-const logged = 4
+const OUTCOME_ICONS: Record<RequestOutcome['kind'], IconName> = {
+  replied: 'said',
+  redirected: 'right',
+  expired: 'cross',
+}
+const OUTCOMES_MAX = 4
 
 /**
  * Lists pending client requests by earliest deadline, the node's state panels and the latest outcomes. Shows only the
  * state panels unless `hasClients`.
  */
-export function Requests({
+export function RequestsPanel({
   game,
-  desk,
+  controls,
   clockMs,
   peers,
   hasClients,
   glossary,
   children,
 }: {
-  game: Game
-  desk: Desk
+  game: StudentSession
+  controls: ActionPanel
   clockMs: ClockMs
   peers: readonly NodeId[]
   hasClients: boolean
@@ -40,8 +44,8 @@ export function Requests({
   /** Content for idle periods, such as a bet. */
   children: ComponentChildren
 }) {
-  const outcomes = game.student.outcomes.value.slice(0, logged)
-  const { panels = [], incorrectReplies: untrue = [] } = desk.view
+  const outcomes = game.student.outcomes.value.slice(0, OUTCOMES_MAX)
+  const { panels = [], incorrectReplies = [] } = controls.view
   if (!hasClients)
     return (
       <section class="side side-right" aria-label={texts.youKnow}>
@@ -54,36 +58,38 @@ export function Requests({
     <section class="side side-right" aria-label={texts.requestsTitle}>
       <h2 class="side-head">
         {texts.requestsTitle}
-        {desk.tickets.length > 0 && <span>{texts.wait(desk.tickets.length)}</span>}
+        {controls.tickets.length > 0 && <span>{texts.wait(controls.tickets.length)}</span>}
       </h2>
       <div class="side-list">
-        {desk.tickets.length === 0 && (
+        {controls.tickets.length === 0 && (
           <p class="side-empty">{game.student.crash.value === null ? texts.noClient : texts.clientsDown}</p>
         )}
-        {desk.tickets.map(({ request, command, waitReason: hold, isEarly: early, hot, choices }) => (
+        {controls.tickets.map(({ request, command, waitReason, isEarly, isActive, buttons }) => (
           <RequestTicket
             key={request.n}
             command={command}
-            hot={hot}
-            hold={
-              hot || early === true || choices.length === 0 ? (
-                <Glossed text={hold} glossary={glossary} />
+            isActive={isActive}
+            localState={
+              isActive || isEarly === true || buttons.length === 0 ? (
+                <GlossaryText text={waitReason} glossary={glossary} />
               ) : (
-                texts.nextInLine
+                texts.nextInQueue
               )
             }
             secondsLeft={(request.deadlineAtMs - clockMs) / 1_000}
             secondsTotal={(request.deadlineAtMs - request.atMs) / 1_000}
-            {...(choices.length === 0
+            {...(buttons.length === 0
               ? {}
               : {
                   onPick: () => {
-                    game.hands.take('request', request.n)
-                    focusHot('.ticket-hot')
+                    game.controller.select('request', request.n)
+                    focusFirstButton('.ticket-hot')
                   },
                 })}
           >
-            {hot && <Keys game={game} choices={choices} hot={() => early !== true} peers={peers} />}
+            {isActive && (
+              <ActionButtons game={game} choices={buttons} isHighlighted={() => isEarly !== true} peers={peers} />
+            )}
           </RequestTicket>
         ))}
         {children}
@@ -98,23 +104,23 @@ export function Requests({
             <span>{texts.byOwnClock}</span>
           </h3>
           <ul>
-            {outcomes.map(one => (
-              <li key={one.key}>
-                <Icon name={marks[one.how]} sizePx={15} />
+            {outcomes.map(outcome => (
+              <li key={outcome.key}>
+                <Icon name={OUTCOME_ICONS[outcome.kind]} sizePx={15} />
                 <span>
-                  {one.how === 'replied' ? (
-                    untrue.includes(one.text) ? (
-                      <del>{one.text}</del>
+                  {outcome.kind === 'replied' ? (
+                    incorrectReplies.includes(outcome.text) ? (
+                      <del>{outcome.text}</del>
                     ) : (
-                      one.text
+                      outcome.text
                     )
                   ) : (
                     <>
-                      <span class="mono">{one.command}</span> {one.text}
+                      <span class="mono">{outcome.command}</span> {outcome.text}
                     </>
                   )}
                 </span>
-                <time class="mono">{formatClock(one.clockMs, 'm:ss')}</time>
+                <time class="mono">{formatClock(outcome.clockMs, 'm:ss')}</time>
               </li>
             ))}
           </ul>

@@ -1,66 +1,67 @@
 import type { ComponentChildren } from 'preact'
 import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks'
-import { leftAt } from '../../../link/room/connection.ts'
+import { remainingMsAt } from '../../../link/room/connection.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import { Icon } from '../../../components/icon.tsx'
-import { ClockDigits, Plate } from '../../../components/panels.tsx'
+import { ClockDigits, StatePanel } from '../../../components/panels.tsx'
 import { Stage } from '../../../components/stage/stage.tsx'
-import { deskOf, emptyDesk } from '../../../model/student/actions.ts'
-import type { Desk } from '../../../model/student/desk.ts'
+import { buildActionPanel, emptyActionPanel } from '../../../model/student/actions.ts'
+import type { ActionPanel } from '../../../model/student/desk.ts'
 import { createTimerTracker } from '../../../model/student/timers.ts'
 import { digitOf, latinKey } from '../../../model/student/digit-key.ts'
-import { sceneOf } from '../../../model/student/scene.ts'
-import type { Seat } from '../../../model/student/known.ts'
+import { buildStudentScene } from '../../../model/student/scene.ts'
+import type { SeatState } from '../../../model/student/known.ts'
 import type { StageScene } from '../../../stage/scene.ts'
 import { texts } from '../../../texts/play.ts'
-import { Crashed } from './crashed.tsx'
+import { CrashedOverlay } from './crashed.tsx'
 import { MissionDrawing } from '../../../components/stage/mission-drawing.tsx'
 import { Dock } from './dock.tsx'
-import type { Game } from '../../../model/student/game.ts'
-import { Explained, Glossed, Meanings } from './glossed.tsx'
+import type { StudentSession } from '../../../model/student/game.ts'
+import { GlossaryRegion, GlossaryText, GlossaryTooltip } from './glossed.tsx'
 import { Inbox } from './inbox.tsx'
 import { QuestionSheet, pressAnswer } from './question.tsx'
-import { MetricsAside, hasMetricsAside, TriedAside } from './policy.tsx'
-import { Requests } from './requests.tsx'
+import { MetricsAside, hasMetricsAside, PastSettingsAside } from './policy.tsx'
+import { RequestsPanel } from './requests.tsx'
 import { RuleSheet } from './rule-card.tsx'
 import { Scores } from './scores.tsx'
 import { useSounds } from './sounds.ts'
 import { useTick } from '../../../components/hooks/use-tick.ts'
-import { StandIn } from './stand-in.tsx'
-import { LostBanner, Top } from './top.tsx'
+import { StandInNotice } from './stand-in.tsx'
+import { DisconnectedBanner, PlayTopBar } from './top.tsx'
 import { missionHasClients, nodeHasClients } from '../../../model/cluster/has-clients.ts'
 import { inRole } from '#shared/missions/said-at.ts'
 import { formatDuration, formatSecondsWithUnit } from '#shared/i18n/format.ts'
-import { Asleep, ASLEEP_AFTER_MS, pressGuess } from '../asleep.tsx'
-import { useKeys } from '../../../components/hooks/use-keys.ts'
+import { PausedOverlay, PAUSE_OVERLAY_DELAY_MS, pressGuessShortcut } from '../asleep.tsx'
+import { useShortcutKeys } from '../../../components/hooks/use-keys.ts'
 import { BetCard } from '../bet.tsx'
 
-const panelsEveryMs = 250
-const clockEveryMs = 100
-const timerEveryMs = 500
-const leapShownMs = 8_000
+const PANELS_REFRESH_MS = 250
+const CLOCK_REFRESH_MS = 100
+const TIMER_REFRESH_MS = 500
+const CLOCK_JUMP_NOTE_MS = 8_000
 
-function Timer({ lobby, game }: { lobby: LobbyView; game: Game }) {
-  useTick(timerEveryMs)
+function RoundTimer({ lobby, game }: { lobby: LobbyView; game: StudentSession }) {
+  useTick(TIMER_REFRESH_MS)
   return (
     <span class="round-timer">
-      <b>{formatDuration(leftAt(lobby, game.now()))}</b> {texts.left}
+      <b>{formatDuration(remainingMsAt(lobby, game.now()))}</b> {texts.left}
     </span>
   )
 }
 
-function OwnClock({ game }: { game: Game }) {
-  useTick(clockEveryMs)
-  const woke = game.student.woke.value
+function OwnClock({ game }: { game: StudentSession }) {
+  useTick(CLOCK_REFRESH_MS)
+  const resume = game.student.lastResume.value
   const speed = game.link.lobby.value?.speed ?? 1
   return (
     <div class="own-clock">
       <ClockDigits
         valueMs={game.student.clockMs()}
         note={
-          woke !== null && game.now() - woke.atMs < leapShownMs ? (
+          resume !== null && game.now() - resume.atMs < CLOCK_JUMP_NOTE_MS ? (
             <>
-              <strong class="clock-leap">+{formatSecondsWithUnit(woke.pausedMs, 'whole')}</strong> {texts.asleep.atOnce}
+              <strong class="clock-leap">+{formatSecondsWithUnit(resume.pausedMs, 'whole')}</strong>{' '}
+              {texts.asleep.atOnce}
             </>
           ) : (
             <>
@@ -78,42 +79,47 @@ function OwnClock({ game }: { game: Game }) {
 /**
  * Handles keyboard shortcuts: digits trigger actions, letters answer guesses, Escape cancels and `?` opens the rules.
  */
-function hearKey(event: KeyboardEvent, game: Game, desk: Desk, openRules: () => void): void {
-  if (event.key === 'Escape') return game.hands.cancel()
+function handleShortcut(
+  event: KeyboardEvent,
+  game: StudentSession,
+  controls: ActionPanel,
+  openRules: () => void,
+): void {
+  if (event.key === 'Escape') return game.controller.cancel()
   if (event.key === '?') return openRules()
   const digit = digitOf(event)
-  if (digit === null) return pressGuess(latinKey(event))
+  if (digit === null) return pressGuessShortcut(latinKey(event))
   // While a question is open, the simulation is paused and the digits answer the question.
   if (game.student.question.value?.open === true) {
     event.preventDefault()
-    if (game.hands.isSteady(digit)) pressAnswer(digit)
+    if (game.controller.isShortcutStable(digit)) pressAnswer(digit)
     return
   }
   event.preventDefault()
-  if (game.stoodIn.value) game.playAgain()
-  if (desk.dials.length > 0) document.querySelector<HTMLElement>(`.dials [aria-keyshortcuts="${digit}"]`)?.focus()
-  else game.hands.pressNumber(desk, digit)
+  if (game.isBotPlaying.value) game.resumeControl()
+  if (controls.sliders.length > 0) document.querySelector<HTMLElement>(`.dials [aria-keyshortcuts="${digit}"]`)?.focus()
+  else game.controller.pressNumber(controls, digit)
 }
 
 /** Shows a notice for long enough to read it. */
-function Toast({ game }: { game: Game }) {
+function Toast({ game }: { game: StudentSession }) {
   const notice = game.student.notice.value
-  const [gone, setGone] = useState<number | null>(null)
+  const [dismissedKey, setDismissedKey] = useState<number | null>(null)
   useEffect(() => {
     if (notice === null) return
-    const timer = setTimeout(() => setGone(notice.key), 2_500 + notice.text.length * 60)
+    const timer = setTimeout(() => setDismissedKey(notice.key), 2_500 + notice.text.length * 60)
     return () => clearTimeout(timer)
   }, [notice])
-  const shown = notice !== null && notice.key !== gone
+  const isVisible = notice !== null && notice.key !== dismissedKey
   return (
-    <p class={shown ? `said said-${notice.kind}` : 'said'} role="status">
-      {shown && notice.text}
+    <p class={isVisible ? `said said-${notice.kind}` : 'said'} role="status">
+      {isVisible && notice.text}
     </p>
   )
 }
 
 /** Shows the instructor's announcement until it is dismissed. */
-function Announcement({ game }: { game: Game }) {
+function Announcement({ game }: { game: StudentSession }) {
   const { announcement } = game.student
   return (
     <div class="told" role="status">
@@ -121,7 +127,7 @@ function Announcement({ game }: { game: Game }) {
         <p>
           <Icon name="people" />
           <span>
-            <small>{texts.instructorSays}</small>
+            <small>{texts.instructorMessage}</small>
             {announcement.value.text}
           </span>
           <button
@@ -145,94 +151,103 @@ function Announcement({ game }: { game: Game }) {
  * disables sound and keyboard input, for replays.
  */
 interface RoundProps {
-  game: Game
+  game: StudentSession
   lobby: LobbyView
-  seat: Seat
+  seat: SeatState
   tools?: ComponentChildren
   coach?: ComponentChildren
   /** Content that replaces the bet card. */
   aside?: () => ComponentChildren
-  watched?: true
+  isReadOnly?: true
 }
 
 /**
  * The student's screen during a round: the inbox on the left, client requests on the right, the node's view of the
  * cluster in the middle and its own actions below.
  */
-export function Round({ game, lobby, seat, tools = null, coach = null, aside, watched }: RoundProps) {
-  useTick(panelsEveryMs)
+export function RoundScreen({ game, lobby, seat, tools = null, coach = null, aside, isReadOnly }: RoundProps) {
+  useTick(PANELS_REFRESH_MS)
   const [rulesOpen, setRulesOpen] = useState(false)
-  const { student, hands } = game
+  const { student, controller } = game
   const self = { ...seat.self, clockMs: student.clockMs() }
   const crashed = student.crash.value !== null
-  const desk = crashed
-    ? emptyDesk(seat.mission.view(seat.self))
-    : deskOf(seat.mission, self, seat.level, hands.picked.value, hands.target.value)
+  const controls = crashed
+    ? emptyActionPanel(seat.mission.view(seat.self))
+    : buildActionPanel(seat.mission, self, seat.level, controller.selection.value, controller.target.value)
   const question = student.question.value
   // A layout effect, so that the controls are registered before any key can be pressed.
-  useLayoutEffect(() => hands.see(desk, question?.open === true ? `question ${question.n}` : null))
+  useLayoutEffect(() => controller.observe(controls, question?.open === true ? `question ${question.n}` : null))
   // No pause overlay while the instructor's question must be readable, or in a replay, which shows only the node's
   // screen.
-  const asleepMs = student.asleepMs() ?? 0
-  const isAsleep = asleepMs >= ASLEEP_AFTER_MS && question === null && watched !== true
+  const pausedMs = student.pausedForMs() ?? 0
+  const showsPauseOverlay = pausedMs >= PAUSE_OVERLAY_DELAY_MS && question === null && isReadOnly !== true
   const timers = useMemo(createTimerTracker, [])
-  useSounds(game, desk, self.clockMs, seat.level, watched !== true)
+  useSounds(game, controls, self.clockMs, seat.level, isReadOnly !== true)
   const { glossary } = seat.mission.lesson
-  const glossed = (text: string) => <Glossed text={text} glossary={glossary} />
+  const withGlossary = (text: string) => <GlossaryText text={text} glossary={glossary} />
   const nodes = self.peers.length + 1
   const hasClients = nodeHasClients(seat.mission, nodes, self.id, self.roles)
   const roleMission = useMemo(() => inRole(seat.mission, self.role), [seat.mission, self.role])
-  const framed = seat.mission.drawing !== undefined
+  const hasDrawing = seat.mission.drawing !== undefined
   const metricsAside = hasMetricsAside(seat)
   const openRules = useMemo(() => () => setRulesOpen(true), [])
-  useKeys(event => {
-    if (watched !== true) hearKey(event, game, desk, openRules)
+  useShortcutKeys(event => {
+    if (isReadOnly !== true) handleShortcut(event, game, controls, openRules)
   })
 
   const scene = (): StageScene => {
     const clockMs = student.clockMs()
-    const now = student.seat.value ?? seat
-    return sceneOf(now.self.id, now.self.peers, now.mission.view({ ...now.self, clockMs }), {
-      clockMs,
-      shownMs: student.shownMs(),
-      flights: student.flights(),
-      frozen: student.frozen.value,
-      crashed: student.crash.value !== null,
-      picked: hands.target.value,
-      timers: timers(now.mission, { ...now.self, clockMs }, clockMs),
-      framed,
-      isBot: id => game.place.value?.seats.find(each => each.node === id)?.playedBy === 'bot',
-    })
+    const currentSeat = student.seat.value ?? seat
+    return buildStudentScene(
+      currentSeat.self.id,
+      currentSeat.self.peers,
+      currentSeat.mission.view({ ...currentSeat.self, clockMs }),
+      {
+        clockMs,
+        displayTimeMs: student.displayTimeMs(),
+        packets: student.packets(),
+        frozen: student.isPaused.value,
+        crashed: student.crash.value !== null,
+        selectedPeer: controller.target.value,
+        timers: timers(currentSeat.mission, { ...currentSeat.self, clockMs }, clockMs),
+        isFramed: hasDrawing,
+        isBot: id => game.seating.value?.seats.find(seatInfo => seatInfo.node === id)?.playedBy === 'bot',
+      },
+    )
   }
 
   return (
-    <div class={crashed ? 'play play-round is-crashed' : isAsleep ? 'play play-round is-asleep' : 'play play-round'}>
-      <Top game={game}>
+    <div
+      class={
+        crashed ? 'play play-round is-crashed' : showsPauseOverlay ? 'play play-round is-asleep' : 'play play-round'
+      }
+    >
+      <PlayTopBar game={game}>
         <b>{seat.mission.title}</b>
-        {!game.alone && <span class="wide-only">{texts.round(lobby.round)}</span>}
-        {coach === null && <Timer lobby={lobby} game={game} />}
-        {game.place.value !== null && !game.alone && (
-          <span class="wide-only">{texts.cluster(game.place.value.cluster)}</span>
+        {!game.isSolo && <span class="wide-only">{texts.round(lobby.round)}</span>}
+        {coach === null && <RoundTimer lobby={lobby} game={game} />}
+        {game.seating.value !== null && !game.isSolo && (
+          <span class="wide-only">{texts.cluster(game.seating.value.cluster)}</span>
         )}
         {student.score.value !== null && (
           <Scores score={student.score.value} hasClients={missionHasClients(seat.mission, nodes)} />
         )}
-        {lobby.paused && !game.alone && student.question.value === null && (
+        {lobby.paused && !game.isSolo && student.question.value === null && (
           <span class="stopped" role="status">
-            {lobby.whyPaused === '' ? texts.stopped : texts.stoppedItself}
+            {lobby.pauseReason === '' ? texts.stopped : texts.stoppedItself}
           </span>
         )}
         {tools}
-      </Top>
+      </PlayTopBar>
       <h1 class="sr-only">{texts.youAre(seat.self.id)}</h1>
-      {isAsleep && <Asleep game={game} seat={seat} forMs={asleepMs} />}
+      {showsPauseOverlay && <PausedOverlay game={game} seat={seat} pausedForMs={pausedMs} />}
       <div class="round">
         {seat.level === 'L3' && roleMission.chart !== undefined ? (
-          <TriedAside game={game} mission={roleMission} onRules={openRules} />
+          <PastSettingsAside game={game} mission={roleMission} onRules={openRules} />
         ) : (
           <Inbox
             game={game}
-            desk={desk}
+            controls={controls}
             mission={roleMission}
             level={seat.level}
             clockMs={self.clockMs}
@@ -240,66 +255,66 @@ export function Round({ game, lobby, seat, tools = null, coach = null, aside, wa
           />
         )}
         <main class="centre">
-          <div class={framed ? 'world is-framed' : 'world'}>
+          <div class={hasDrawing ? 'world is-framed' : 'world'}>
             <Stage
               scene={scene}
               theme={game.theme.value}
               label={texts.stage(seat.self.id)}
               onPick={id => {
-                if (id !== seat.self.id) hands.aim(id)
+                if (id !== seat.self.id) controller.togglePeer(id)
               }}
             />
-            {framed && !crashed && (
+            {hasDrawing && !crashed && (
               <MissionDrawing
                 mission={seat.mission}
                 self={self}
-                request={desk.tickets.find(({ hot }) => hot)?.request ?? null}
-                letter={desk.cards.find(({ state }) => state === 'hot')?.letter}
-                charted={seat.level === 'L3' ? student.chart.value : undefined}
+                request={controls.tickets.find(({ isActive }) => isActive)?.request ?? null}
+                letter={controls.cards.find(({ state }) => state === 'hot')?.letter}
+                chartData={seat.level === 'L3' ? student.chart.value : undefined}
               />
             )}
-            {crashed ? <Crashed game={game} speed={lobby.paused ? 0 : lobby.speed} /> : <OwnClock game={game} />}
+            {crashed ? <CrashedOverlay game={game} speed={lobby.paused ? 0 : lobby.speed} /> : <OwnClock game={game} />}
             <Toast game={game} />
             <Announcement game={game} />
-            {watched !== true && <StandIn game={game} />}
+            {isReadOnly !== true && <StandInNotice game={game} />}
             <QuestionSheet game={game} />
             {coach}
           </div>
-          {!framed && (
-            <Explained label={texts.youAre(seat.self.id)}>
-              <Plate
+          {!hasDrawing && (
+            <GlossaryRegion label={texts.youAre(seat.self.id)}>
+              <StatePanel
                 items={[
                   { label: texts.youAreLabel, value: seat.self.id, note: game.name.value },
-                  ...desk.view.statePanel.map(({ label, value, note = '', where }) => ({
-                    label: glossed(label),
-                    value: glossed(value),
-                    note: note === '' ? null : glossed(note),
+                  ...controls.view.statePanel.map(({ label, value, note = '', where }) => ({
+                    label: withGlossary(label),
+                    value: withGlossary(value),
+                    note: note === '' ? null : withGlossary(note),
                     storedIn: where,
                   })),
                 ]}
               />
-            </Explained>
+            </GlossaryRegion>
           )}
-          <Dock game={game} desk={desk} seat={seat} clockMs={self.clockMs} crashed={crashed} />
+          <Dock game={game} controls={controls} seat={seat} clockMs={self.clockMs} crashed={crashed} />
         </main>
         {metricsAside ? (
           <MetricsAside game={game} seat={seat}>
             {aside?.()}
           </MetricsAside>
         ) : (
-          <Requests
+          <RequestsPanel
             game={game}
-            desk={desk}
+            controls={controls}
             clockMs={self.clockMs}
             peers={seat.self.peers}
             hasClients={hasClients}
             glossary={glossary}
           >
-            {aside?.() ?? (watched !== true && <BetCard game={game} lobby={lobby} seat={seat} />)}
-          </Requests>
+            {aside?.() ?? (isReadOnly !== true && <BetCard game={game} lobby={lobby} seat={seat} />)}
+          </RequestsPanel>
         )}
       </div>
-      <LostBanner game={game} />
+      <DisconnectedBanner game={game} />
       {rulesOpen && (
         <RuleSheet
           mission={roleMission}
@@ -308,7 +323,7 @@ export function Round({ game, lobby, seat, tools = null, coach = null, aside, wa
           onClose={() => setRulesOpen(false)}
         />
       )}
-      {watched !== true && <Meanings />}
+      {isReadOnly !== true && <GlossaryTooltip />}
     </div>
   )
 }

@@ -2,10 +2,10 @@ import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import { useCardLinks } from '../../../components/cards/use-card-links.ts'
 import { Icon } from '../../../components/icon.tsx'
-import { Sheet } from '../../../components/sheet.tsx'
+import { Dialog } from '../../../components/sheet.tsx'
 import { rulesAt, saidAt } from '#shared/missions/said-at.ts'
 import { texts } from '../../../texts/play.ts'
-import { Glossed } from './glossed.tsx'
+import { GlossaryText } from './glossed.tsx'
 
 /** Lists a mission's rules in order, as they apply at a help level. */
 export function Rules({ mission, level }: { mission: Mission; level: Level }) {
@@ -16,9 +16,9 @@ export function Rules({ mission, level }: { mission: Mission; level: Level }) {
         <li>
           <span>
             <b>
-              <Glossed text={rule.strong} glossary={glossary} />
+              <GlossaryText text={rule.strong} glossary={glossary} />
             </b>{' '}
-            <Glossed text={rule.rest} glossary={glossary} />
+            <GlossaryText text={rule.rest} glossary={glossary} />
           </span>
         </li>
       ))}
@@ -55,18 +55,18 @@ export function RuleCard({ mission, level, onOpen }: { mission: Mission; level: 
 }
 
 /** Lists which rules are left to the student at a help level and which run automatically. */
-function Shares({ mission, level }: { mission: Mission; level: Level }) {
+function RuleAutomation({ mission, level }: { mission: Mission; level: Level }) {
   const { rules, levels } = mission
-  const own = (runs: boolean): string[] =>
+  const ruleSentences = (isAutomated: boolean): string[] =>
     Object.entries(rules).flatMap(([id, { sentence }]) =>
-      levels[level].includes(id) === runs ? [saidAt(sentence, mission, level)] : [],
+      levels[level].includes(id) === isAutomated ? [saidAt(sentence, mission, level)] : [],
     )
   return (
     <div class="rule-sheet-pair">
       {(
         [
-          [texts.leftToYou, own(false)],
-          [texts.byItself, own(true)],
+          [texts.leftToYou, ruleSentences(false)],
+          [texts.byItself, ruleSentences(true)],
         ] as const
       ).map(
         ([title, sentences]) =>
@@ -104,7 +104,7 @@ export function RuleSheet({
   const terms = Object.entries(glossary)
   const cards = useCardLinks()
   return (
-    <Sheet title={mission.title} closeLabel={texts.rulesClose} onClose={onClose}>
+    <Dialog title={mission.title} closeLabel={texts.rulesClose} onClose={onClose}>
       <div class="rule-sheet">
         <div class="rule-sheet-pair">
           <section>
@@ -127,19 +127,19 @@ export function RuleSheet({
             <h3>
               {texts.levelName(level)} {texts.levels[level]}
             </h3>
-            <Shares mission={mission} level={level} />
+            <RuleAutomation mission={mission} level={level} />
           </>
         )}
         {terms.length > 0 && (
           <>
             <h3>{texts.glossary}</h3>
             <dl>
-              {terms.map(([word, meaning]) => (
+              {terms.map(([term, meaning]) => (
                 <div>
-                  <dt>{word}</dt>
+                  <dt>{term}</dt>
                   <dd>
                     {meaning}
-                    {cards && <cards.TermCards term={word} />}
+                    {cards && <cards.TermCards term={term} />}
                   </dd>
                 </div>
               ))}
@@ -147,6 +147,6 @@ export function RuleSheet({
           </>
         )}
       </div>
-    </Sheet>
+    </Dialog>
   )
 }

@@ -1,6 +1,6 @@
 import type { Score } from '#shared/analysis/public-figures.ts'
 import { Meter } from '../../../components/panels.tsx'
-import { safetyText } from '../../../model/cluster/standing-words.ts'
+import { formatSafety } from '../../../model/cluster/standing-words.ts'
 import { texts } from '../../../texts/play.ts'
 import { formatSecondsWithUnit } from '#shared/i18n/format.ts'
 import type { ScoreRange } from '#shared/report/par.ts'
@@ -10,30 +10,34 @@ import type { ScoreRange } from '#shared/report/par.ts'
  * unless `hasClients`.
  */
 export function Scores({
-  score: { earned, safety, onTimePercent: inTime, p99Ms, hasFewSamples: few },
+  score: { earned, safety, onTimePercent, p99Ms, hasFewSamples },
   hasClients,
-  over = false,
+  isFinal = false,
   par = null,
 }: {
   score: Score
   hasClients: boolean
-  over?: boolean
+  isFinal?: boolean
   /** Null until the round is over and par has been computed. */
   par?: ScoreRange | null
 }) {
-  const none = over ? texts.noneAtAll : texts.none
+  const emptyText = isFinal ? texts.noneAtAll : texts.none
   return (
     <span class="scores">
       <Meter label={texts.earned} value={String(earned)} title={texts.earnedNote} />
       {par !== null && <Meter label={texts.par} value={String(par.total)} />}
-      <Meter label={texts.safety} value={safetyText(safety)} title={texts.safetyNote} />
+      <Meter label={texts.safety} value={formatSafety(safety)} title={texts.safetyNote} />
       {hasClients && (
         <>
-          <Meter label={texts.inTime} value={inTime === null ? none : `${inTime}%`} title={texts.inTimeNote} />
           <Meter
-            label={few ? texts.slowest : texts.p99}
-            value={p99Ms === null ? none : formatSecondsWithUnit(p99Ms, 'tenths')}
-            title={few ? texts.slowestNote : texts.p99Note}
+            label={texts.inTime}
+            value={onTimePercent === null ? emptyText : `${onTimePercent}%`}
+            title={texts.inTimeNote}
+          />
+          <Meter
+            label={hasFewSamples ? texts.slowest : texts.p99}
+            value={p99Ms === null ? emptyText : formatSecondsWithUnit(p99Ms, 'tenths')}
+            title={hasFewSamples ? texts.slowestNote : texts.p99Note}
           />
         </>
       )}

@@ -1,38 +1,46 @@
 import type { ComponentChildren } from 'preact'
 import { Icon } from '../../../components/icon.tsx'
-import { LinkBadge, TopBar } from '../../../components/panels.tsx'
+import { ConnectionBadge, TopBar } from '../../../components/panels.tsx'
 import { Notice } from '../../../components/slips.tsx'
 import { soundOn, toggleSound } from '../../../sound/index.ts'
 import { texts as common } from '../../../texts/common.ts'
 import { texts } from '../../../texts/play.ts'
-import type { Game } from '../../../model/student/game.ts'
+import type { StudentSession } from '../../../model/student/game.ts'
 
-const slowMs = 400
+const SLOW_RTT_MS = 400
 
 /**
  * Top bar with the real connection's status and the sound and theme toggles. It appears in every phase and stays live
  * while the node is paused.
  */
-export function Top({ game, keys, children }: { game: Game; keys?: ComponentChildren; children?: ComponentChildren }) {
+export function PlayTopBar({
+  game,
+  buttons,
+  children,
+}: {
+  game: StudentSession
+  buttons?: ComponentChildren
+  children?: ComponentChildren
+}) {
   const { link, theme } = game
   const rttMs = link.rttMs.value
   const state = link.blocked.value
     ? 'blocked'
     : link.state.value === 'lost'
       ? 'gone'
-      : rttMs !== null && rttMs > slowMs
+      : rttMs !== null && rttMs > SLOW_RTT_MS
         ? 'slow'
         : 'fine'
-  const other = theme.value === 'dark' ? 'light' : 'dark'
+  const otherTheme = theme.value === 'dark' ? 'light' : 'dark'
   return (
     <TopBar
       left={children}
       right={
         <>
-          {keys}
-          {!game.alone && (
+          {buttons}
+          {!game.isSolo && (
             <span title={texts.networkNote}>
-              <LinkBadge state={state} latencyMs={rttMs} />
+              <ConnectionBadge state={state} latencyMs={rttMs} />
             </span>
           )}
           <button
@@ -48,10 +56,10 @@ export function Top({ game, keys, children }: { game: Game; keys?: ComponentChil
           <button
             type="button"
             class="theme-key"
-            aria-label={texts[other]}
-            title={texts[other]}
+            aria-label={texts[otherTheme]}
+            title={texts[otherTheme]}
             onClick={() => {
-              theme.value = other
+              theme.value = otherTheme
             }}
           >
             <svg width="18" height="18" viewBox="0 0 20 20" aria-hidden="true">
@@ -66,11 +74,11 @@ export function Top({ game, keys, children }: { game: Game; keys?: ComponentChil
 }
 
 /** Shows that the real connection to the server is lost, on any screen. */
-export function LostBanner({ game }: { game: Game }) {
+export function DisconnectedBanner({ game }: { game: StudentSession }) {
   if (game.link.state.value !== 'lost') return null
-  const { blocked, busy, lobby, proxyFault } = game.link
+  const { blocked, busy, lobby, proxyError } = game.link
   // Bots take over only during a round.
-  const node = lobby.value?.phase === 'round' ? (game.place.value?.node ?? null) : null
+  const node = lobby.value?.phase === 'round' ? (game.seating.value?.node ?? null) : null
   return (
     <div class="play-banner">
       <Notice kind="error">
@@ -78,7 +86,7 @@ export function LostBanner({ game }: { game: Game }) {
           ? common.blocked.short(location.host)
           : busy.value
             ? texts.busy
-            : (proxyFault.value ?? texts.gone(node))}
+            : (proxyError.value ?? texts.gone(node))}
       </Notice>
     </div>
   )

@@ -8,7 +8,7 @@ import { Sentences, SlideBox, titleOfSheet } from '../../../components/slides/sl
 import { pathTo } from '../../../link/page/paths.ts'
 import { sheetPath } from '../../../link/page/sheet-address.ts'
 import type { LobbyView } from '../../../link/room/lobby-view.ts'
-import type { Game } from '../../../model/student/game.ts'
+import type { StudentSession } from '../../../model/student/game.ts'
 import { texts } from '../../../texts/slides.ts'
 import { isSurveyOnScreen } from '../survey/on-screen.ts'
 import './shown.css'
@@ -16,40 +16,40 @@ import './shown.css'
 /**
  * Shows the instructor's current slide over the student's page between rounds. A question or survey takes precedence.
  */
-export function ShownToStudent({
+export function SlideOverlay({
   game,
   lobby,
-  shown: { slide, sinceMs },
+  activeSlide: { slide, sinceMs },
 }: {
-  game: Game
+  game: StudentSession
   lobby: LobbyView
-  shown: ActiveSlide
+  activeSlide: ActiveSlide
 }) {
-  const [hiddenMs, setHiddenMs] = useState<number | null>(null)
-  const content = contentOf(slide, sinceMs, lobby)
+  const [dismissedSlideMs, setDismissedSlideMs] = useState<number | null>(null)
+  const content = renderSlide(slide, sinceMs, lobby)
   const hasQuestion = game.student.question.value !== null || isSurveyOnScreen.value
   if (content === null || hasQuestion) return null
-  return hiddenMs === sinceMs ? (
+  return dismissedSlideMs === sinceMs ? (
     <aside class="shown-again" aria-label={texts.student.label}>
-      <Button kind="primary" icon="book" onClick={() => setHiddenMs(null)}>
+      <Button kind="primary" icon="book" onClick={() => setDismissedSlideMs(null)}>
         {texts.student.show}
       </Button>
     </aside>
   ) : (
-    <Cover onClose={() => setHiddenMs(sinceMs)}>{content}</Cover>
+    <FullScreenDialog onClose={() => setDismissedSlideMs(sinceMs)}>{content}</FullScreenDialog>
   )
 }
 
 /** A modal dialog. The page below keeps its state but gets no keyboard input. */
-function Cover({ onClose, children }: { onClose(): void; children: preact.ComponentChildren }) {
-  const cover = useRef<HTMLDialogElement>(null)
+function FullScreenDialog({ onClose, children }: { onClose(): void; children: preact.ComponentChildren }) {
+  const dialog = useRef<HTMLDialogElement>(null)
   useEffect(() => {
-    cover.current?.showModal()
+    dialog.current?.showModal()
     // Focus the dialog rather than its first button, which a key meant for the round would otherwise press.
-    cover.current?.focus()
+    dialog.current?.focus()
   }, [])
   return (
-    <dialog class="shown" ref={cover} tabIndex={-1} aria-label={texts.student.label} onClose={onClose}>
+    <dialog class="shown" ref={dialog} tabIndex={-1} aria-label={texts.student.label} onClose={onClose}>
       {children}
       <Button kind="quiet" icon="left" onClick={onClose}>
         {texts.student.hide}
@@ -59,9 +59,9 @@ function Cover({ onClose, children }: { onClose(): void; children: preact.Compon
 }
 
 /** Returns null for slides that appear only in the projector view. */
-function contentOf(slide: Slide, sinceMs: number, { code, round }: LobbyView): preact.JSX.Element | null {
+function renderSlide(slide: Slide, sinceMs: number, { code, round }: LobbyView): preact.JSX.Element | null {
   // Keep the fragment: without browser storage, it holds the seat token.
-  const addressOf = (sheet: string, question?: number, untilMs?: number): string =>
+  const sheetUrl = (sheet: string, question?: number, untilMs?: number): string =>
     sheetPath({ code, sheet: isSheetId(sheet) ? sheet : undefined, occasion: { round }, question, untilMs }) +
     location.hash
   switch (slide.kind) {
@@ -77,7 +77,7 @@ function contentOf(slide: Slide, sinceMs: number, { code, round }: LobbyView): p
       return (
         <section class="shown-words">
           <h2>{texts.terms.title}</h2>
-          <NewTab address={pathTo('/cards#terms')} label={texts.terms.open} />
+          <NewTabLink href={pathTo('/cards#terms')} label={texts.terms.open} />
         </section>
       )
     case 'sheet':
@@ -86,8 +86,8 @@ function contentOf(slide: Slide, sinceMs: number, { code, round }: LobbyView): p
           <p class="quiet">{texts.sheet.kicker}</p>
           <h2>{titleOfSheet(slide.sheet)}</h2>
           {slide.question !== undefined && <p>{texts.sheet.question(slide.question)}</p>}
-          <NewTab
-            address={addressOf(
+          <NewTabLink
+            href={sheetUrl(
               slide.sheet,
               slide.question,
               slide.minutes > 0 ? sinceMs + slide.minutes * 60_000 : undefined,
@@ -102,7 +102,7 @@ function contentOf(slide: Slide, sinceMs: number, { code, round }: LobbyView): p
         <section class="shown-words">
           <h2>{texts.home.title}</h2>
           {slide.sheets.map(sheet => (
-            <NewTab key={sheet} address={addressOf(sheet)} label={titleOfSheet(sheet)} />
+            <NewTabLink key={sheet} href={sheetUrl(sheet)} label={titleOfSheet(sheet)} />
           ))}
           <p>{slide.sheets.length === 0 ? texts.home.nothing : texts.home.bookmarkHint}</p>
         </section>
@@ -116,9 +116,9 @@ function contentOf(slide: Slide, sinceMs: number, { code, round }: LobbyView): p
 }
 
 /** Opens a new tab, so that this one keeps the student's seat. */
-function NewTab({ address, label }: { address: string; label: string }) {
+function NewTabLink({ href, label }: { href: string; label: string }) {
   return (
-    <a class="button button-primary" href={address} target="_blank" rel="noopener">
+    <a class="button button-primary" href={href} target="_blank" rel="noopener">
       {label}
     </a>
   )

@@ -1,22 +1,27 @@
 import { useRef } from 'preact/hooks'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
-import type { Game } from '../../../model/student/game.ts'
+import type { StudentSession } from '../../../model/student/game.ts'
 
 /**
  * Lazily loads the slide overlay when the instructor first shows a slide, and the worksheet notifier once a worksheet
  * could be open.
  */
-export function WhenShown({ game }: { game: Game }) {
+export function SlideLoader({ game }: { game: StudentSession }) {
   const lobby = game.link.lobby.value
-  const shown = game.link.state.value === 'refused' || lobby?.phase === 'closed' ? undefined : lobby?.shown
-  const part = useLoaded(() => shown && import('./shown.tsx'), [shown === undefined])
+  const activeSlide = game.link.state.value === 'refused' || lobby?.phase === 'closed' ? undefined : lobby?.shown
+  const overlayModule = useLoaded(() => activeSlide && import('./shown.tsx'), [activeSlide === undefined])
   const hasSheets = useRef(false)
-  hasSheets.current ||= shown !== undefined || (lobby?.round ?? 0) > (lobby?.phase === 'round' ? 1 : 0)
-  const teller = useLoaded(() => (hasSheets.current ? import('./tell-sheets.ts') : undefined), [hasSheets.current])
+  hasSheets.current ||= activeSlide !== undefined || (lobby?.round ?? 0) > (lobby?.phase === 'round' ? 1 : 0)
+  const notifierModule = useLoaded(
+    () => (hasSheets.current ? import('./tell-sheets.ts') : undefined),
+    [hasSheets.current],
+  )
   return (
     <>
-      {part && lobby && shown && <part.ShownToStudent game={game} lobby={lobby} shown={shown} />}
-      {teller && lobby && <teller.SheetNotifier game={game} code={lobby.code} />}
+      {overlayModule && lobby && activeSlide && (
+        <overlayModule.SlideOverlay game={game} lobby={lobby} activeSlide={activeSlide} />
+      )}
+      {notifierModule && lobby && <notifierModule.SheetNotifier game={game} code={lobby.code} />}
     </>
   )
 }

@@ -5,16 +5,16 @@ import { Button } from '../../../components/controls.tsx'
 import { describeRefusal } from '../../../localized/refusals.ts'
 import { surveyText } from '../../../localized/survey.ts'
 import { digitOf } from '../../../model/student/digit-key.ts'
-import type { Game } from '../../../model/student/game.ts'
+import type { StudentSession } from '../../../model/student/game.ts'
 import { texts as all } from '../../../texts/survey.ts'
-import { OptionKeys } from '../round/question.tsx'
+import { OptionButtons } from '../round/question.tsx'
 import { saveDraft, loadDraft } from './draft.ts'
 
 const texts = all.student
-const count = SURVEY_QUESTIONS.length
+const QUESTION_COUNT = SURVEY_QUESTIONS.length
 
 interface SurveyFormProps {
-  game: Game
+  game: StudentSession
   time: SurveyTime
   occasion: string
   onLater: () => void
@@ -27,69 +27,69 @@ interface SurveyFormProps {
 export function SurveyForm({ game, time, occasion, onLater }: SurveyFormProps) {
   const [orders] = useState(() => SURVEY_QUESTIONS.map(() => shuffledOptions(Math.random)))
   const [choices, setChoices] = useState(() => loadDraft(occasion))
-  const [at, setAt] = useState(Math.min(choices.length, count - 1))
+  const [index, setIndex] = useState(Math.min(choices.length, QUESTION_COUNT - 1))
   const [isSending, setIsSending] = useState(false)
-  const [refusal, setRefusal] = useState<string | null>(null)
+  const [errorText, setErrorText] = useState<string | null>(null)
   const heading = useRef<HTMLHeadingElement>(null)
   // Wait a frame, because opening the dialog focuses its first button.
-  useEffect(() => void requestAnimationFrame(() => heading.current?.focus()), [at])
-  const id = SURVEY_QUESTIONS[at]
-  const order = orders[at]
+  useEffect(() => void requestAnimationFrame(() => heading.current?.focus()), [index])
+  const id = SURVEY_QUESTIONS[index]
+  const order = orders[index]
   if (id === undefined || order === undefined) return null
   const { question, options } = surveyText[id]
-  const chosen = choices[at]
-  const isLast = at === count - 1
+  const chosen = choices[index]
+  const isLast = index === QUESTION_COUNT - 1
 
-  const choose = (place: number): void => {
-    const option = order[place]
+  const choose = (optionIndex: number): void => {
+    const option = order[optionIndex]
     if (option === undefined || isSending) return
-    const next = [...choices.slice(0, at), option, ...choices.slice(at + 1)]
+    const next = [...choices.slice(0, index), option, ...choices.slice(index + 1)]
     setChoices(next)
     saveDraft(occasion, next)
   }
-  const goOn = async (): Promise<void> => {
+  const advance = async (): Promise<void> => {
     if (chosen === undefined || isSending) return
-    if (!isLast) return setAt(at + 1)
+    if (!isLast) return setIndex(index + 1)
     setIsSending(true)
-    const answer = await game.link.request('survey', { time, choices })
-    if (answer.ok) return saveDraft(occasion, [])
-    setRefusal(describeRefusal(answer.reason, null))
+    const response = await game.link.request('survey', { time, choices })
+    if (response.ok) return saveDraft(occasion, [])
+    setErrorText(describeRefusal(response.reason, null))
     setIsSending(false)
   }
-  const hear = (event: KeyboardEvent): void => {
+  const handleKeyDown = (event: KeyboardEvent): void => {
     if (event.ctrlKey || event.altKey || event.metaKey || event.repeat) return
     const digit = digitOf(event)
     if (digit !== null) {
       choose(digit - 1)
       heading.current?.focus()
-    } else if (event.key === 'Enter' && event.target === heading.current) void goOn()
+    } else if (event.key === 'Enter' && event.target === heading.current) void advance()
   }
   return (
-    <div class="survey" onKeyDown={hear}>
+    <div class="survey" onKeyDown={handleKeyDown}>
       <p class="quiet">{texts.private}</p>
       <h3 ref={heading} tabIndex={-1}>
-        <small>{texts.place(at + 1, count)}</small> {question}
+        <small>{texts.place(index + 1, QUESTION_COUNT)}</small> {question}
       </h3>
-      <OptionKeys
+      <OptionButtons
         options={order.map(option => options[option] ?? texts.unknown)}
         chosen={order.indexOf(chosen ?? -1)}
         onChoose={choose}
       />
-      <p role="status">{isSending ? texts.sending : (refusal ?? (isLast && chosen !== undefined && texts.ready))}</p>
+      <p role="status">{isSending ? texts.sending : (errorText ?? (isLast && chosen !== undefined && texts.ready))}</p>
       <div class="survey-ways">
         <Button kind="quiet" onClick={onLater}>
           {texts.later}
         </Button>
-        {at > 0 && (
-          <Button icon="left" onClick={() => setAt(at - 1)}>
+        {index > 0 && (
+          <Button icon="left" onClick={() => setIndex(index - 1)}>
             {texts.back}
           </Button>
         )}
         <Button
           kind="primary"
           iconAfter="right"
-          refusal={chosen === undefined ? texts.choose : isSending ? texts.sending : null}
-          onClick={() => void goOn()}
+          disabledReason={chosen === undefined ? texts.choose : isSending ? texts.sending : null}
+          onClick={() => void advance()}
         >
           {isLast ? texts.send : texts.next}
         </Button>

@@ -3,10 +3,10 @@ import { SURVEY_QUESTIONS } from '#shared/lesson/survey/questions.ts'
 import type { StudentSurveyView } from '#shared/wire/survey.ts'
 import { Button } from '../../../components/controls.tsx'
 import { Icon } from '../../../components/icon.tsx'
-import { Sheet } from '../../../components/sheet.tsx'
+import { Dialog } from '../../../components/sheet.tsx'
 import { setTabItem, getTabItem } from '../../../link/storage/tab.ts'
 import { surveyText } from '../../../localized/survey.ts'
-import type { Game } from '../../../model/student/game.ts'
+import type { StudentSession } from '../../../model/student/game.ts'
 import { texts as all } from '../../../texts/survey.ts'
 import { isSurveyOnScreen } from './on-screen.ts'
 import { SurveyForm } from './survey-form.tsx'
@@ -18,49 +18,57 @@ const texts = all.student
  * Shows the pre- or post-course survey over the page. Once dismissed, it can be reopened with a button above the page.
  * A student who has answered is not asked again.
  */
-export function Survey({ game, survey }: { game: Game; survey: StudentSurveyView }) {
+export function Survey({ game, survey }: { game: StudentSession; survey: StudentSurveyView }) {
   const occasion = `${game.student.studentId.value} ${survey.stage === 'open' ? survey.time : survey.stage}`
-  return <Occasion key={occasion} game={game} survey={survey} occasion={occasion} />
+  return <SurveyDialog key={occasion} game={game} survey={survey} occasion={occasion} />
 }
 
 /** `occasion` identifies both the student and the survey stage, since two students may share a laptop. */
-function Occasion({ game, survey, occasion }: { game: Game; survey: StudentSurveyView; occasion: string }) {
+function SurveyDialog({
+  game,
+  survey,
+  occasion,
+}: {
+  game: StudentSession
+  survey: StudentSurveyView
+  occasion: string
+}) {
   const isDone = survey.stage === 'open' && survey.hasAnswered
-  const [isShown, setIsShown] = useState(() => !isDone && getTabItem('survey-put-away') !== occasion)
+  const [isOpen, setIsOpen] = useState(() => !isDone && getTabItem('survey-put-away') !== occasion)
   useEffect(() => {
-    isSurveyOnScreen.value = isShown
+    isSurveyOnScreen.value = isOpen
     return () => {
       isSurveyOnScreen.value = false
     }
-  }, [isShown])
+  }, [isOpen])
   const title =
     survey.stage === 'open' ? `${all.times[survey.time]}: ${texts.title(SURVEY_QUESTIONS.length)}` : texts.solved
-  const putAway = (): void => {
+  const dismiss = (): void => {
     setTabItem('survey-put-away', occasion)
-    setIsShown(false)
+    setIsOpen(false)
   }
-  if (!isShown)
+  if (!isOpen)
     return isDone ? null : (
       <aside class="survey-key" aria-label={title}>
-        <Button kind={survey.stage === 'open' ? 'primary' : 'plain'} icon="help" onClick={() => setIsShown(true)}>
+        <Button kind={survey.stage === 'open' ? 'primary' : 'plain'} icon="help" onClick={() => setIsOpen(true)}>
           {title}
         </Button>
       </aside>
     )
   return (
-    <Sheet title={title} closeLabel={all.close} onClose={putAway}>
+    <Dialog title={title} closeLabel={all.close} onClose={dismiss}>
       {survey.stage === 'solved' ? (
-        <Solved right={survey.right} />
+        <Solutions correctOptions={survey.right} />
       ) : isDone ? (
-        <Counted onClose={putAway} />
+        <SubmittedNotice onClose={dismiss} />
       ) : (
-        <SurveyForm game={game} time={survey.time} occasion={occasion} onLater={putAway} />
+        <SurveyForm game={game} time={survey.time} occasion={occasion} onLater={dismiss} />
       )}
-    </Sheet>
+    </Dialog>
   )
 }
 
-function Counted({ onClose }: { onClose: () => void }) {
+function SubmittedNotice({ onClose }: { onClose: () => void }) {
   return (
     <div class="survey" role="status">
       <h3>{texts.counted}</h3>
@@ -74,14 +82,14 @@ function Counted({ onClose }: { onClose: () => void }) {
   )
 }
 
-function Solved({ right }: { right: readonly number[] }) {
+function Solutions({ correctOptions }: { correctOptions: readonly number[] }) {
   return (
     <ol class="survey-solved">
-      {SURVEY_QUESTIONS.map((id, at) => (
+      {SURVEY_QUESTIONS.map((id, index) => (
         <li key={id}>
           {surveyText[id].question}
           <b>
-            <Icon name="check" /> {surveyText[id].options[right[at] ?? -1]}
+            <Icon name="check" /> {surveyText[id].options[correctOptions[index] ?? -1]}
           </b>
         </li>
       ))}

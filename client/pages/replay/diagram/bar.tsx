@@ -2,7 +2,7 @@ import type { RefObject } from 'preact'
 import { useState } from 'preact/hooks'
 import { Icon, PacketGlyph } from '../../../components/index.ts'
 import { NO_FILTER } from '../../../model/diagram/chart.ts'
-import type { Filter } from '../../../model/diagram/chart.ts'
+import type { MessageFilter } from '../../../model/diagram/chart.ts'
 import type { AxisKind } from '../../../model/diagram/axis.ts'
 import type { MessageSpec, Mission } from '#shared/sim/model/scenario.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
@@ -11,20 +11,20 @@ import type { Search } from './use-search.ts'
 
 const texts = all.spaceTime
 
-export interface BarProps {
+export interface DiagramToolbarProps {
   nodes: readonly NodeId[]
   mission: Mission
-  filter: Filter
-  onFilter: (filter: Filter) => void
+  filter: MessageFilter
+  onFilter: (filter: MessageFilter) => void
   search: Search
-  field: RefObject<HTMLInputElement | null>
-  onMatch: (by: 1 | -1) => void
+  searchInput: RefObject<HTMLInputElement | null>
+  onMatch: (direction: 1 | -1) => void
   axis: AxisKind
-  onAxis: () => void
-  lights: boolean
-  onLights: () => void
+  onToggleAxis: () => void
+  showsCones: boolean
+  onToggleCones: () => void
   /** Whether the controls are collapsed behind one button. */
-  narrow: boolean
+  isNarrow: boolean
   /** Whether the collapsed controls are open. The `/` key also opens them. */
   open: boolean
   onOpen: (open: boolean) => void
@@ -32,54 +32,54 @@ export interface BarProps {
   onLeave: () => void
 }
 
-const toggled = <T,>(set: ReadonlySet<T>, one: T): ReadonlySet<T> =>
-  new Set(set.has(one) ? [...set].filter(other => other !== one) : [...set, one])
+const toggled = <T,>(set: ReadonlySet<T>, item: T): ReadonlySet<T> =>
+  new Set(set.has(item) ? [...set].filter(other => other !== item) : [...set, item])
 
 /** The diagram's filters, search field and display toggles. */
-export function DiagramBar(props: BarProps) {
-  const { narrow, open, filter } = props
-  const on = filter.nodes.size + filter.kinds.size + (props.search.query === '' ? 0 : 1)
+export function DiagramToolbar(props: DiagramToolbarProps) {
+  const { isNarrow, open, filter } = props
+  const activeCount = filter.nodes.size + filter.kinds.size + (props.search.query === '' ? 0 : 1)
   // On a projector the toolbar is visible only while it is in use.
-  const used = open || on > 0 ? 'is-used' : ''
-  if (!narrow)
+  const usedClass = open || activeCount > 0 ? 'is-used' : ''
+  if (!isNarrow)
     return (
-      <div class={`diagram-bar ${used}`}>
-        <Parts {...props} />
+      <div class={`diagram-bar ${usedClass}`}>
+        <ToolbarControls {...props} />
       </div>
     )
   return (
-    <div class={`diagram-bar is-narrow ${used}`}>
+    <div class={`diagram-bar is-narrow ${usedClass}`}>
       <button type="button" class="diagram-key" aria-expanded={open} onClick={() => props.onOpen(!open)}>
         <Icon name="funnel" sizePx={16} />
         {texts.open}
-        {on > 0 && <b>{on}</b>}
+        {activeCount > 0 && <b>{activeCount}</b>}
       </button>
       {open && (
         <div class="diagram-more">
-          <Parts {...props} />
+          <ToolbarControls {...props} />
         </div>
       )}
     </div>
   )
 }
 
-function Parts({
+function ToolbarControls({
   nodes,
   mission,
   filter,
   onFilter,
   search,
-  field,
+  searchInput,
   onMatch,
   axis,
-  onAxis,
-  lights,
-  onLights,
+  onToggleAxis,
+  showsCones,
+  onToggleCones,
   onLeave,
-}: BarProps) {
+}: DiagramToolbarProps) {
   const [searchCount, setSearchCount] = useState(0)
   const kinds = Object.entries(mission.messages as { readonly [kind: string]: MessageSpec<never> })
-  const keys = (event: KeyboardEvent): void => {
+  const handleKeyDown = (event: KeyboardEvent): void => {
     if (event.key === 'Enter') {
       setSearchCount(searchCount + 1)
       onMatch(event.shiftKey ? -1 : 1)
@@ -136,17 +136,17 @@ function Parts({
       )}
       <div class="diagram-search">
         <input
-          ref={field}
+          ref={searchInput}
           type="search"
           aria-label={texts.search}
           placeholder={texts.search}
           title={texts.searchKeys}
           value={search.query}
           onInput={event => search.setQuery(event.currentTarget.value)}
-          onKeyDown={keys}
+          onKeyDown={handleKeyDown}
         />
-        <output class="mono" data-matches={search.reading ? undefined : search.matches.length}>
-          {search.query === '' ? '' : search.reading ? '…' : texts.matches(search.matches.length)}
+        <output class="mono" data-matches={search.isIndexing ? undefined : search.matches.length}>
+          {search.query === '' ? '' : search.isIndexing ? '…' : texts.matches(search.matches.length)}
         </output>
       </div>
       <button
@@ -155,17 +155,17 @@ function Parts({
         aria-pressed={axis === 'logical'}
         aria-keyshortcuts="t"
         title={texts.axisTitle}
-        onClick={onAxis}
+        onClick={onToggleAxis}
       >
         {texts.logical}
       </button>
       <button
         type="button"
         class="diagram-key"
-        aria-pressed={lights}
+        aria-pressed={showsCones}
         aria-keyshortcuts="l"
         title={texts.lightsTitle}
-        onClick={onLights}
+        onClick={onToggleCones}
       >
         {texts.lights}
       </button>

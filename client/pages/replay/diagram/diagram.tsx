@@ -8,56 +8,56 @@ import { useSize } from '../../../components/hooks/use-size.ts'
 import type { CausalHistory } from '#shared/analysis/causality/causal-past.ts'
 import type { FactNo, SimMs } from '#shared/sim/model/types.ts'
 import { NO_FILTER } from '../../../model/diagram/chart.ts'
-import type { Filter } from '../../../model/diagram/chart.ts'
+import type { MessageFilter } from '../../../model/diagram/chart.ts'
 import type { AxisKind } from '../../../model/diagram/axis.ts'
-import { linesOf } from '../../../model/diagram/lines.ts'
-import { litBy } from '../../../model/diagram/lit.ts'
-import { matchBeside } from '../../../model/diagram/search.ts'
-import { fitted, panned, whole, zoomed } from '../../../model/diagram/view.ts'
-import { hopsOf } from '../../../model/diagram/way.ts'
-import type { ViolationWalkthrough, Round } from '../../../model/replay/replay.ts'
+import { buildMessageLines } from '../../../model/diagram/lines.ts'
+import { computeCausalCones } from '../../../model/diagram/lit.ts'
+import { adjacentMatch } from '../../../model/diagram/search.ts'
+import { defaultRange, panRange, fullRange, zoomRange } from '../../../model/diagram/view.ts'
+import { pathToHops } from '../../../model/diagram/way.ts'
+import type { ViolationWalkthrough, ReplayRound } from '../../../model/replay/replay.ts'
 import { readPalette } from '../../../stage/palette.ts'
 import { texts as all } from '../../../texts/replay.ts'
-import { DiagramBar } from './bar.tsx'
+import { DiagramToolbar } from './bar.tsx'
 import './diagram.css'
-import { geometryOf } from './geometry.ts'
-import { contextOf, useDrawing, useWheel } from './layers.ts'
+import { computeDiagramGeometry } from './geometry.ts'
+import { prepareCanvas, useDrawing, useWheel } from './layers.ts'
 import { DiagramLegend } from './legend.tsx'
 import { paintDiagram } from './paint/paint.ts'
 import { paintCursor } from './paint/paint-cursor.ts'
-import { isLineClear, pictureOf } from './picture.ts'
-import type { KnownTo } from './picture.ts'
+import { isLineHighlighted, buildDiagramScene } from './picture.ts'
+import type { KnowledgeHorizon } from './picture.ts'
 import { usePointer } from './pointer.ts'
-import { cursorPlace, useChart, useSteadyHorizon, useStudents, useView } from './state.ts'
-import { summaryOf } from './summary.ts'
+import { cursorPosition, useChart, useStableHorizon, useStudents, useView } from './state.ts'
+import { describeDiagram } from './summary.ts'
 import { useSearch } from './use-search.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import { latinKey } from '../../../model/student/digit-key.ts'
 
 const texts = all.spaceTime
 /** Zoom factor for the plus and minus keys. `PAN_STEP` is the share of the view that Shift with an arrow key moves. */
-const zoomBy = 1.5
-const panBy = 0.25
+const ZOOM_STEP = 1.5
+const PAN_STEP = 0.25
 /** Widths that decide whether the toolbar collapses: the view switch, the fixed controls, and each filter button. */
-const switchPx = 310
-const barPx = 350
-const nodePx = 26
-const kindPx = 32
+const VIEW_SWITCH_PX = 310
+const TOOLBAR_PX = 350
+const NODE_BUTTON_PX = 26
+const KIND_BUTTON_PX = 32
 /** Below this height the lanes would touch, so nothing is drawn. */
-const heightPxMin = 150
+const HEIGHT_PX_MIN = 150
 
 export interface DiagramProps {
-  round: Round
+  round: ReplayRound
   knowledge: CausalHistory
   /** The violation whose witness is marked, or null. */
-  walk: ViolationWalkthrough | null
+  walkthrough: ViolationWalkthrough | null
   index: FactNo
   nowMs: SimMs
   playing: boolean
   /** The selected node's knowledge horizon at the cursor; null if no node is selected. */
-  horizon: KnownTo | null
+  horizon: KnowledgeHorizon | null
   /** The causal path from the fact at the cursor to that node; empty if there is none. */
-  way: readonly FactNo[]
+  path: readonly FactNo[]
   /** Whether the view switch covers the diagram's corner. */
   hasSwitch: boolean
   /** The page's theme. A change triggers a redraw. */
@@ -70,12 +70,12 @@ export interface DiagramProps {
 export function Diagram({
   round,
   knowledge,
-  walk,
+  walkthrough,
   index,
   nowMs,
   playing,
-  horizon: given,
-  way,
+  horizon: currentHorizon,
+  path,
   hasSwitch,
   theme,
   onSeek,
@@ -83,9 +83,9 @@ export function Diagram({
 }: DiagramProps) {
   const root = useRef<HTMLDivElement>(null)
   const plot = useRef<HTMLDivElement>(null)
-  const lower = useRef<HTMLCanvasElement>(null)
-  const upper = useRef<HTMLCanvasElement>(null)
-  const field = useRef<HTMLInputElement>(null)
+  const baseCanvas = useRef<HTMLCanvasElement>(null)
+  const cursorCanvas = useRef<HTMLCanvasElement>(null)
+  const searchInput = useRef<HTMLInputElement>(null)
   const { width, height } = useSize(root)
   const ids = useId()
   const {
@@ -95,121 +95,151 @@ export function Diagram({
     },
   } = round.replayed
   const [axisKind, setAxisKind] = useState<AxisKind>('true')
-  const [filter, setFilter] = useState<Filter>(NO_FILTER)
-  const [lights, setLights] = useState(false)
+  const [filter, setFilter] = useState<MessageFilter>(NO_FILTER)
+  const [showsCones, setShowsCones] = useState(false)
   const [open, setOpen] = useState(false)
   const search = useSearch(round)
-  const lines = useMemo(() => linesOf(round), [round])
+  const lines = useMemo(() => buildMessageLines(round), [round])
   const chart = useChart(round, axisKind, lines)
-  const place = cursorPlace(chart.axis, facts, index, nowMs)
+  const position = cursorPosition(chart.axis, facts, index, nowMs)
   const node = facts[index]?.node ?? null
-  const [view, show] = useView(chart, walk, place)
-  const lit = useMemo(
-    () => (lights && index >= 0 ? litBy(index, facts, nodes, knowledge) : null),
-    [lights, index, knowledge],
+  const [view, setView] = useView(chart, walkthrough, position)
+  const cones = useMemo(
+    () => (showsCones && index >= 0 ? computeCausalCones(index, facts, nodes, knowledge) : null),
+    [showsCones, index, knowledge],
   )
   const witness = useMemo(
     () =>
       new Set(
-        (walk?.steps ?? []).flatMap(({ fact }) =>
+        (walkthrough?.steps ?? []).flatMap(({ fact }) =>
           fact.kind === 'sent' || fact.kind === 'delivered' ? [fact.message] : [],
         ),
       ),
-    [walk],
+    [walkthrough],
   )
-  const horizon = useSteadyHorizon(given)
+  const horizon = useStableHorizon(currentHorizon)
   const students = useStudents(round, index)
   const labels = useMemo(() => ({ crashed: texts.crashed, paused: texts.paused }), [])
-  const picture = useMemo(
-    () => pictureOf({ round, chart, view, filter, lit, horizon, witness, matches: search.matches, students, labels }),
-    [chart, view, filter, lit, horizon, witness, search.matches, students],
+  const scene = useMemo(
+    () =>
+      buildDiagramScene({
+        round,
+        chart,
+        view,
+        filter,
+        cones,
+        horizon,
+        witness,
+        matches: search.matches,
+        students,
+        labels,
+      }),
+    [chart, view, filter, cones, horizon, witness, search.matches, students],
   )
-  const hops = useMemo(() => hopsOf(chart, facts, way), [chart, way])
-  const geometry = useMemo(() => geometryOf(width, height, view, nodes.length), [width, height, view, nodes])
-  const shown = width > 0 && height >= heightPxMin
-  const says = useMemo(() => summaryOf(picture), [picture])
+  const hops = useMemo(() => pathToHops(chart, facts, path), [chart, path])
+  const geometry = useMemo(
+    () => computeDiagramGeometry(width, height, view, nodes.length),
+    [width, height, view, nodes],
+  )
+  const isVisible = width > 0 && height >= HEIGHT_PX_MIN
+  const summary = useMemo(() => describeDiagram(scene), [scene])
 
   useDrawing(() => {
-    const canvas = lower.current
-    const context = contextOf(canvas, width, height)
-    if (canvas === null || context === null || !shown) return
-    const beganMs = performance.now()
-    paintDiagram(context, picture, geometry, readPalette(canvas))
+    const canvas = baseCanvas.current
+    const context = prepareCanvas(canvas, width, height)
+    if (canvas === null || context === null || !isVisible) return
+    const startedAtMs = performance.now()
+    paintDiagram(context, scene, geometry, readPalette(canvas))
     // Expose what was drawn, so that tests can inspect the canvas.
     Object.assign(canvas.dataset, {
       axis: chart.axis.kind,
       from: String(Math.round(view.from)),
       to: String(Math.round(view.to)),
-      messages: picture.lines === null ? 'dense' : String(picture.lines.length),
+      messages: scene.lines === null ? 'dense' : String(scene.lines.length),
       horizon: String(horizon?.ends.length ?? 0),
-      lit: lit === null ? '' : String((picture.lines ?? []).filter(one => isLineClear(picture, one)).length),
-      witness: String((picture.lines ?? []).filter(({ line }) => witness.has(line.message)).length),
-      drawMs: (performance.now() - beganMs).toFixed(2),
+      cones:
+        cones === null
+          ? ''
+          : String((scene.lines ?? []).filter(placedLine => isLineHighlighted(scene, placedLine)).length),
+      witness: String((scene.lines ?? []).filter(({ line }) => witness.has(line.message)).length),
+      drawMs: (performance.now() - startedAtMs).toFixed(2),
     })
-  }, [picture, geometry, shown, theme])
+  }, [scene, geometry, isVisible, theme])
   useDrawing(() => {
-    const canvas = upper.current
-    const context = contextOf(canvas, width, height)
-    if (canvas === null || context === null || !shown) return
-    const marks = paintCursor(
+    const canvas = cursorCanvas.current
+    const context = prepareCanvas(canvas, width, height)
+    if (canvas === null || context === null || !isVisible) return
+    const markerCount = paintCursor(
       context,
-      { chart, lines: picture.lines, way: hops, walk, index, place, seat: node === null ? null : nodes.indexOf(node) },
+      {
+        chart,
+        lines: scene.lines,
+        path: hops,
+        walkthrough,
+        index,
+        position,
+        seat: node === null ? null : nodes.indexOf(node),
+      },
       geometry,
       readPalette(canvas),
     )
-    Object.assign(canvas.dataset, { marks: String(marks), cursor: String(Math.round(place)), way: String(hops.length) })
-  }, [geometry, picture, hops, walk, index, place, shown, theme])
+    Object.assign(canvas.dataset, {
+      markerCount: String(markerCount),
+      cursor: String(Math.round(position)),
+      path: String(hops.length),
+    })
+  }, [geometry, scene, hops, walkthrough, index, position, isVisible, theme])
 
-  const turnAxis = (): void => setAxisKind(axisKind === 'true' ? 'logical' : 'true')
-  const toMatch = (by: 1 | -1): void => {
-    const next = matchBeside(search.matches, index, by)
+  const toggleAxis = (): void => setAxisKind(axisKind === 'true' ? 'logical' : 'true')
+  const goToMatch = (amount: 1 | -1): void => {
+    const next = adjacentMatch(search.matches, index, amount)
     if (next !== null) onFact(next)
   }
-  const zoom = (by: number, round: number): void => show(zoomed(chart.axis, view, by, round))
+  const zoom = (amount: number, round: number): void => setView(zoomRange(chart.axis, view, amount, round))
   /** Keyboard zoom is anchored at the cursor if it is visible, otherwise at the centre. */
-  const middle = (): number => (place >= view.from && place <= view.to ? place : (view.from + view.to) / 2)
+  const zoomAnchor = (): number => (position >= view.from && position <= view.to ? position : (view.from + view.to) / 2)
   useWheel(plot, event => {
     const sideways = event.shiftKey ? event.deltaY : event.deltaX
     if (Math.abs(sideways) > (event.shiftKey ? 0 : Math.abs(event.deltaY))) {
-      show(panned(chart.axis, view, sideways / Math.max(1, width)))
+      setView(panRange(chart.axis, view, sideways / Math.max(1, width)))
       return
     }
     const box = plot.current?.getBoundingClientRect()
-    zoom(Math.exp(Math.max(-1, Math.min(1, event.deltaY / 300))), geometry.placeAt(event.clientX - (box?.left ?? 0)))
+    zoom(Math.exp(Math.max(-1, Math.min(1, event.deltaY / 300))), geometry.positionAt(event.clientX - (box?.left ?? 0)))
   })
-  const keys = (event: KeyboardEvent): void => {
+  const handleKeyDown = (event: KeyboardEvent): void => {
     if (event.target instanceof HTMLInputElement || event.ctrlKey || event.metaKey || event.altKey) return
     switch (latinKey(event)) {
       case '+':
       case '=':
-        zoom(1 / zoomBy, middle())
+        zoom(1 / ZOOM_STEP, zoomAnchor())
         break
       case '-':
       case '_':
-        zoom(zoomBy, middle())
+        zoom(ZOOM_STEP, zoomAnchor())
         break
       case '0':
-        show(fitted(chart.axis, walk, place))
+        setView(defaultRange(chart.axis, walkthrough, position))
         break
       case '9':
-        show(whole(chart.axis))
+        setView(fullRange(chart.axis))
         break
       case 'ArrowLeft':
       case 'ArrowRight':
         if (!event.shiftKey) return
-        show(panned(chart.axis, view, event.key === 'ArrowLeft' ? -panBy : panBy))
+        setView(panRange(chart.axis, view, event.key === 'ArrowLeft' ? -PAN_STEP : PAN_STEP))
         break
       case 'l':
       case 'L':
-        setLights(!lights)
+        setShowsCones(!showsCones)
         break
       case 't':
       case 'T':
-        turnAxis()
+        toggleAxis()
         break
       case '/':
         setOpen(true)
-        setSeeking(true)
+        setShouldFocusSearch(true)
         break
       default:
         return
@@ -218,21 +248,21 @@ export function Diagram({
     event.stopPropagation()
   }
   // In a narrow toolbar the search field exists only after the next render.
-  const [seeking, setSeeking] = useState(false)
+  const [shouldFocusSearch, setShouldFocusSearch] = useState(false)
   useLayoutEffect(() => {
-    if (seeking) {
-      field.current?.focus()
-      setSeeking(false)
+    if (shouldFocusSearch) {
+      searchInput.current?.focus()
+      setShouldFocusSearch(false)
     }
-  }, [seeking])
-  const pointer = usePointer({ picture, geometry, show, onSeek, onFact })
-  const narrow =
-    width - (hasSwitch ? switchPx : 0) <
-    barPx + nodes.length * nodePx + Object.keys(round.mission.messages).length * kindPx
-  const tip = pointer.over === null ? undefined : facts[pointer.over.fact]
+  }, [shouldFocusSearch])
+  const pointer = usePointer({ scene, geometry, setView, onSeek, onFact })
+  const isNarrow =
+    width - (hasSwitch ? VIEW_SWITCH_PX : 0) <
+    TOOLBAR_PX + nodes.length * NODE_BUTTON_PX + Object.keys(round.mission.messages).length * KIND_BUTTON_PX
+  const hoveredFact = pointer.hover === null ? undefined : facts[pointer.hover.fact]
 
   return (
-    <div class="diagram" ref={root} onKeyDown={keys}>
+    <div class="diagram" ref={root} onKeyDown={handleKeyDown}>
       <div
         class="diagram-plot"
         ref={plot}
@@ -246,30 +276,30 @@ export function Diagram({
         onPointerUp={pointer.up}
         onPointerCancel={pointer.leave}
         onPointerLeave={pointer.leave}
-        data-over={pointer.over !== null}
+        data-over={pointer.hover !== null}
       >
-        <canvas ref={lower} class="diagram-lower" aria-hidden="true" />
-        <canvas ref={upper} class="diagram-upper" aria-hidden="true" />
+        <canvas ref={baseCanvas} class="diagram-lower" aria-hidden="true" />
+        <canvas ref={cursorCanvas} class="diagram-upper" aria-hidden="true" />
       </div>
       <p class="sr-only" id={`${ids}-says`} aria-live={playing ? 'off' : 'polite'}>
-        {playing ? '' : says}
+        {playing ? '' : summary}
       </p>
       <p class="sr-only" id={`${ids}-keys`}>
         {texts.keys}
       </p>
-      <DiagramBar
+      <DiagramToolbar
         nodes={nodes}
         mission={round.mission}
         filter={filter}
         onFilter={setFilter}
         search={search}
-        field={field}
-        onMatch={toMatch}
+        searchInput={searchInput}
+        onMatch={goToMatch}
         axis={axisKind}
-        onAxis={turnAxis}
-        lights={lights}
-        onLights={() => setLights(!lights)}
-        narrow={narrow}
+        onToggleAxis={toggleAxis}
+        showsCones={showsCones}
+        onToggleCones={() => setShowsCones(!showsCones)}
+        isNarrow={isNarrow}
         open={open}
         onOpen={setOpen}
         onLeave={() => {
@@ -277,24 +307,24 @@ export function Diagram({
           plot.current?.focus()
         }}
       />
-      {tip !== undefined && pointer.over !== null && (
+      {hoveredFact !== undefined && pointer.hover !== null && (
         <p
           class="diagram-tip"
           aria-hidden="true"
           style={{
-            left: `${Math.max(8, Math.min(width - 300, pointer.over.x + 12))}px`,
-            top: `${pointer.over.y > height / 2 ? pointer.over.y - 52 : pointer.over.y + 14}px`,
+            left: `${Math.max(8, Math.min(width - 300, pointer.hover.x + 12))}px`,
+            top: `${pointer.hover.y > height / 2 ? pointer.hover.y - 52 : pointer.hover.y + 14}px`,
           }}
         >
-          <time class="mono">{formatClock(tip.atMs)}</time> {describeFact(tip, round.mission)}
+          <time class="mono">{formatClock(hoveredFact.atMs)}</time> {describeFact(hoveredFact, round.mission)}
         </p>
       )}
       <DiagramLegend
         node={horizon?.node ?? null}
-        hasWay={hops.length > 0}
-        lit={lit?.fact ?? null}
-        logical={axisKind === 'logical'}
-        dense={picture.lines === null}
+        hasPath={hops.length > 0}
+        coneFact={cones?.fact ?? null}
+        isLogical={axisKind === 'logical'}
+        isDense={scene.lines === null}
       />
     </div>
   )

@@ -6,17 +6,17 @@ const texts = all.spaceTime
 /** Explains the line styles and the overlays that are currently drawn. */
 export function DiagramLegend({
   node,
-  hasWay,
-  lit,
-  logical,
-  dense,
+  hasPath,
+  coneFact,
+  isLogical,
+  isDense,
 }: {
   node: NodeId | null
   /** Whether a causal path to the node is highlighted. */
-  hasWay: boolean
-  lit: FactNo | null
-  logical: boolean
-  dense: boolean
+  hasPath: boolean
+  coneFact: FactNo | null
+  isLogical: boolean
+  isDense: boolean
 }) {
   return (
     <div class="diagram-legend">
@@ -46,19 +46,19 @@ export function DiagramLegend({
         </svg>
         {texts.again}
       </span>
-      {node !== null && hasWay && (
+      {node !== null && hasPath && (
         <span>
           <svg width="26" height="12" aria-hidden="true">
             <rect class="is-way" x="1" y="1" width="24" height="10" rx="5" />
           </svg>
-          {texts.way(node)}
+          {texts.causalPath(node)}
         </span>
       )}
       <span class="diagram-legend-right">
-        {dense ? (
+        {isDense ? (
           texts.dense
-        ) : lit !== null ? (
-          texts.causalConeCaption(lit)
+        ) : coneFact !== null ? (
+          texts.causalConeCaption(coneFact)
         ) : node !== null ? (
           <>
             <svg width="26" height="10" aria-hidden="true">
@@ -66,7 +66,7 @@ export function DiagramLegend({
             </svg>
             {texts.horizon(node)}
           </>
-        ) : logical ? (
+        ) : isLogical ? (
           texts.logicalTimeCaption
         ) : (
           ''

@@ -1,26 +1,26 @@
-import type { Chart, Filter, Placed, PlacedLine } from '../../../model/diagram/chart.ts'
+import type { Chart, MessageFilter, PlacedEvent, PlacedLine } from '../../../model/diagram/chart.ts'
 import { EVENTS_MAX, LINES_MAX } from '../../../model/diagram/chart.ts'
-import { isLineLit, isLit } from '../../../model/diagram/lit.ts'
-import type { Lit } from '../../../model/diagram/lit.ts'
-import type { View } from '../../../model/diagram/view.ts'
+import { isLineInCones, isInCones } from '../../../model/diagram/lit.ts'
+import type { CausalCones } from '../../../model/diagram/lit.ts'
+import type { AxisRange } from '../../../model/diagram/view.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { FactNo, MessageId, NodeId } from '#shared/sim/model/types.ts'
-import type { Round } from '../../../model/replay/replay.ts'
+import type { ReplayRound } from '../../../model/replay/replay.ts'
 
 /** For each node, the last of its facts that `node` could know of, or null. */
-export interface KnownTo {
+export interface KnowledgeHorizon {
   node: NodeId
   ends: readonly { node: NodeId; fact: FactNo | null }[]
 }
 
 /** Everything that the diagram's base layer needs, apart from its size and colours. */
-export interface Picture {
-  round: Round
+export interface DiagramScene {
+  round: ReplayRound
   chart: Chart
-  view: View
-  filter: Filter
-  lit: Lit | null
-  horizon: KnownTo | null
+  view: AxisRange
+  filter: MessageFilter
+  cones: CausalCones | null
+  horizon: KnowledgeHorizon | null
   witness: ReadonlySet<MessageId>
   matches: readonly FactNo[]
   /** By seat: whether a student plays it. */
@@ -28,11 +28,11 @@ export interface Picture {
   labels: { crashed: string; paused: string }
   /** Null if there are too many to draw. */
   lines: readonly PlacedLine[] | null
-  events: readonly Placed[] | null
+  events: readonly PlacedEvent[] | null
 }
 
 /** Completes a scene with the lines and events that are visible. */
-export function pictureOf(parts: Omit<Picture, 'lines' | 'events'>): Picture {
+export function buildDiagramScene(parts: Omit<DiagramScene, 'lines' | 'events'>): DiagramScene {
   const lines = parts.chart.lines(parts.view, parts.filter, LINES_MAX)
   return {
     ...parts,
@@ -47,7 +47,7 @@ export function pictureOf(parts: Omit<Picture, 'lines' | 'events'>): Picture {
 }
 
 function isEventShown(
-  { filter, chart }: Pick<Picture, 'filter' | 'chart'>,
+  { filter, chart }: Pick<DiagramScene, 'filter' | 'chart'>,
   fact: Fact | undefined,
   seat: number,
 ): boolean {
@@ -66,23 +66,27 @@ function isEventShown(
 }
 
 /** Returns whether an event lies in the causal cones if they are shown, or else within the horizon. */
-export function isClear({ lit, horizon }: Pick<Picture, 'lit' | 'horizon'>, seat: number, fact: FactNo): boolean {
-  if (lit !== null) return isLit(lit, seat, fact)
+export function isEventHighlighted(
+  { cones, horizon }: Pick<DiagramScene, 'cones' | 'horizon'>,
+  seat: number,
+  fact: FactNo,
+): boolean {
+  if (cones !== null) return isInCones(cones, seat, fact)
   return horizon === null || fact <= (horizon.ends[seat]?.fact ?? -1)
 }
 
 /** Returns whether a message lies in the causal cones if they are shown, or else was sent within the horizon. */
-export function isLineClear(
-  picture: Pick<Picture, 'lit' | 'horizon'>,
+export function isLineHighlighted(
+  scene: Pick<DiagramScene, 'cones' | 'horizon'>,
   { line, fromSeat, toSeat }: PlacedLine,
 ): boolean {
-  const { lit } = picture
-  return lit === null
-    ? isClear(picture, fromSeat, line.sent)
-    : isLineLit(lit, fromSeat, toSeat, line.sent, line.fate === 'lost' ? null : line.ended)
+  const { cones } = scene
+  return cones === null
+    ? isEventHighlighted(scene, fromSeat, line.sent)
+    : isLineInCones(cones, fromSeat, toSeat, line.sent, line.fate === 'lost' ? null : line.ended)
 }
 
 /** Returns the axis position of the horizon on one lane. */
-export function horizonAt({ chart }: Pick<Picture, 'chart'>, end: KnownTo['ends'][number]): number {
-  return end.fact === null ? 0 : chart.axis.of(end.fact)
+export function horizonPosition({ chart }: Pick<DiagramScene, 'chart'>, end: KnowledgeHorizon['ends'][number]): number {
+  return end.fact === null ? 0 : chart.axis.positionOf(end.fact)
 }

@@ -1,61 +1,74 @@
 import { useMemo, useRef, useState } from 'preact/hooks'
-import { chartOf } from '../../../model/diagram/chart.ts'
+import { createChart } from '../../../model/diagram/chart.ts'
 import type { Chart } from '../../../model/diagram/chart.ts'
 import type { Axis, AxisKind } from '../../../model/diagram/axis.ts'
-import type { Line } from '../../../model/diagram/lines.ts'
-import { fitted, following } from '../../../model/diagram/view.ts'
-import type { View } from '../../../model/diagram/view.ts'
-import type { ViolationWalkthrough, Round } from '../../../model/replay/replay.ts'
+import type { MessageLine } from '../../../model/diagram/lines.ts'
+import { defaultRange, pageToPosition } from '../../../model/diagram/view.ts'
+import type { AxisRange } from '../../../model/diagram/view.ts'
+import type { ViolationWalkthrough, ReplayRound } from '../../../model/replay/replay.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { FactNo, SimMs } from '#shared/sim/model/types.ts'
-import type { KnownTo } from './picture.ts'
+import type { KnowledgeHorizon } from './picture.ts'
 
 /** Returns the cursor's axis position: its time or, on the logical axis, that of the latest node event. */
-export function cursorPlace(axis: Axis, facts: readonly Fact[], index: FactNo, nowMs: SimMs): number {
+export function cursorPosition(axis: Axis, facts: readonly Fact[], index: FactNo, nowMs: SimMs): number {
   if (axis.kind === 'true') return nowMs
-  for (let at = index; at >= 0; at--) if (facts[at]?.node !== null) return axis.of(at)
+  for (let factNo = index; factNo >= 0; factNo--) if (facts[factNo]?.node !== null) return axis.positionOf(factNo)
   return 0
 }
 
 /** Returns the round's chart for an axis. Each is built on first use. */
-export function useChart(round: Round, kind: AxisKind, lines: readonly Line[]): Chart {
-  const made = useMemo(() => new Map<AxisKind, Chart>(), [lines])
-  const chart = made.get(kind) ?? chartOf(round, kind, lines)
-  made.set(kind, chart)
+export function useChart(round: ReplayRound, kind: AxisKind, lines: readonly MessageLine[]): Chart {
+  const charts = useMemo(() => new Map<AxisKind, Chart>(), [lines])
+  const chart = charts.get(kind) ?? createChart(round, kind, lines)
+  charts.set(kind, chart)
   return chart
 }
 
 /** Holds the visible range. It resets for a new violation or axis, and pages to follow the cursor. */
-export function useView(chart: Chart, walk: ViolationWalkthrough | null, place: number): [View, (view: View) => void] {
-  const held = useRef<{ chart: Chart; walk: ViolationWalkthrough | null; place: number; view: View } | null>(null)
-  const [, drawAgain] = useState(0)
-  const before = held.current
-  if (before === null || before.chart !== chart || before.walk !== walk)
-    held.current = { chart, walk, place, view: fitted(chart.axis, walk, place) }
-  else if (before.place !== place) held.current = { ...before, place, view: following(chart.axis, before.view, place) }
-  const now = held.current as { view: View }
+export function useView(
+  chart: Chart,
+  walkthrough: ViolationWalkthrough | null,
+  position: number,
+): [AxisRange, (view: AxisRange) => void] {
+  const stateRef = useRef<{
+    chart: Chart
+    walkthrough: ViolationWalkthrough | null
+    position: number
+    view: AxisRange
+  } | null>(null)
+  const [, forceRender] = useState(0)
+  const previous = stateRef.current
+  if (previous === null || previous.chart !== chart || previous.walkthrough !== walkthrough)
+    stateRef.current = { chart, walkthrough, position, view: defaultRange(chart.axis, walkthrough, position) }
+  else if (previous.position !== position)
+    stateRef.current = { ...previous, position, view: pageToPosition(chart.axis, previous.view, position) }
+  const current = stateRef.current as { view: AxisRange }
   return [
-    now.view,
+    current.view,
     view => {
-      now.view = view
-      drawAgain(times => times + 1)
+      current.view = view
+      forceRender(times => times + 1)
     },
   ]
 }
 
 /** Returns the same object while the horizon is unchanged, so that moving the cursor does not redraw the base layer. */
-export function useSteadyHorizon(given: KnownTo | null): KnownTo | null {
-  return useMemo(() => given, [given === null ? null : [given.node, ...given.ends.map(({ fact }) => fact)].join(' ')])
+export function useStableHorizon(horizon: KnowledgeHorizon | null): KnowledgeHorizon | null {
+  return useMemo(
+    () => horizon,
+    [horizon === null ? null : [horizon.node, ...horizon.ends.map(({ fact }) => fact)].join(' ')],
+  )
 }
 
 /** Returns, for each seat, whether a student plays it at the cursor. */
-export function useStudents(round: Round, index: FactNo): readonly boolean[] {
+export function useStudents(round: ReplayRound, index: FactNo): readonly boolean[] {
   const changes = useMemo(() => round.replayed.facts.filter(fact => fact.kind === 'seat-changed'), [round])
   const { nodes, settings } = round.replayed.recording.header
-  const now = nodes.map(
+  const isStudent = nodes.map(
     (node, seat) =>
       (changes.findLast(fact => fact.node === node && fact.n <= index)?.playedBy ?? settings.playedBy[seat]) ===
       'student',
   )
-  return useMemo(() => now, [round, now.join(' ')])
+  return useMemo(() => isStudent, [round, isStudent.join(' ')])
 }

@@ -1,37 +1,46 @@
 import type { PlacedLine } from '../../../model/diagram/chart.ts'
 import { texts as all } from '../../../texts/replay.ts'
-import type { Picture } from './picture.ts'
+import type { DiagramScene } from './picture.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 
 const texts = all.spaceTime
 
 /** Describes the visible part of the diagram for screen readers. */
-export function summaryOf({ chart, view, lines }: Picture): string {
+export function describeDiagram({ chart, view, lines }: DiagramScene): string {
   const { axis } = chart
   const from = Math.max(0, view.from)
   const to = Math.min(axis.end, view.to)
-  const stretch =
+  const rangeText =
     axis.kind === 'true'
       ? texts.stretch(formatClock(from), formatClock(to))
       : texts.stretchLogical(Math.round(from), Math.round(to))
-  const touches = (begin: number, end: number): boolean => begin <= view.to && end >= view.from
-  const of = (fits: (one: PlacedLine) => boolean): number =>
-    new Set((lines ?? []).filter(fits).map(({ line }) => `${line.sent} ${line.again}`)).size
+  const overlapsView = (begin: number, end: number): boolean => begin <= view.to && end >= view.from
+  const countMessages = (predicate: (item: PlacedLine) => boolean): number =>
+    new Set((lines ?? []).filter(predicate).map(({ line }) => `${line.sent} ${line.again}`)).size
   const messages =
     lines === null
       ? texts.tooMany
       : texts.counted(
-          of(() => true),
-          of(({ line }) => line.fate === 'late'),
-          of(({ line }) => line.fate === 'lost'),
-          of(({ line }) => line.again),
+          countMessages(() => true),
+          countMessages(({ line }) => line.fate === 'late'),
+          countMessages(({ line }) => line.fate === 'lost'),
+          countMessages(({ line }) => line.again),
         )
-  const down = (['crashed', 'paused'] as const).flatMap(kind => {
+  const downtimeTexts = (['crashed', 'paused'] as const).flatMap(kind => {
     const nodes = new Set(
-      chart.downs.filter(one => one.kind === kind && touches(one.at, one.until)).map(one => one.node),
+      chart.downtimes.filter(item => item.kind === kind && overlapsView(item.at, item.until)).map(item => item.node),
     )
     return nodes.size === 0 ? [] : [texts.wasDown([...nodes].toSorted().join(', '), kind)]
   })
-  const cuts = new Set(chart.tears.filter(tear => touches(tear.fromMs, tear.toMs)).map(tear => tear.fromMs)).size
-  return [stretch, messages, ...down, ...(cuts > 0 ? [texts.cuts(cuts)] : [])].join(' ')
+  const partitionCount = new Set(
+    chart.partitions
+      .filter(partition => overlapsView(partition.fromMs, partition.toMs))
+      .map(partition => partition.fromMs),
+  ).size
+  return [
+    rangeText,
+    messages,
+    ...downtimeTexts,
+    ...(partitionCount > 0 ? [texts.partitions(partitionCount)] : []),
+  ].join(' ')
 }

@@ -1,31 +1,31 @@
 import { useEffect, useMemo, useState } from 'preact/hooks'
-import { matching, searchTexts } from '../../../model/diagram/search.ts'
-import { inSlices } from '../../../model/what-if/in-slices.ts'
-import type { Round } from '../../../model/replay/replay.ts'
+import { searchFacts, buildSearchIndex } from '../../../model/diagram/search.ts'
+import { runInSlices } from '../../../model/what-if/in-slices.ts'
+import type { ReplayRound } from '../../../model/replay/replay.ts'
 import type { FactNo } from '#shared/sim/model/types.ts'
 
 export interface Search {
   query: string
   matches: readonly FactNo[]
   /** Whether the search index is still being built. */
-  reading: boolean
+  isIndexing: boolean
   setQuery(query: string): void
 }
 
 /** Searches a round's facts. The index is built in slices, on the first query. */
-export function useSearch(round: Round): Search {
+export function useSearch(round: ReplayRound): Search {
   const [query, setQuery] = useState('')
-  const [read, setRead] = useState<{ round: Round; texts: readonly string[] } | null>(null)
-  const texts = read?.round === round ? read.texts : null
-  const wanted = query !== ''
+  const [index, setIndex] = useState<{ round: ReplayRound; texts: readonly string[] } | null>(null)
+  const texts = index?.round === round ? index.texts : null
+  const hasQuery = query !== ''
   useEffect(() => {
-    if (!wanted || texts !== null) return
-    const mine = new AbortController()
-    inSlices(searchTexts(round.replayed.facts, round.mission), mine.signal, () => undefined)
-      .then(made => setRead({ round, texts: made }))
+    if (!hasQuery || texts !== null) return
+    const controller = new AbortController()
+    runInSlices(buildSearchIndex(round.replayed.facts, round.mission), controller.signal, () => undefined)
+      .then(builtTexts => setIndex({ round, texts: builtTexts }))
       .catch(() => undefined)
-    return () => mine.abort()
-  }, [round, wanted])
-  const matches = useMemo(() => (texts === null ? [] : matching(texts, query)), [texts, query])
-  return { query, matches, reading: wanted && texts === null, setQuery: setQuery }
+    return () => controller.abort()
+  }, [round, hasQuery])
+  const matches = useMemo(() => (texts === null ? [] : searchFacts(texts, query)), [texts, query])
+  return { query, matches, isIndexing: hasQuery && texts === null, setQuery: setQuery }
 }

@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks'
-import { Button, Icon, Sheet, Tally } from '../../../components/index.ts'
+import { Button, Icon, Dialog, Tally } from '../../../components/index.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
-import type { Foreseen } from '../../../model/replay/predictions.ts'
+import type { CrashPrediction } from '../../../model/replay/predictions.ts'
 import { BOOKMARK_CHARS_MAX } from '../../../model/replay/bookmarks.ts'
 import type { RecordedQuestion, Bookmark } from '../../../model/replay/bookmarks.ts'
 import { texts as all } from '../../../texts/replay.ts'
@@ -9,61 +9,61 @@ import { formatClock } from '#shared/i18n/format.ts'
 
 const texts = all.moments
 
-export interface MomentsProps {
+export interface MomentsSheetProps {
   bookmarks: readonly Bookmark[]
   questions: readonly RecordedQuestion[]
   /** Called only once, because it seeks through the round. */
-  foreseen: () => readonly Foreseen[]
+  getCrashPredictions: () => readonly CrashPrediction[]
   nowMs: SimMs
   errorText: string
   onToggle: () => void
-  onNote: (mark: Bookmark, text: string) => void
-  onDelete: (mark: Bookmark) => void
-  onGo: (ms: SimMs) => void
+  onNote: (bookmark: Bookmark, text: string) => void
+  onDelete: (bookmark: Bookmark) => void
+  onSeek: (ms: SimMs) => void
   onClose: () => void
 }
 
 /** Lists the round's bookmarks, the questions put to the class, and students' crash predictions. */
-export function Moments({
+export function MomentsSheet({
   bookmarks,
   questions,
-  foreseen,
+  getCrashPredictions,
   nowMs,
   errorText,
   onToggle,
   onNote,
   onDelete,
-  onGo,
+  onSeek,
   onClose,
-}: MomentsProps) {
-  const [crashes] = useState(foreseen)
+}: MomentsSheetProps) {
+  const [predictions] = useState(getCrashPredictions)
   return (
-    <Sheet title={texts.title} closeLabel={texts.close} onClose={onClose}>
+    <Dialog title={texts.title} closeLabel={texts.close} onClose={onClose}>
       <section class="moments" aria-label={texts.bookmarks}>
         <h3>
           {texts.bookmarks} <small>{texts.keys}</small>
         </h3>
         {bookmarks.length === 0 && <p class="quiet">{texts.noBookmarks}</p>}
         <ul>
-          {bookmarks.map(mark => (
-            <li key={mark.atMs}>
-              <button type="button" class="moment-go" onClick={() => onGo(mark.atMs)}>
-                <time class="mono">{formatClock(mark.atMs)}</time>
+          {bookmarks.map(bookmark => (
+            <li key={bookmark.atMs}>
+              <button type="button" class="moment-go" onClick={() => onSeek(bookmark.atMs)}>
+                <time class="mono">{formatClock(bookmark.atMs)}</time>
               </button>
               <input
                 class="field"
-                aria-label={texts.note(formatClock(mark.atMs))}
+                aria-label={texts.note(formatClock(bookmark.atMs))}
                 placeholder={texts.noteShort}
                 maxLength={BOOKMARK_CHARS_MAX}
-                value={mark.text}
-                onInput={event => onNote(mark, event.currentTarget.value)}
+                value={bookmark.text}
+                onInput={event => onNote(bookmark, event.currentTarget.value)}
               />
-              {mark.own ? (
+              {bookmark.isLocal ? (
                 <button
                   type="button"
                   class="chip-stop"
-                  aria-label={texts.remove(formatClock(mark.atMs))}
-                  onClick={() => onDelete(mark)}
+                  aria-label={texts.remove(formatClock(bookmark.atMs))}
+                  onClick={() => onDelete(bookmark)}
                 >
                   <Icon name="cross" sizePx={14} />
                 </button>
@@ -84,41 +84,43 @@ export function Moments({
         {questions.map(({ n, atMs, question, answers }) => (
           <div key={n} class="moment-asked">
             <p>
-              <button type="button" class="moment-go" onClick={() => onGo(atMs)}>
+              <button type="button" class="moment-go" onClick={() => onSeek(atMs)}>
                 <time class="mono">{formatClock(atMs)}</time>
               </button>{' '}
               <b>{question}</b>
             </p>
             <Tally
               label={question}
-              options={answers.map(({ answer, count, surePercent }) => ({
+              options={answers.map(({ answer, count, confidencePercent }) => ({
                 label: answer,
                 count,
-                note: texts.sure(surePercent),
+                note: texts.sure(confidencePercent),
                 own: false,
               }))}
             />
           </div>
         ))}
       </section>
-      {crashes.length > 0 && (
+      {predictions.length > 0 && (
         <section class="moments" aria-label={texts.foreseen}>
           <h3>{texts.foreseen}</h3>
           <ul>
-            {crashes.map(({ atMs, node, asks, answer, right, surePercent }) => (
+            {predictions.map(({ atMs, node, asks, answer, isCorrect, confidencePercent }) => (
               <li key={`${node} ${atMs}`}>
-                <button type="button" class="moment-go" onClick={() => onGo(atMs)}>
+                <button type="button" class="moment-go" onClick={() => onSeek(atMs)}>
                   <time class="mono">{formatClock(atMs)}</time>
                 </button>
                 <span>
-                  <b>{texts.foresaw[asks ?? 'said'](node, answer)}</b> <small>{texts.sure(surePercent)}</small>
+                  <b>{texts.foresaw[asks ?? 'said'](node, answer)}</b> <small>{texts.sure(confidencePercent)}</small>
                 </span>
-                {right !== null && <Icon name={right ? 'check' : 'cross'} label={right ? texts.right : texts.wrong} />}
+                {isCorrect !== null && (
+                  <Icon name={isCorrect ? 'check' : 'cross'} label={isCorrect ? texts.right : texts.wrong} />
+                )}
               </li>
             ))}
           </ul>
         </section>
       )}
-    </Sheet>
+    </Dialog>
   )
 }

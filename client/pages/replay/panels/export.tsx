@@ -2,15 +2,15 @@ import { useState } from 'preact/hooks'
 import { formats } from '#shared/export/index.ts'
 import type { FormatName } from '#shared/export/index.ts'
 import { Button } from '../../../components/index.ts'
-import { Sheet } from '../../../components/sheet.tsx'
+import { Dialog } from '../../../components/sheet.tsx'
 import { saveFile } from '../../../link/storage/save-file.ts'
-import type { Round } from '../../../model/replay/replay.ts'
+import type { ReplayRound } from '../../../model/replay/replay.ts'
 import { texts as all } from '../../../texts/replay.ts'
 import { spreadsheetLocale } from '../../../localized/spreadsheet-locale.ts'
 
 const texts = all.save
 /** Each format's file name suffix and media type. */
-const files: { readonly [F in FormatName]: [ending: string, type: string] } = {
+const FILE_TYPES: { readonly [F in FormatName]: [suffix: string, type: string] } = {
   csv: ['.csv', 'text/csv'],
   shiviz: ['-shiviz.log', 'text/plain'],
   json: ['-operations.json', 'application/json'],
@@ -20,22 +20,22 @@ const files: { readonly [F in FormatName]: [ending: string, type: string] } = {
 }
 
 /** Downloads the recording, or an export for other tools. `name` is the recording's file name. */
-export function Export({
+export function ExportSheet({
   round,
   text,
   name,
   onClose,
 }: {
-  round: Round
+  round: ReplayRound
   text: string
   name: string
   onClose: () => void
 }) {
-  const [refused, setRefused] = useState<string | null>(null)
+  const [errorText, setErrorText] = useState<string | null>(null)
   const stem = name.replace(/\.(jsonl|json|txt)$/, '')
   const { replayed, mission } = round
-  const save = (form: FormatName): void => {
-    const written = formats[form].write(
+  const save = (format: FormatName): void => {
+    const result = formats[format].write(
       {
         header: replayed.recording.header,
         mission,
@@ -45,12 +45,12 @@ export function Export({
       },
       { key: null, locale: spreadsheetLocale() },
     )
-    const [ending, type] = files[form]
-    setRefused(written.ok ? null : written.error)
-    if (written.ok) saveFile(`${stem}${ending}`, [...written.chunks], type)
+    const [suffix, type] = FILE_TYPES[format]
+    setErrorText(result.ok ? null : result.error)
+    if (result.ok) saveFile(`${stem}${suffix}`, [...result.chunks], type)
   }
   return (
-    <Sheet title={texts.title} closeLabel={texts.close} onClose={onClose}>
+    <Dialog title={texts.title} closeLabel={texts.close} onClose={onClose}>
       <ul class="export-list">
         <li>
           <Button kind="primary" icon="save" onClick={() => saveFile(name, [text], 'application/x-ndjson')}>
@@ -58,17 +58,17 @@ export function Export({
           </Button>
           <span>{texts.recordingNote}</span>
         </li>
-        {(Object.keys(texts.forms) as FormatName[]).map(form => (
-          <li key={form}>
-            <Button icon="save" onClick={() => save(form)}>
-              {texts.forms[form][0]}
+        {(Object.keys(texts.forms) as FormatName[]).map(format => (
+          <li key={format}>
+            <Button icon="save" onClick={() => save(format)}>
+              {texts.forms[format][0]}
             </Button>
-            <span>{texts.forms[form][1]}</span>
+            <span>{texts.forms[format][1]}</span>
           </li>
         ))}
       </ul>
-      <p role="alert">{refused}</p>
+      <p role="alert">{errorText}</p>
       <p class="quiet">{texts.noNames}</p>
-    </Sheet>
+    </Dialog>
   )
 }

@@ -2,18 +2,18 @@ import { describeFact } from '../../../localized/fact-words.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { FactNo, NodeId } from '#shared/sim/model/types.ts'
-import { Icon, LampGlyph } from '../../../components/index.ts'
+import { Icon, InvariantStatusIcon } from '../../../components/index.ts'
 import { factsAround } from '../../../model/replay/replay.ts'
 import { texts } from '../../../texts/replay.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 
-const before = 3
-const after = 5
+const FACTS_BEFORE = 3
+const FACTS_AFTER = 5
 
 /** Lists the facts around the cursor, one sentence each. */
 export function FactList({
   title,
-  parts = null,
+  divergingFact = null,
   facts,
   mission,
   index,
@@ -24,7 +24,7 @@ export function FactList({
   /** Overrides the default heading. */
   title?: string
   /** The fact at which this history diverges from the one that it is compared with. */
-  parts?: FactNo | null
+  divergingFact?: FactNo | null
   facts: readonly Fact[]
   mission: Mission
   index: FactNo
@@ -32,8 +32,8 @@ export function FactList({
   playing: boolean
   onPick: (fact: FactNo) => void
 }) {
-  const shown = factsAround(facts, index, before, after, node)
-  const now = facts[index]
+  const visibleFacts = factsAround(facts, index, FACTS_BEFORE, FACTS_AFTER, node)
+  const current = facts[index]
   const label = title ?? texts.facts.label
   return (
     <section class="fact-list" aria-label={label}>
@@ -43,30 +43,34 @@ export function FactList({
       </h3>
       {title === undefined && (
         <p class="sr-only" aria-live="polite">
-          {playing || now === undefined ? '' : describeFact(now, mission)}
+          {playing || current === undefined ? '' : describeFact(current, mission)}
         </p>
       )}
       {index < 0 && <p class="quiet">{texts.factsLeft}</p>}
       <ol>
-        {shown.map(n => {
+        {visibleFacts.map(n => {
           const fact = facts[n]
           if (fact === undefined) return null
           const description = describeFact(fact, mission)
           return (
             <li
               key={n}
-              class={`${n === index ? 'is-current' : n > index ? 'is-ahead' : ''} ${fact.kind === 'breached' ? 'is-broken' : ''} ${n === parts ? 'is-parting' : ''}`}
+              class={`${n === index ? 'is-current' : n > index ? 'is-ahead' : ''} ${fact.kind === 'breached' ? 'is-broken' : ''} ${n === divergingFact ? 'is-parting' : ''}`}
               aria-current={n === index ? 'true' : undefined}
             >
               <button
                 type="button"
                 onClick={() => onPick(n)}
-                title={n === parts ? `${texts.fork.here}: ${description}` : description}
+                title={n === divergingFact ? `${texts.fork.here}: ${description}` : description}
               >
                 <time class="mono">{formatClock(fact.atMs)}</time>
-                {fact.kind === 'breached' ? <LampGlyph state="broken" sizePx={16} /> : <i>{fact.node ?? ''}</i>}
+                {fact.kind === 'breached' ? (
+                  <InvariantStatusIcon state="broken" sizePx={16} />
+                ) : (
+                  <i>{fact.node ?? ''}</i>
+                )}
                 <span>
-                  {n === parts && (
+                  {n === divergingFact && (
                     <>
                       <Icon name="fork" sizePx={14} label={texts.fork.here} />{' '}
                     </>

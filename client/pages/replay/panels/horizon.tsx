@@ -1,49 +1,51 @@
 import { describeFact } from '../../../localized/fact-words.ts'
 import type { FactNo, NodeId } from '#shared/sim/model/types.ts'
-import type { News } from '../../../model/replay/could-know.ts'
-import type { Round } from '../../../model/replay/replay.ts'
+import type { Awareness } from '../../../model/replay/could-know.ts'
+import type { ReplayRound } from '../../../model/replay/replay.ts'
 import { texts as all } from '../../../texts/replay.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 
 const texts = all.horizon
 
 /** Shows whether a node could have known of the fact at the cursor, and by which causal path. */
-export function Horizon({
+export function HorizonPanel({
   round,
   node,
-  news,
+  awareness,
   index,
   onPick,
 }: {
-  round: Round
+  round: ReplayRound
   node: NodeId
-  news: News
+  awareness: Awareness
   index: FactNo
   onPick: (fact: FactNo) => void
 }) {
   const { facts } = round.replayed
-  const { way } = news
+  const { path } = awareness
   // List only the steps where the path changes node. Its first fact is already shown, unless it is one of a violation's
   // several witness facts.
-  const steps = way.filter((n, at) =>
-    at === 0
-      ? news.kind === 'all'
-      : at === way.length - 1 || facts[n]?.node !== facts[way[at + 1] ?? n]?.node || facts[n]?.kind === 'delivered',
+  const steps = path.filter((n, position) =>
+    position === 0
+      ? awareness.kind === 'all'
+      : position === path.length - 1 ||
+        facts[n]?.node !== facts[path[position + 1] ?? n]?.node ||
+        facts[n]?.kind === 'delivered',
   )
   return (
-    <section class="horizon" aria-label={texts.asks(node)}>
+    <section class="horizon" aria-label={texts.question(node)}>
       <p>
-        <b>{texts.asks(node)}</b> {saysOf(news, node, index, facts[way.at(-1) ?? -1]?.atMs ?? 0)}
+        <b>{texts.question(node)}</b> {describeAwareness(awareness, node, index, facts[path.at(-1) ?? -1]?.atMs ?? 0)}
       </p>
       {steps.length > 0 && (
         <ol>
           {steps.map(n => {
-            const one = facts[n]
-            return one === undefined ? null : (
+            const fact = facts[n]
+            return fact === undefined ? null : (
               <li key={n}>
                 <button type="button" onClick={() => onPick(n)}>
-                  <time class="mono">{formatClock(one.atMs)}</time>
-                  <span>{describeFact(one, round.mission)}</span>
+                  <time class="mono">{formatClock(fact.atMs)}</time>
+                  <span>{describeFact(fact, round.mission)}</span>
                 </button>
               </li>
             )
@@ -54,19 +56,19 @@ export function Horizon({
   )
 }
 
-function saysOf(news: News, node: NodeId, index: FactNo, cameMs: number): string {
-  const isThere = (news.way.at(-1) ?? Infinity) <= index
-  const clock = formatClock(cameMs)
-  switch (news.kind) {
+function describeAwareness(awareness: Awareness, node: NodeId, index: FactNo, arrivalMs: number): string {
+  const hasArrived = (awareness.path.at(-1) ?? Infinity) <= index
+  const clock = formatClock(arrivalMs)
+  switch (awareness.kind) {
     case 'came':
-      return isThere ? texts.knew(node, clock) : texts.notYet(node, clock)
+      return hasArrived ? texts.knew(node, clock) : texts.notYet(node, clock)
     case 'all':
-      return isThere ? texts.knewAll(node, clock) : texts.notYetAll(node, clock)
+      return hasArrived ? texts.knewAll(node, clock) : texts.notYetAll(node, clock)
     case 'part':
-      return texts.neverAll(node, news.known, news.of)
+      return texts.neverAll(node, awareness.known, awareness.of)
     case 'own':
     case 'never':
-      return texts[news.kind](node)
+      return texts[awareness.kind](node)
     case 'nobody':
       return texts.nobody
   }

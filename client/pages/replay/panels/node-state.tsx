@@ -4,20 +4,20 @@ import type { NodeId, Self, SimMs } from '#shared/sim/model/types.ts'
 import type { PeerView } from '#shared/sim/model/shown/screen.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { Icon } from '../../../components/index.ts'
-import { offsetText } from '../../../model/cluster/figure-words.ts'
-import type { Round } from '../../../model/replay/replay.ts'
+import { formatOffset } from '../../../model/cluster/figure-words.ts'
+import type { ReplayRound } from '../../../model/replay/replay.ts'
 import { texts } from '../../../texts/replay.ts'
 import { texts as common } from '../../../texts/common.ts'
 import { formatClock, formatSeconds } from '#shared/i18n/format.ts'
 
 /** Shows what the selected node knew at the cursor. */
-export function NodeState({
+export function NodeStatePanel({
   round,
   node,
   state,
   nowMs,
 }: {
-  round: Round
+  round: ReplayRound
   node: NodeId | null
   state: ClusterState
   nowMs: SimMs
@@ -36,16 +36,16 @@ export function NodeState({
         {texts.node.knew(self.id)}
         <small>
           {state.students[seat] === true ? texts.node.student : texts.node.bot}; {texts.node.clock}{' '}
-          <time class="mono">{formatClock(self.clockMs)}</time>, {offsetText(round.above.offsetMs(self.id, nowMs))}
+          <time class="mono">{formatClock(self.clockMs)}</time>, {formatOffset(round.observer.offsetMs(self.id, nowMs))}
         </small>
       </h3>
-      {state.up[seat] === true ? <Known mission={round.mission} self={self} /> : <Disk self={self} />}
+      {state.up[seat] === true ? <LiveState mission={round.mission} self={self} /> : <DiskState self={self} />}
     </section>
   )
 }
 
 /** Shows a crashed node's disk, which is all that survives. */
-function Disk({ self }: { self: Self }) {
+function DiskState({ self }: { self: Self }) {
   return (
     <>
       <p>{texts.crashed}</p>
@@ -56,9 +56,9 @@ function Disk({ self }: { self: Self }) {
   )
 }
 
-function Known({ mission, self }: { mission: Mission; self: Self }) {
+function LiveState({ mission, self }: { mission: Mission; self: Self }) {
   const view = mission.view(self)
-  const open = self.inbox.filter(message => !message.handled).length
+  const unreadCount = self.inbox.filter(message => !message.handled).length
   return (
     <div class="node-known">
       <dl>
@@ -79,7 +79,7 @@ function Known({ mission, self }: { mission: Mission; self: Self }) {
         <div>
           <dt>{texts.node.unread}</dt>
           <dd>
-            <b>{open}</b>
+            <b>{unreadCount}</b>
           </dd>
         </div>
         <div>
@@ -105,9 +105,9 @@ function Known({ mission, self }: { mission: Mission; self: Self }) {
 
 /** Returns e.g. `leads term 2, heard 1.1 s ago`. */
 function describeBelief(belief: PeerView, clockMs: number): string {
-  if (belief.lastHeardAtMs === null) return texts.nothingHeard
-  const heard = texts.node.heard(formatSeconds(clockMs - belief.lastHeardAtMs, 'running'))
-  return [belief.belief === 'suspected' ? texts.node.suspected : null, belief.note, heard]
+  if (belief.lastHeardAtMs === null) return texts.neverHeard
+  const lastHeardText = texts.node.lastHeard(formatSeconds(clockMs - belief.lastHeardAtMs, 'running'))
+  return [belief.belief === 'suspected' ? texts.node.suspected : null, belief.note, lastHeardText]
     .filter(part => part !== null)
     .join(', ')
 }

@@ -1,25 +1,25 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
 import type { RecordingInfo } from '#shared/wire/about.ts'
 import type { RecordingShare } from '#shared/wire/share.ts'
-import { Button, CopyLink, Segmented, Sheet } from '../../../components/index.ts'
-import { gzipped } from '../../../link/storage/gzip.ts'
-import { followOrigins, ownAddress } from '../../../link/api/origins.ts'
+import { Button, CopyLink, Segmented, Dialog } from '../../../components/index.ts'
+import { gzip } from '../../../link/storage/gzip.ts'
+import { startPollingOrigins, getPublicUrl } from '../../../link/api/origins.ts'
 import { saveFile } from '../../../link/storage/save-file.ts'
-import { listShares, makeShare, revokeShare } from '../../../link/api/shares.ts'
+import { listShares, createShare, revokeShare } from '../../../link/api/shares.ts'
 import { language } from '../../../texts/language.ts'
 import { texts as all } from '../../../texts/replay.ts'
 import './share.css'
 
 const texts = all.links
-const daysOffered = [1, 7, 30] as const
-const dateOf = new Intl.DateTimeFormat(language, { dateStyle: 'medium', timeStyle: 'short' })
-const describeShare = ({ names, untilMs }: RecordingShare): string => texts.until(names, dateOf.format(untilMs))
+const EXPIRY_DAYS = [1, 7, 30] as const
+const dateFormat = new Intl.DateTimeFormat(language, { dateStyle: 'medium', timeStyle: 'short' })
+const describeShare = ({ names, untilMs }: RecordingShare): string => texts.until(names, dateFormat.format(untilMs))
 
 export interface ShareSheetProps {
   /** The recording's id; null for a local file, which cannot be linked to. */
   id: string | null
   /** The server's information about the recording, or null. */
-  about: RecordingInfo | null
+  info: RecordingInfo | null
   /** The recording's text. `name` is its file name. */
   text: string
   name: string
@@ -27,15 +27,15 @@ export interface ShareSheetProps {
 }
 
 /** Shares a round as a file or, for instructors, by an expiring link. */
-export function ShareSheet({ id, about, text, name, onClose }: ShareSheetProps) {
+export function ShareSheet({ id, info, text, name, onClose }: ShareSheetProps) {
   const stem = name.replace(/\.(jsonl|json|txt)$/, '')
-  const save = async (): Promise<void> => saveFile(`${stem}.jsonl.gz`, [await gzipped(text)], 'application/gzip')
+  const save = async (): Promise<void> => saveFile(`${stem}.jsonl.gz`, [await gzip(text)], 'application/gzip')
   return (
-    <Sheet title={texts.title} closeLabel={texts.close} onClose={onClose}>
+    <Dialog title={texts.title} closeLabel={texts.close} onClose={onClose}>
       {id !== null && (
         <section class="share-part">
           <h3>{texts.link}</h3>
-          {about?.viewer === 'instructor' ? <Links id={id} /> : <p class="quiet">{texts.only}</p>}
+          {info?.viewer === 'instructor' ? <Links id={id} /> : <p class="quiet">{texts.only}</p>}
         </section>
       )}
       <section class="share-part">
@@ -50,37 +50,37 @@ export function ShareSheet({ id, about, text, name, onClose }: ShareSheetProps) 
         </Button>
         <p class="quiet">{texts.fileDescription}</p>
       </section>
-    </Sheet>
+    </Dialog>
   )
 }
 
 /** Lists, creates and revokes a recording's share links. */
 function Links({ id }: { id: string }) {
   const [names, setNames] = useState<'with' | 'without'>('without')
-  const [days, setDays] = useState<(typeof daysOffered)[number]>(7)
+  const [days, setDays] = useState<(typeof EXPIRY_DAYS)[number]>(7)
   const [links, setLinks] = useState<readonly RecordingShare[]>([])
   const [statusText, setStatusText] = useState('')
-  const [refused, setRefused] = useState('')
+  const [errorText, setErrorText] = useState('')
   const status = useRef<HTMLParagraphElement>(null)
   useEffect(() => {
-    followOrigins()
+    startPollingOrigins()
     void listShares(id).then(listed => {
       if (listed.ok) setLinks(listed.value)
-      else setRefused(listed.reason)
+      else setErrorText(listed.reason)
     })
   }, [id])
-  const showResult = (done: { ok: true } | { ok: false; reason: string }, successText: string): void => {
-    setStatusText(done.ok ? successText : '')
-    setRefused(done.ok ? '' : done.reason)
+  const showResult = (result: { ok: true } | { ok: false; reason: string }, successText: string): void => {
+    setStatusText(result.ok ? successText : '')
+    setErrorText(result.ok ? '' : result.reason)
   }
-  const make = async (): Promise<void> => {
-    const made = await makeShare(id, { names: names === 'with', days })
-    if (made.ok) setLinks(before => [made.value, ...before])
-    showResult(made, texts.made)
+  const createLink = async (): Promise<void> => {
+    const created = await createShare(id, { names: names === 'with', days })
+    if (created.ok) setLinks(before => [created.value, ...before])
+    showResult(created, texts.created)
   }
   const revoke = async (link: RecordingShare): Promise<void> => {
     const revoked = await revokeShare(id, link.id)
-    if (revoked.ok) setLinks(before => before.filter(one => one.id !== link.id))
+    if (revoked.ok) setLinks(before => before.filter(other => other.id !== link.id))
     showResult(revoked, texts.revoked)
     // The pressed button is gone, so move focus to the status line.
     if (revoked.ok) status.current?.focus()
@@ -107,13 +107,13 @@ function Links({ id }: { id: string }) {
             label={texts.lasts}
             value={days}
             onChange={setDays}
-            options={daysOffered.map(value => ({ value, label: texts.days(value) }))}
+            options={EXPIRY_DAYS.map(value => ({ value, label: texts.days(value) }))}
           />
         </div>
         <Button
           kind="primary"
           onClick={() => {
-            void make()
+            void createLink()
           }}
         >
           {texts.make}
@@ -122,11 +122,11 @@ function Links({ id }: { id: string }) {
       <p role="status" tabIndex={-1} ref={status}>
         {statusText}
       </p>
-      <p role="alert">{refused}</p>
+      <p role="alert">{errorText}</p>
       <ul class="share-links">
         {links.map(link => (
           <li key={link.id}>
-            <CopyLink label={describeShare(link)} url={`${ownAddress()}/replay/${link.id}`}>
+            <CopyLink label={describeShare(link)} url={`${getPublicUrl()}/replay/${link.id}`}>
               <Button
                 kind="quiet"
                 label={texts.revokeThis(describeShare(link))}

@@ -4,14 +4,14 @@ import { Segmented } from '../../../components/index.ts'
 import { describeVersions } from '../../../model/replay/replay-words.ts'
 import { texts } from '../../../texts/replay.ts'
 import { FactList } from '../panels/fact-list.tsx'
-import { NodeState } from '../panels/node-state.tsx'
+import { NodeStatePanel } from '../panels/node-state.tsx'
 import { BranchPanel } from '../what-if/branch.tsx'
 import { WhatIfPanel } from '../what-if/what-if-panel.tsx'
-import type { Page } from './use-page.ts'
+import type { ReplayPageState } from './use-page.ts'
 
 /** The panel below the main view: the open comparison, or else the fact list or the what-if panel. */
-export function Below({ page, states, name }: { page: Page; states: ReplayCursor; name: string }) {
-  const { round, cursor, branches, picked, below } = page
+export function BottomPanel({ page, states, name }: { page: ReplayPageState; states: ReplayCursor; name: string }) {
+  const { round, cursor, branches, selectedNode, bottomTab } = page
   const { branch } = branches
   const { nowMs, index, playing, seek, goTo } = cursor
   const { replayed, mission } = round
@@ -23,39 +23,39 @@ export function Below({ page, states, name }: { page: Page; states: ReplayCursor
         branch={branch}
         nowMs={nowMs}
         index={index}
-        node={picked}
+        node={selectedNode}
         playing={playing}
         onPick={goTo}
         onSeek={seek}
-        onParting={page.toParting}
+        onGoToDivergence={page.goToDivergence}
         onClose={() => branches.setBranch(null)}
       />
     )
-  if (page.view === 'eyes' || (page.isProjector && below === 'facts')) return null
+  if (page.view === 'eyes' || (page.isProjector && bottomTab === 'facts')) return null
   return (
     <div class="replay-tabs-below">
       <div class="replay-tabs">
         <Segmented
           label={texts.below.label}
-          value={below}
-          onChange={page.setBelow}
+          value={bottomTab}
+          onChange={page.setBottomTab}
           options={[
             { value: 'facts', label: texts.below.facts },
             { value: 'whatIf', label: texts.below.whatIf },
           ]}
         />
       </div>
-      {below === 'facts' ? (
+      {bottomTab === 'facts' ? (
         <div class="replay-below">
           <FactList
             facts={replayed.facts}
             mission={mission}
             index={index}
-            node={picked}
+            node={selectedNode}
             playing={playing}
             onPick={goTo}
           />
-          <NodeState round={round} node={picked} state={states.at(nowMs)} nowMs={nowMs} />
+          <NodeStatePanel round={round} node={selectedNode} state={states.at(nowMs)} nowMs={nowMs} />
         </div>
       ) : !page.canFork ? (
         <p class="quiet what-if-none">
@@ -67,11 +67,11 @@ export function Below({ page, states, name }: { page: Page; states: ReplayCursor
           nowMs={nowMs}
           playing={playing}
           alternatives={branches.offered}
-          walked={page.chosen?.invariant ?? null}
-          wish={branches.wish}
+          selectedInvariant={page.walkthrough?.invariant ?? null}
+          selectRequest={branches.selectRequest}
           onSeek={seek}
-          onOpen={branches.making ? null : branches.open}
-          choice={branches.chosen}
+          onOpen={branches.isBuilding ? null : branches.open}
+          chosenRef={branches.chosen}
           onCompose={branches.compose}
         />
       )}

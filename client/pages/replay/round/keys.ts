@@ -3,21 +3,21 @@ import { latinKey } from '../../../model/student/digit-key.ts'
 
 export interface ReplayKeys {
   toggle(): void
-  speed(by: 1 | -1): void
-  step(by: 1 | -1): void
+  speed(direction: 1 | -1): void
+  step(direction: 1 | -1): void
   home(): void
   end(): void
   nextViolation(): void
-  walk(by: 1 | -1): void
+  stepWitness(direction: 1 | -1): void
   whatIf(): void
   open(): void
   compose(): void
-  mark(): void
-  moment(by: 1 | -1): void
-  view(): void
+  toggleBookmark(): void
+  jumpToMoment(direction: 1 | -1): void
+  cycleView(): void
   toggleProjector(): void
-  parting(): void
-  node(seat: number): void
+  goToDivergence(): void
+  selectNode(seat: number): void
   escape(): void
 }
 
@@ -25,7 +25,7 @@ export interface ReplayKeys {
  * Returns whether a key belongs to a focused field, or to a control that was focused by keyboard. A control that was
  * only clicked gives up focus, so that Space after clicking a violation starts playback.
  */
-function taken(event: KeyboardEvent, clicked: boolean): boolean {
+function isHandledElsewhere(event: KeyboardEvent, wasClicked: boolean): boolean {
   if (event.ctrlKey || event.metaKey || event.altKey || event.defaultPrevented) return true
   // An open dialog gets all keys.
   if (document.querySelector('dialog[open]') !== null) return true
@@ -39,7 +39,7 @@ function taken(event: KeyboardEvent, clicked: boolean): boolean {
   if (event.shiftKey && event.key.startsWith('Arrow') && target.closest('.diagram') !== null) return true
   const control = target.closest('button, a, label, input, [role="slider"]')
   if (control === null) return false
-  if (clicked) {
+  if (wasClicked) {
     const diagram = target.closest('.diagram')?.querySelector('.diagram-plot')
     // Keep the focus in the diagram, which has its own shortcuts.
     if (diagram instanceof HTMLElement) diagram.focus()
@@ -53,12 +53,12 @@ function taken(event: KeyboardEvent, clicked: boolean): boolean {
 /**
  * Forwards the diagram's shortcuts to it when the focus is elsewhere. Returns true if the page should ignore the key.
  */
-function handedOn(event: KeyboardEvent): boolean {
-  const isIts = /^[+=\-_lLtT/]$/.test(latinKey(event)) || (event.shiftKey && event.key.startsWith('Arrow'))
+function forwardToDiagram(event: KeyboardEvent): boolean {
+  const isDiagramKey = /^[+=\-_lLtT/]$/.test(latinKey(event)) || (event.shiftKey && event.key.startsWith('Arrow'))
   const plot = document.querySelector('.diagram-plot')
   const isInside = event.target instanceof Element && event.target.closest('.diagram') !== null
-  if (isInside) return isIts || event.key === '0' || event.key === '9'
-  if (!isIts || plot === null) return false
+  if (isInside) return isDiagramKey || event.key === '0' || event.key === '9'
+  if (!isDiagramKey || plot === null) return false
   event.preventDefault()
   event.stopPropagation()
   plot.dispatchEvent(
@@ -80,13 +80,13 @@ export function useReplayKeys(keys: ReplayKeys): void {
   // A layout effect, so that the first key press is not lost on a slow laptop.
   useLayoutEffect(() => {
     // Checked on focus, because a later key press makes any focus `:focus-visible`.
-    let clicked = false
-    const focused = (event: FocusEvent): void => {
-      clicked = event.target instanceof HTMLElement && !event.target.matches(':focus-visible')
+    let wasClicked = false
+    const onFocusIn = (event: FocusEvent): void => {
+      wasClicked = event.target instanceof HTMLElement && !event.target.matches(':focus-visible')
     }
-    const press = (event: KeyboardEvent): void => {
-      if (taken(event, clicked)) return
-      if (handedOn(event)) return
+    const onKeyDown = (event: KeyboardEvent): void => {
+      if (isHandledElsewhere(event, wasClicked)) return
+      if (forwardToDiagram(event)) return
       switch (latinKey(event)) {
         case ' ':
           if (!event.repeat) latest.current.toggle()
@@ -114,10 +114,10 @@ export function useReplayKeys(keys: ReplayKeys): void {
           latest.current.nextViolation()
           break
         case '.':
-          latest.current.walk(1)
+          latest.current.stepWitness(1)
           break
         case ',':
-          latest.current.walk(-1)
+          latest.current.stepWitness(-1)
           break
         case 'o':
         case 'O':
@@ -133,17 +133,17 @@ export function useReplayKeys(keys: ReplayKeys): void {
           break
         case 'm':
         case 'M':
-          latest.current.mark()
+          latest.current.toggleBookmark()
           break
         case ']':
-          latest.current.moment(1)
+          latest.current.jumpToMoment(1)
           break
         case '[':
-          latest.current.moment(-1)
+          latest.current.jumpToMoment(-1)
           break
         case 'v':
         case 'V':
-          latest.current.view()
+          latest.current.cycleView()
           break
         case 'p':
         case 'P':
@@ -151,24 +151,24 @@ export function useReplayKeys(keys: ReplayKeys): void {
           break
         case 'n':
         case 'N':
-          latest.current.parting()
+          latest.current.goToDivergence()
           break
         case 'Escape':
           latest.current.escape()
           break
         default:
           if (!/^[0-9]$/.test(event.key)) return
-          latest.current.node(Number(event.key) - 1)
+          latest.current.selectNode(Number(event.key) - 1)
       }
       event.preventDefault()
       event.stopPropagation()
     }
     // Capture, to run before controls that handle arrow keys themselves.
-    addEventListener('keydown', press, { capture: true })
-    addEventListener('focusin', focused)
+    addEventListener('keydown', onKeyDown, { capture: true })
+    addEventListener('focusin', onFocusIn)
     return () => {
-      removeEventListener('keydown', press, { capture: true })
-      removeEventListener('focusin', focused)
+      removeEventListener('keydown', onKeyDown, { capture: true })
+      removeEventListener('focusin', onFocusIn)
     }
   }, [])
 }

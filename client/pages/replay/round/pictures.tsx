@@ -2,45 +2,45 @@ import type { FactNo } from '#shared/sim/model/types.ts'
 import { Stage } from '../../../components/index.ts'
 import { texts } from '../../../texts/replay.ts'
 import { Diagram } from '../diagram/diagram.tsx'
-import { Eyes } from '../panels/student-eyes.tsx'
-import { Truth } from '../panels/truth.tsx'
-import type { Page } from './use-page.ts'
-import type { Seen } from './use-seen.ts'
-import { Views } from './views.tsx'
+import { StudentScreen } from '../panels/student-eyes.tsx'
+import { ClusterStage } from '../panels/truth.tsx'
+import type { ReplayPageState } from './use-page.ts'
+import type { ReplayScenes } from './use-seen.ts'
+import { ViewSwitch } from './views.tsx'
 
-const NO_WAY: readonly FactNo[] = []
+const NO_PATH: readonly FactNo[] = []
 
 /** The cluster stage, connected to the page's state. */
-export function TruthSeen({ page, seen }: { page: Page; seen: Seen }) {
-  const { round, branches, chosen, cursor } = page
+export function PageClusterStage({ page, scenes }: { page: ReplayPageState; scenes: ReplayScenes }) {
+  const { round, branches, walkthrough, cursor } = page
   return (
-    <Truth
+    <ClusterStage
       round={round}
       theme={page.theme}
-      scene={seen.scene}
-      badges={branches.branch === null && page.view === 'stage' ? seen.badges : null}
-      greyFor={seen.greyFor}
-      walk={branches.branch === null ? chosen : null}
+      scene={scenes.scene}
+      badges={branches.branch === null && page.view === 'stage' ? scenes.badges : null}
+      viewpointNode={scenes.viewpointNode}
+      walkthrough={branches.branch === null ? walkthrough : null}
       index={cursor.index}
       nowMs={cursor.nowMs}
       playing={cursor.playing}
       player={cursor.player}
-      onPick={page.pick}
+      onPick={page.toggleNode}
     />
   )
 }
 
 /** The main area: two histories side by side, or the selected view of the round. */
-export function Pictures({ page, seen }: { page: Page; seen: Seen }) {
+export function MainView({ page, scenes }: { page: ReplayPageState; scenes: ReplayScenes }) {
   const { round, cursor, theme, view, isProjector } = page
   const { branch } = page.branches
-  const { looker } = seen
+  const { screenNode } = scenes
   if (branch !== null)
     return (
       <div class="replay-stage is-two">
-        <TruthSeen page={page} seen={seen} />
+        <PageClusterStage page={page} scenes={scenes} />
         <div class="replay-other">
-          <Stage theme={theme} label={branch.title} scene={seen.otherScene} onPick={page.pick} />
+          <Stage theme={theme} label={branch.title} scene={scenes.otherScene} onPick={page.toggleNode} />
           <p class="replay-from">
             <b>{branch.title}</b>
           </p>
@@ -49,19 +49,19 @@ export function Pictures({ page, seen }: { page: Page; seen: Seen }) {
     )
   return (
     <div class="replay-view">
-      <Views view={view} node={looker} onView={page.setView} />
+      <ViewSwitch view={view} node={screenNode} onView={page.setView} />
       {view === 'stage' ? (
-        <TruthSeen page={page} seen={seen} />
+        <PageClusterStage page={page} scenes={scenes} />
       ) : view === 'diagram' ? (
         <Diagram
           round={round}
-          knowledge={seen.knowledge}
-          walk={page.chosen}
+          knowledge={scenes.knowledge}
+          walkthrough={page.walkthrough}
           index={cursor.index}
           nowMs={cursor.nowMs}
           playing={cursor.playing}
-          horizon={seen.horizon}
-          way={seen.news?.way ?? NO_WAY}
+          horizon={scenes.horizon}
+          path={scenes.awareness?.path ?? NO_PATH}
           hasSwitch={!isProjector}
           theme={theme}
           onSeek={cursor.seek}
@@ -70,11 +70,11 @@ export function Pictures({ page, seen }: { page: Page; seen: Seen }) {
       ) : round.replayed.fromCache ? (
         <p class="quiet eyes-none">{texts.noState}</p>
       ) : (
-        <Eyes
+        <StudentScreen
           theme={theme}
           round={round}
-          node={looker}
-          student={seen.isStudent(looker)}
+          node={screenNode}
+          isStudent={scenes.isStudent(screenNode)}
           player={cursor.player}
           playing={cursor.playing}
           nowMs={cursor.nowMs}

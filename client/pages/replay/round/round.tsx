@@ -1,21 +1,21 @@
 import { useMemo, useState } from 'preact/hooks'
 import { createCursor } from '#shared/recording/cursor.ts'
-import { LampGlyph } from '../../../components/index.ts'
-import type { Round } from '../../../model/replay/replay.ts'
-import { warnings } from '../../../model/replay/replay-words.ts'
-import { Horizon } from '../panels/horizon.tsx'
-import { Walk } from '../panels/walk.tsx'
-import { Scrub } from '../scrub/scrub.tsx'
-import { useAbout } from '../use-about.ts'
-import { Compared } from '../what-if/compared.tsx'
-import { Meanings } from '../../play/round/glossed.tsx'
-import { Below } from './below.tsx'
-import { Pictures, TruthSeen } from './pictures.tsx'
+import { InvariantStatusIcon } from '../../../components/index.ts'
+import type { ReplayRound } from '../../../model/replay/replay.ts'
+import { replayWarnings } from '../../../model/replay/replay-words.ts'
+import { HorizonPanel } from '../panels/horizon.tsx'
+import { WalkthroughPanel } from '../panels/walk.tsx'
+import { Scrubber } from '../scrub/scrub.tsx'
+import { useRecordingInfo } from '../use-about.ts'
+import { ComparisonPanel } from '../what-if/compared.tsx'
+import { GlossaryTooltip } from '../../play/round/glossed.tsx'
+import { BottomPanel } from './below.tsx'
+import { MainView, PageClusterStage } from './pictures.tsx'
 import { Sheets } from './sheets.tsx'
 import type { SheetName } from './sheets.tsx'
-import { RoundTop } from './top.tsx'
+import { RoundTopBar } from './top.tsx'
 import { usePage } from './use-page.ts'
-import { useSeen } from './use-seen.ts'
+import { useScenes } from './use-seen.ts'
 import { ProjectorCaption } from './wall.tsx'
 
 /** The page of a replayed round. Everything on it derives from the round and one cursor. */
@@ -26,7 +26,7 @@ export function RoundPage({
   name,
   onFile,
 }: {
-  round: Round
+  round: ReplayRound
   /** The recording's id on the server; null for a local file. */
   id: string | null
   text: string
@@ -34,19 +34,19 @@ export function RoundPage({
   onFile: (file: File) => void
 }) {
   const page = usePage(round)
-  const seen = useSeen(page)
-  const about = useAbout(id)
+  const scenes = useScenes(page)
+  const info = useRecordingInfo(id)
   const [sheet, setSheet] = useState<SheetName | null>(null)
   // The panels get their own state cursor. The stage's runs ahead, and sharing it would force constant rewinds.
   const panelCursor = useMemo(() => createCursor(round.replayed), [round])
-  const { cursor, branches, picked, view, isProjector } = page
+  const { cursor, branches, selectedNode, view, isProjector } = page
   const { nowMs, index, seek, goTo } = cursor
   const { branch } = branches
-  const warned = warnings(round.replayed)
+  const warningTexts = replayWarnings(round.replayed)
   return (
     <div class={`replay ${branch === null && view === 'eyes' ? 'is-eyes' : ''} ${isProjector ? 'is-wall' : ''}`}>
-      <RoundTop page={page} id={id} onSheet={setSheet} onFile={onFile} />
-      <Scrub
+      <RoundTopBar page={page} id={id} onSheet={setSheet} onFile={onFile} />
+      <Scrubber
         round={round}
         player={cursor.player}
         nowMs={nowMs}
@@ -54,59 +54,65 @@ export function RoundPage({
         onSeek={seek}
         onToggle={cursor.toggle}
         onStep={cursor.step}
-        onViolation={page.choose}
+        onViolation={page.selectViolation}
         moments={page.moments}
-        partsMs={page.parts?.atMs ?? null}
+        divergenceMs={page.divergence?.atMs ?? null}
         onMoments={() => setSheet('moments')}
       />
-      {warned.length > 0 && (
+      {warningTexts.length > 0 && (
         <div class="replay-warnings" role="alert">
-          {warned.map(warning => (
+          {warningTexts.map(warning => (
             <p key={warning}>
-              <LampGlyph state="broken" sizePx={18} />
+              <InvariantStatusIcon state="broken" sizePx={18} />
               {warning}
             </p>
           ))}
         </div>
       )}
       <main class="replay-main">
-        <Pictures page={page} seen={seen} />
-        <Below page={page} states={panelCursor} name={name} />
+        <MainView page={page} scenes={scenes} />
+        <BottomPanel page={page} states={panelCursor} name={name} />
         {isProjector && (
           <ProjectorCaption
             round={round}
             index={index}
-            below={branch !== null ? 'beside' : view === 'eyes' ? 'facts' : page.below}
+            panel={branch !== null ? 'beside' : view === 'eyes' ? 'facts' : page.bottomTab}
           />
         )}
       </main>
       <div class="replay-side">
-        {branch === null && view !== 'stage' && <TruthSeen page={page} seen={seen} />}
+        {branch === null && view !== 'stage' && <PageClusterStage page={page} scenes={scenes} />}
         {branch !== null && branch.fork === null ? (
-          <Compared
+          <ComparisonPanel
             round={round}
             branch={branch}
             onSeek={seek}
-            onParting={page.toParting}
+            onGoToDivergence={page.goToDivergence}
             onClose={() => branches.setBranch(null)}
           />
         ) : (
-          <Walk
+          <WalkthroughPanel
             round={round}
-            chosen={page.walk}
+            selectedIndex={page.walkthroughIndex}
             index={index}
-            onChoose={page.choose}
+            onChoose={page.selectViolation}
             onFact={goTo}
-            onTry={page.canFork ? page.tryRule : null}
+            onTryRule={page.canFork ? page.tryRule : null}
           >
-            {picked !== null && seen.news !== null && (
-              <Horizon round={round} node={picked} news={seen.news} index={index} onPick={goTo} />
+            {selectedNode !== null && scenes.awareness !== null && (
+              <HorizonPanel
+                round={round}
+                node={selectedNode}
+                awareness={scenes.awareness}
+                index={index}
+                onPick={goTo}
+              />
             )}
-          </Walk>
+          </WalkthroughPanel>
         )}
       </div>
-      <Meanings />
-      <Sheets page={page} open={sheet} id={id} about={about} text={text} name={name} onClose={() => setSheet(null)} />
+      <GlossaryTooltip />
+      <Sheets page={page} open={sheet} id={id} info={info} text={text} name={name} onClose={() => setSheet(null)} />
     </div>
   )
 }

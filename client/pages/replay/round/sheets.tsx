@@ -1,82 +1,82 @@
 import { useMemo } from 'preact/hooks'
 import type { RecordingInfo } from '#shared/wire/about.ts'
-import { foreseenIn } from '../../../model/replay/predictions.ts'
+import { crashPredictions } from '../../../model/replay/predictions.ts'
 import { decisionsFrom } from '../../../model/what-if/alternatives.ts'
-import { Moments } from '../panels/bookmark-list.tsx'
-import { Export } from '../panels/export.tsx'
+import { MomentsSheet } from '../panels/bookmark-list.tsx'
+import { ExportSheet } from '../panels/export.tsx'
 import { ShareSheet } from '../panels/share.tsx'
-import { Compare } from '../what-if/compare.tsx'
-import { Compose } from '../what-if/compose.tsx'
-import type { Page } from './use-page.ts'
+import { CompareSheet } from '../what-if/compare.tsx'
+import { ComposeSheet } from '../what-if/compose.tsx'
+import type { ReplayPageState } from './use-page.ts'
 
 /** Most decisions offered when composing a what-if. */
-const DECISIONS_SHOWN = 8
+const DECISIONS_MAX = 8
 
 /** The dialogs that the page can open. */
 export type SheetName = 'moments' | 'share' | 'compare' | 'save'
 
 export interface SheetsProps {
-  page: Page
+  page: ReplayPageState
   open: SheetName | null
   /** The recording's id on the server; null for a local file. */
   id: string | null
-  about: RecordingInfo | null
+  info: RecordingInfo | null
   text: string
   name: string
   onClose: () => void
 }
 
 /** Renders the open dialog, and the one for composing a what-if. */
-export function Sheets({ page, open, id, about, text, name, onClose }: SheetsProps) {
-  const { round, moments, branches, picked, cursor } = page
+export function Sheets({ page, open, id, info, text, name, onClose }: SheetsProps) {
+  const { round, moments, branches, selectedNode, cursor } = page
   const { header } = round.replayed.recording
-  const file = useMemo(() => (open === 'share' || open === 'save' ? moments.inFile(text) : text), [open, text])
+  const file = useMemo(() => (open === 'share' || open === 'save' ? moments.embedIn(text) : text), [open, text])
   return (
     <>
-      {branches.composing !== null && (
-        <Compose
+      {branches.composingAtMs !== null && (
+        <ComposeSheet
           round={round}
-          atMs={branches.composing}
-          node={picked}
+          atMs={branches.composingAtMs}
+          node={selectedNode}
           decisions={decisionsFrom(
             round,
-            branches.composing,
-            picked === null ? null : header.nodes.indexOf(picked),
+            branches.composingAtMs,
+            selectedNode === null ? null : header.nodes.indexOf(selectedNode),
             branches.selfAt,
-            DECISIONS_SHOWN,
+            DECISIONS_MAX,
           )}
-          onDone={branches.composed}
-          onClose={() => branches.composed(null)}
+          onDone={branches.finishComposing}
+          onClose={() => branches.finishComposing(null)}
         />
       )}
       {open === 'moments' && (
-        <Moments
+        <MomentsSheet
           bookmarks={moments.bookmarks}
           questions={moments.questions}
-          foreseen={() => foreseenIn(round)}
+          getCrashPredictions={() => crashPredictions(round)}
           nowMs={cursor.nowMs}
           errorText={moments.errorText}
           onToggle={() => moments.toggle(Math.round(cursor.nowMs))}
-          onNote={moments.note}
+          onNote={moments.setText}
           onDelete={moments.remove}
-          onGo={cursor.seek}
+          onSeek={cursor.seek}
           onClose={onClose}
         />
       )}
-      {open === 'share' && <ShareSheet id={id} about={about} text={file} name={name} onClose={onClose} />}
+      {open === 'share' && <ShareSheet id={id} info={info} text={file} name={name} onClose={onClose} />}
       {open === 'compare' && (
-        <Compare
+        <CompareSheet
           round={round}
           id={id}
-          about={about}
-          onBeside={beside => {
+          info={info}
+          onCompare={comparison => {
             onClose()
-            branches.setBranch(beside)
+            branches.setBranch(comparison)
           }}
           onClose={onClose}
         />
       )}
-      {open === 'save' && <Export round={round} text={file} name={name} onClose={onClose} />}
+      {open === 'save' && <ExportSheet round={round} text={file} name={name} onClose={onClose} />}
     </>
   )
 }

@@ -1,16 +1,16 @@
 import { formatClock } from '#shared/i18n/format.ts'
-import { FilePick, Icon, Segmented, TopBar } from '../../../components/index.ts'
+import { FilePicker, Icon, Segmented, TopBar } from '../../../components/index.ts'
 import { describeDigest } from '../../../model/replay/replay-words.ts'
 import { texts } from '../../../texts/replay.ts'
-import { Glossed } from '../../play/round/glossed.tsx'
+import { GlossaryText } from '../../play/round/glossed.tsx'
 import type { SheetName } from './sheets.tsx'
-import type { Page } from './use-page.ts'
+import type { ReplayPageState } from './use-page.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 
 const glossary = { [texts.digest.word]: texts.digest.means }
 
-export interface RoundTopProps {
-  page: Page
+export interface RoundTopBarProps {
+  page: ReplayPageState
   /** The recording's id on the server; null for a local file. */
   id: string | null
   onSheet: (sheet: SheetName) => void
@@ -18,7 +18,7 @@ export interface RoundTopProps {
 }
 
 /** Shows the round's name and digest status, the node selector and the tool buttons. */
-export function RoundTop({ page, id, onSheet, onFile }: RoundTopProps) {
+export function RoundTopBar({ page, id, onSheet, onFile }: RoundTopBarProps) {
   const { replayed, mission } = page.round
   const { header } = replayed.recording
   return (
@@ -40,18 +40,18 @@ export function RoundTop({ page, id, onSheet, onFile }: RoundTopProps) {
           >
             {replayed.digestOk && replayed.digestsCompared > 0 && <Icon name="check" sizePx={16} />}
             <span>
-              <Glossed text={describeDigest(replayed)} glossary={glossary} />
+              <GlossaryText text={describeDigest(replayed)} glossary={glossary} />
             </span>
           </span>
         </>
       }
       right={
         <>
-          <span class="quiet replay-look">{texts.lookAt}</span>
+          <span class="quiet replay-look">{texts.viewpoint}</span>
           <Segmented
-            label={texts.lookAt}
-            value={page.picked ?? ''}
-            onChange={value => page.setPicked(value === '' ? null : value)}
+            label={texts.viewpoint}
+            value={page.selectedNode ?? ''}
+            onChange={value => page.setSelectedNode(value === '' ? null : value)}
             options={[{ value: '', label: texts.all }, ...header.nodes.map(node => ({ value: node, label: node }))]}
           />
           {id !== null && (
@@ -59,18 +59,18 @@ export function RoundTop({ page, id, onSheet, onFile }: RoundTopProps) {
               {texts.tools.report}
             </a>
           )}
-          <Tool label={texts.tools.compare} onClick={() => onSheet('compare')} />
-          <Tool label={texts.links.button} onClick={() => onSheet('share')} />
-          <Tool label={texts.save.button} onClick={() => onSheet('save')} />
-          <Tool label={texts.projector.button} onClick={page.toggleProjector} />
-          <FilePick label={texts.open.other} kind="button replay-tool" onFile={onFile} />
+          <ToolButton label={texts.tools.compare} onClick={() => onSheet('compare')} />
+          <ToolButton label={texts.links.button} onClick={() => onSheet('share')} />
+          <ToolButton label={texts.save.button} onClick={() => onSheet('save')} />
+          <ToolButton label={texts.projector.button} onClick={page.toggleProjector} />
+          <FilePicker label={texts.open.other} kind="button replay-tool" onFile={onFile} />
         </>
       }
     />
   )
 }
 
-function Tool({ label, onClick }: { label: string; onClick: () => void }) {
+function ToolButton({ label, onClick }: { label: string; onClick: () => void }) {
   return (
     <button type="button" class="button replay-tool" onClick={onClick}>
       {label}

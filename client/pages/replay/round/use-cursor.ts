@@ -1,16 +1,16 @@
 import { useEffect, useMemo, useState } from 'preact/hooks'
 import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
-import { PLAYER_SPEEDS, player } from '../../../model/replay/player.ts'
-import type { Player } from '../../../model/replay/player.ts'
-import { factBeside, factIndexAt } from '../../../model/replay/replay.ts'
-import type { Round } from '../../../model/replay/replay.ts'
+import { PLAYER_SPEEDS, createPlaybackClock } from '../../../model/replay/player.ts'
+import type { PlaybackClock } from '../../../model/replay/player.ts'
+import { adjacentFact, factIndexAt } from '../../../model/replay/replay.ts'
+import type { ReplayRound } from '../../../model/replay/replay.ts'
 
 /** How often text and lists update during playback. The stage updates on every frame. */
 const PANEL_REFRESH_MS = 100
 
 /** The page's cursor: a time, and a fact index that distinguishes facts within one millisecond. */
 export interface PageCursor {
-  player: Player
+  player: PlaybackClock
   playing: boolean
   nowMs: SimMs
   index: FactNo
@@ -18,17 +18,17 @@ export interface PageCursor {
   /** Pauses at a fact. */
   goTo(fact: FactNo): void
   /** Moves to the next or previous fact, of the selected node if there is one. */
-  step(by: 1 | -1): void
+  step(direction: 1 | -1): void
   /** Plays or pauses. */
   toggle(): void
   /** Selects the next faster or slower speed, if there is one. */
-  speed(by: 1 | -1): void
+  changeSpeed(direction: 1 | -1): void
 }
 
-export function useCursor(round: Round, picked: NodeId | null): PageCursor {
+export function useCursor(round: ReplayRound, selectedNode: NodeId | null): PageCursor {
   const { facts } = round.replayed
-  const play = useMemo(() => player(round.endMs), [round])
-  const playing = play.playing.value
+  const clock = useMemo(() => createPlaybackClock(round.endMs), [round])
+  const playing = clock.playing.value
   const [nowMs, setNowMs] = useState<SimMs>(0)
   const [pinned, setPinned] = useState<{ index: FactNo; atMs: SimMs } | null>(null)
   const index = pinned !== null && pinned.atMs === nowMs ? pinned.index : factIndexAt(facts, nowMs)
@@ -37,51 +37,51 @@ export function useCursor(round: Round, picked: NodeId | null): PageCursor {
     if (!playing) return
     const timer = setInterval(() => {
       const now = performance.now()
-      const ms = play.at(now)
+      const ms = clock.at(now)
       setNowMs(ms)
-      if (ms >= round.endMs) play.pause(now)
+      if (ms >= round.endMs) clock.pause(now)
     }, PANEL_REFRESH_MS)
     return () => clearInterval(timer)
-  }, [playing, play])
+  }, [playing, clock])
 
   const seek = (ms: SimMs): void => {
-    play.seek(ms, performance.now())
+    clock.seek(ms, performance.now())
     setPinned(null)
-    setNowMs(play.at(performance.now()))
+    setNowMs(clock.at(performance.now()))
   }
   const goTo = (fact: FactNo): void => {
     const atMs = facts[fact]?.atMs
     if (atMs === undefined) return
-    play.pause(performance.now())
+    clock.pause(performance.now())
     seek(atMs)
     setPinned({ index: fact, atMs })
   }
   return {
-    player: play,
+    player: clock,
     playing,
     nowMs,
     index,
     seek,
     goTo,
-    step(by) {
-      const next = factBeside(facts, index, by, picked)
+    step(direction) {
+      const next = adjacentFact(facts, index, direction, selectedNode)
       if (next !== null) goTo(next)
-      else if (by === -1) {
-        play.pause(performance.now())
+      else if (direction === -1) {
+        clock.pause(performance.now())
         seek(0)
       }
     },
     toggle() {
       const now = performance.now()
       if (playing) {
-        play.pause(now)
-        setNowMs(play.at(now))
-      } else play.play(now)
+        clock.pause(now)
+        setNowMs(clock.at(now))
+      } else clock.play(now)
       setPinned(null)
     },
-    speed(by) {
-      const next = PLAYER_SPEEDS[PLAYER_SPEEDS.indexOf(play.speed.value) + by]
-      if (next !== undefined) play.setSpeed(next, performance.now())
+    changeSpeed(direction) {
+      const next = PLAYER_SPEEDS[PLAYER_SPEEDS.indexOf(clock.speed.value) + direction]
+      if (next !== undefined) clock.setSpeed(next, performance.now())
     },
   }
 }

@@ -1,33 +1,33 @@
 import { useMemo, useState } from 'preact/hooks'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import {
-  allBookmarks,
+  mergeBookmarks,
   recordedQuestions,
   saveBookmarks,
   loadBookmarks,
-  momentBeside,
-  notedBookmark,
+  adjacentTime,
+  setBookmarkText,
   recordedBookmarks,
-  toggledBookmark,
-  withBookmarks,
+  toggleBookmark,
+  embedBookmarks,
 } from '../../../model/replay/bookmarks.ts'
 import type { RecordedQuestion, Bookmark, BookmarkStorage } from '../../../model/replay/bookmarks.ts'
-import type { Round } from '../../../model/replay/replay.ts'
+import type { ReplayRound } from '../../../model/replay/replay.ts'
 import { texts as all } from '../../../texts/replay.ts'
 
 const texts = all.moments
 
 /** A round's bookmarks and questions, with operations on the bookmarks. */
-export interface MomentsHeld {
+export interface MomentsState {
   bookmarks: readonly Bookmark[]
   questions: readonly RecordedQuestion[]
   errorText: string
   toggle(ms: SimMs): void
-  note(mark: Bookmark, text: string): void
-  remove(mark: Bookmark): void
-  beside(ms: SimMs, by: 1 | -1): SimMs | null
+  setText(bookmark: Bookmark, text: string): void
+  remove(bookmark: Bookmark): void
+  adjacentTime(ms: SimMs, direction: 1 | -1): SimMs | null
   /** Returns the recording's text with the local bookmarks embedded. */
-  inFile(text: string): string
+  embedIn(text: string): string
 }
 
 /** Where storage is blocked, even reading `localStorage` throws, so it is read only inside these guarded calls. */
@@ -37,31 +37,31 @@ const storage: BookmarkStorage = {
 }
 
 /** Combines the recording's bookmarks with the local ones, which are stored under the round's digest. */
-export function useMoments({ replayed }: Round): MomentsHeld {
+export function useMoments({ replayed }: ReplayRound): MomentsState {
   const { digest, recording } = replayed
   const recorded = useMemo(() => recordedBookmarks(recording), [recording])
   const questions = useMemo(() => recordedQuestions(recording), [recording])
-  const [own, setOwn] = useState<readonly Bookmark[]>(() => loadBookmarks(digest, storage))
+  const [localBookmarks, setLocalBookmarks] = useState<readonly Bookmark[]>(() => loadBookmarks(digest, storage))
   const [errorText, setErrorText] = useState('')
-  const save = (marks: readonly Bookmark[] | null): void => {
-    if (marks === null) return setErrorText(texts.full)
-    setOwn(marks)
-    setErrorText(saveBookmarks(digest, marks, storage) ? '' : texts.storageUnavailable)
+  const save = (next: readonly Bookmark[] | null): void => {
+    if (next === null) return setErrorText(texts.full)
+    setLocalBookmarks(next)
+    setErrorText(saveBookmarks(digest, next, storage) ? '' : texts.storageUnavailable)
   }
-  const bookmarks = useMemo(() => allBookmarks(recorded, own), [recorded, own])
+  const bookmarks = useMemo(() => mergeBookmarks(recorded, localBookmarks), [recorded, localBookmarks])
   return {
     bookmarks,
     questions,
     errorText,
-    toggle: ms => save(toggledBookmark(own, ms)),
-    note: (mark, text) => save(notedBookmark(own, mark, text)),
-    remove: mark => save(own.filter(one => one !== mark)),
-    beside: (ms, by) =>
-      momentBeside(
+    toggle: ms => save(toggleBookmark(localBookmarks, ms)),
+    setText: (bookmark, text) => save(setBookmarkText(localBookmarks, bookmark, text)),
+    remove: bookmark => save(localBookmarks.filter(other => other !== bookmark)),
+    adjacentTime: (ms, direction) =>
+      adjacentTime(
         [...bookmarks, ...questions].map(({ atMs }) => atMs),
         ms,
-        by,
+        direction,
       ),
-    inFile: text => withBookmarks(text, recording, own),
+    embedIn: text => embedBookmarks(text, recording, localBookmarks),
   }
 }

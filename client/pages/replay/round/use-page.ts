@@ -1,41 +1,43 @@
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks'
 import type { NodeId } from '#shared/sim/model/types.ts'
-import { byWorst, nextViolation, witnessBeside } from '../../../model/replay/replay.ts'
-import type { Round } from '../../../model/replay/replay.ts'
+import { violationIndicesBySeverity, nextViolation, adjacentWitnessStep } from '../../../model/replay/replay.ts'
+import type { ReplayRound } from '../../../model/replay/replay.ts'
 import { ALL_GOOD } from '../../../model/what-if/alternatives.ts'
 import { useBranches } from '../what-if/use-branches.ts'
 import { useReplayKeys } from './keys.ts'
 import { useCursor } from './use-cursor.ts'
 import { useMoments } from './use-moments.ts'
 import { VIEWS } from './views.tsx'
-import type { View } from './views.tsx'
+import type { MainViewKind } from './views.tsx'
 import { useProjectorMode } from './wall.tsx'
 
 /** The state of a round's page, and the commands available by pointer or keyboard. */
-export type Page = ReturnType<typeof usePage>
+export type ReplayPageState = ReturnType<typeof usePage>
 
-export function usePage(round: Round) {
+export function usePage(round: ReplayRound) {
   const { replayed, violations } = round
   const { header } = replayed.recording
-  const [picked, setPicked] = useState<NodeId | null>(null)
-  const cursor = useCursor(round, picked)
+  const [selectedNode, setSelectedNode] = useState<NodeId | null>(null)
+  const cursor = useCursor(round, selectedNode)
   const { nowMs, index, seek, goTo } = cursor
-  const [walk, setWalk] = useState<number | null>(() => byWorst(round)[0] ?? null)
-  const chosen = walk === null ? null : (violations[walk] ?? null)
-  const [below, setBelow] = useState<'facts' | 'whatIf'>('facts')
-  const [view, setView] = useState<View>(location.hash === '#above' ? 'stage' : 'diagram')
+  const [walkthroughIndex, setWalkthroughIndex] = useState<number | null>(
+    () => violationIndicesBySeverity(round)[0] ?? null,
+  )
+  const walkthrough = walkthroughIndex === null ? null : (violations[walkthroughIndex] ?? null)
+  const [bottomTab, setBottomTab] = useState<'facts' | 'whatIf'>('facts')
+  const [view, setView] = useState<MainViewKind>(location.hash === '#above' ? 'stage' : 'diagram')
   const [isProjector, toggleProjector] = useProjectorMode()
   // A recording from another version cannot be continued faithfully.
   const canFork = !replayed.fromCache && replayed.version === 'same'
-  const branches = useBranches(round, cursor, picked, canFork && below === 'whatIf')
+  const branches = useBranches(round, cursor, selectedNode, canFork && bottomTab === 'whatIf')
   const { branch, setBranch } = branches
   const moments = useMoments(round)
 
-  const choose = (violationIndex: number): void => {
-    const one = violations[violationIndex]
-    if (one === undefined) return
-    setWalk(violationIndex)
-    goTo(one.n)
+  const selectViolation = (violationIndex: number): void => {
+    const item = violations[violationIndex]
+    if (item === undefined) return
+    setWalkthroughIndex(violationIndex)
+    goTo(item.n)
   }
   // The URL's hash may select a violation by its fact number, a time in ms (`#t=61500`), or a time with the what-if
   // panel open (`#what-if=61500`).
@@ -43,75 +45,75 @@ export function usePage(round: Round) {
     const linkedFact = /^#breach=(\d{1,9})$/.exec(location.hash)?.[1]
     const atMs = /^#(?:t|what-if)=(\d{1,9})$/.exec(location.hash)?.[1]
     if (atMs !== undefined) seek(Number(atMs))
-    if (location.hash.startsWith('#what-if=')) setBelow('whatIf')
-    const violationIndex = linkedFact === undefined ? -1 : violations.findIndex(one => one.n === Number(linkedFact))
-    if (violationIndex >= 0) choose(violationIndex)
+    if (location.hash.startsWith('#what-if=')) setBottomTab('whatIf')
+    const violationIndex = linkedFact === undefined ? -1 : violations.findIndex(item => item.n === Number(linkedFact))
+    if (violationIndex >= 0) selectViolation(violationIndex)
   }, [round])
-  const parts = branch?.firstDifference ?? null
-  const toParting = (): void => {
-    if (parts === null) return
-    if (parts.own !== null && replayed.facts[parts.own]?.atMs === parts.atMs) goTo(parts.own)
-    else seek(parts.atMs)
+  const divergence = branch?.firstDifference ?? null
+  const goToDivergence = (): void => {
+    if (divergence === null) return
+    if (divergence.own !== null && replayed.facts[divergence.own]?.atMs === divergence.atMs) goTo(divergence.own)
+    else seek(divergence.atMs)
   }
   // When the what-if panel is opened by keyboard, focus its selected alternative.
-  const [ledThere, setLedThere] = useState(0)
+  const [focusRequests, setFocusRequests] = useState(0)
   useLayoutEffect(() => {
-    if (ledThere > 0) document.querySelector<HTMLElement>('.what-if input:checked')?.focus()
-  }, [ledThere])
-  const asksWhatIf = below === 'whatIf' && branch === null && view !== 'eyes'
-  const toWhatIf = (): void => {
+    if (focusRequests > 0) document.querySelector<HTMLElement>('.what-if input:checked')?.focus()
+  }, [focusRequests])
+  const isWhatIfVisible = bottomTab === 'whatIf' && branch === null && view !== 'eyes'
+  const showWhatIf = (): void => {
     setBranch(null)
     if (view === 'eyes') setView('diagram')
-    setBelow('whatIf')
-    setLedThere(times => times + 1)
+    setBottomTab('whatIf')
+    setFocusRequests(times => times + 1)
   }
   const tryRule = (): void => {
-    const first = chosen?.steps[0]?.fact ?? null
-    setPicked(null)
+    const first = walkthrough?.steps[0]?.fact ?? null
+    setSelectedNode(null)
     setBranch(null)
-    setBelow('whatIf')
+    setBottomTab('whatIf')
     branches.choose(ALL_GOOD)
     // Fork just before the witness's first fact, when the violation could still be avoided.
     if (first !== null) seek(Math.max(0, first.atMs - 1))
   }
   useReplayKeys({
     toggle: cursor.toggle,
-    speed: cursor.speed,
+    speed: cursor.changeSpeed,
     step: cursor.step,
     home: () => seek(0),
     end: () => seek(round.endMs),
     nextViolation: () => {
       const next = nextViolation(round, index)
-      if (next !== null) choose(next)
+      if (next !== null) selectViolation(next)
     },
-    walk: by => {
-      const next = chosen === null ? null : witnessBeside(chosen, index, by)
+    stepWitness: direction => {
+      const next = walkthrough === null ? null : adjacentWitnessStep(walkthrough, index, direction)
       if (next !== null) goTo(next)
     },
     toggleProjector: toggleProjector,
-    node: seat => setPicked(header.nodes[seat] ?? null),
-    view: () => setView(now => VIEWS[(VIEWS.indexOf(now) + 1) % VIEWS.length] ?? now),
-    mark: () => moments.toggle(Math.round(nowMs)),
-    moment: by => {
-      const ms = moments.beside(nowMs, by)
+    selectNode: seat => setSelectedNode(header.nodes[seat] ?? null),
+    cycleView: () => setView(current => VIEWS[(VIEWS.indexOf(current) + 1) % VIEWS.length] ?? current),
+    toggleBookmark: () => moments.toggle(Math.round(nowMs)),
+    jumpToMoment: direction => {
+      const ms = moments.adjacentTime(nowMs, direction)
       if (ms !== null) seek(ms)
     },
     whatIf: () => {
-      if (asksWhatIf) setBelow('facts')
-      else toWhatIf()
+      if (isWhatIfVisible) setBottomTab('facts')
+      else showWhatIf()
     },
     // If the what-if panel is hidden, show it first.
     open: () => {
-      if (asksWhatIf) branches.openChosen()
-      else if (branch === null) toWhatIf()
+      if (isWhatIfVisible) branches.openChosen()
+      else if (branch === null) showWhatIf()
     },
     compose: () => {
-      if (canFork && branch === null && branches.composing === null) branches.compose()
+      if (canFork && branch === null && branches.composingAtMs === null) branches.compose()
     },
-    parting: toParting,
+    goToDivergence: goToDivergence,
     escape: () => {
-      if (branch === null) setPicked(null)
-      else if (below === 'whatIf') toWhatIf()
+      if (branch === null) setSelectedNode(null)
+      else if (bottomTab === 'whatIf') showWhatIf()
       else setBranch(null)
     },
   })
@@ -121,23 +123,23 @@ export function usePage(round: Round) {
     moments,
     branches,
     canFork,
-    picked,
-    setPicked,
-    pick: (node: NodeId): void => setPicked(before => (before === node ? null : node)),
+    selectedNode,
+    setSelectedNode,
+    toggleNode: (node: NodeId): void => setSelectedNode(before => (before === node ? null : node)),
     /** The index of the selected violation. */
-    walk,
-    chosen,
-    choose,
+    walkthroughIndex,
+    walkthrough,
+    selectViolation,
     tryRule,
-    below,
-    setBelow,
+    bottomTab,
+    setBottomTab,
     view,
     setView,
     isProjector,
     toggleProjector,
     theme: isProjector ? ('light' as const) : ('dark' as const),
     /** Where the open comparison diverges from the round. */
-    parts,
-    toParting,
+    divergence,
+    goToDivergence,
   }
 }

@@ -6,10 +6,18 @@ const texts = all.views
 
 /** The views that can fill the main area. */
 export const VIEWS = ['diagram', 'stage', 'eyes'] as const
-export type View = (typeof VIEWS)[number]
+export type MainViewKind = (typeof VIEWS)[number]
 
 /** Selects the main view. `node` is the node whose screen the student view shows. */
-export function Views({ view, node, onView }: { view: View; node: NodeId; onView: (view: View) => void }) {
+export function ViewSwitch({
+  view,
+  node,
+  onView,
+}: {
+  view: MainViewKind
+  node: NodeId
+  onView: (view: MainViewKind) => void
+}) {
   return (
     <div class="replay-views">
       <Segmented

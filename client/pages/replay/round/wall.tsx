@@ -1,10 +1,10 @@
 import { useLayoutEffect, useState } from 'preact/hooks'
 import { describeFact } from '../../../localized/fact-words.ts'
 import type { FactNo } from '#shared/sim/model/types.ts'
-import type { Round } from '../../../model/replay/replay.ts'
+import type { ReplayRound } from '../../../model/replay/replay.ts'
 import { texts as all } from '../../../texts/replay.ts'
 import { formatClock } from '#shared/i18n/format.ts'
-import { showAddress } from '../../../link/page/history-entry.ts'
+import { replaceUrl } from '../../../link/page/history-entry.ts'
 
 const texts = all.projector
 /** The query parameter that enables projector mode. */
@@ -12,7 +12,7 @@ const PROJECTOR_PARAM = 'wall'
 
 type KeyList = readonly (readonly [string | null, keyof typeof texts.does])[]
 /** The shortcuts to list for each bottom panel. Null stands for a key label that is computed or translated. */
-const KEYS = {
+const SHORTCUTS = {
   facts: [
     [null, 'play'],
     ['< >', 'speed'],
@@ -41,7 +41,7 @@ const KEYS = {
     ['Esc', 'back'],
     ['P', 'leave'],
   ],
-} as const satisfies { [below: string]: KeyList }
+} as const satisfies { [panel: string]: KeyList }
 
 /**
  * Returns whether projector mode (light, large, keyboard only) is on, and a toggle. The mode is mirrored in the URL.
@@ -51,22 +51,30 @@ export function useProjectorMode(): [boolean, () => void] {
   // Set the theme before painting, because canvases read their colours then.
   useLayoutEffect(() => {
     document.documentElement.dataset['theme'] = isProjector ? 'light' : 'dark'
-    const address = new URL(location.href)
-    if (isProjector) address.searchParams.set(PROJECTOR_PARAM, '')
-    else address.searchParams.delete(PROJECTOR_PARAM)
-    showAddress(address)
+    const url = new URL(location.href)
+    if (isProjector) url.searchParams.set(PROJECTOR_PARAM, '')
+    else url.searchParams.delete(PROJECTOR_PARAM)
+    replaceUrl(url)
   }, [isProjector])
-  return [isProjector, () => setIsProjector(now => !now)]
+  return [isProjector, () => setIsProjector(current => !current)]
 }
 
 /** The projector's footer: the current fact, unless a panel already shows it, and the available shortcuts. */
-export function ProjectorCaption({ round, index, below }: { round: Round; index: FactNo; below: keyof typeof KEYS }) {
+export function ProjectorCaption({
+  round,
+  index,
+  panel,
+}: {
+  round: ReplayRound
+  index: FactNo
+  panel: keyof typeof SHORTCUTS
+}) {
   const fact = round.replayed.facts[index]
   const nodes = Math.min(9, round.replayed.recording.header.nodes.length)
-  const keys: KeyList = KEYS[below]
+  const keys: KeyList = SHORTCUTS[panel]
   return (
     <footer class="wall-caption">
-      {below === 'facts' && (
+      {panel === 'facts' && (
         <p>
           {fact === undefined ? (
             all.factsLeft
@@ -78,9 +86,9 @@ export function ProjectorCaption({ round, index, below }: { round: Round; index:
         </p>
       )}
       <ul aria-label={texts.label}>
-        {keys.map(([key, does]) => (
-          <li key={does}>
-            <kbd>{key ?? (does === 'play' ? texts.space : `1-${nodes}`)}</kbd> {texts.does[does]}
+        {keys.map(([key, command]) => (
+          <li key={command}>
+            <kbd>{key ?? (command === 'play' ? texts.space : `1-${nodes}`)}</kbd> {texts.does[command]}
           </li>
         ))}
       </ul>

@@ -1,8 +1,8 @@
 import { useMemo, useRef } from 'preact/hooks'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { useSize } from '../../../components/hooks/use-size.ts'
-import { activityOf } from '../../../model/replay/activity.ts'
-import type { Round } from '../../../model/replay/replay.ts'
+import { activityHistogram } from '../../../model/replay/activity.ts'
+import type { ReplayRound } from '../../../model/replay/replay.ts'
 import { texts as all } from '../../../texts/replay.ts'
 
 const texts = all.scrub
@@ -10,28 +10,32 @@ const COLUMN_PX = 5
 const BARS_PX = 14
 
 /** Returns an SVG path for a histogram that is `widthPx` wide and `BARS_PX` high. */
-function barsOf(bars: readonly number[], widthPx: number): string {
+function histogramPath(bars: readonly number[], widthPx: number): string {
   const maxCount = Math.max(1, ...bars)
   const step = widthPx / Math.max(1, bars.length)
   return bars
-    .map((count, at) =>
+    .map((count, index) =>
       count === 0
         ? ''
-        : `M${(at * step).toFixed(1)} ${BARS_PX}V${(BARS_PX - (count / maxCount) * BARS_PX).toFixed(1)}h${Math.max(1, step - 1).toFixed(1)}V${BARS_PX}z`,
+        : `M${(index * step).toFixed(1)} ${BARS_PX}V${(BARS_PX - (count / maxCount) * BARS_PX).toFixed(1)}h${Math.max(1, step - 1).toFixed(1)}V${BARS_PX}z`,
     )
     .join('')
 }
 
 /** A histogram of facts along the bottom of a timeline. */
-export function Activity({ round, fromMs, toMs }: { round: Round; fromMs: SimMs; toMs: SimMs }) {
-  const place = useRef<HTMLDivElement>(null)
-  const { width } = useSize(place)
+export function ActivityBars({ round, fromMs, toMs }: { round: ReplayRound; fromMs: SimMs; toMs: SimMs }) {
+  const container = useRef<HTMLDivElement>(null)
+  const { width } = useSize(container)
   const path = useMemo(
-    () => barsOf(activityOf(round.replayed.facts, fromMs, toMs, Math.max(1, Math.floor(width / COLUMN_PX))), width),
+    () =>
+      histogramPath(
+        activityHistogram(round.replayed.facts, fromMs, toMs, Math.max(1, Math.floor(width / COLUMN_PX))),
+        width,
+      ),
     [round, fromMs, toMs, width],
   )
   return (
-    <div class="activity" ref={place} aria-hidden="true">
+    <div class="activity" ref={container} aria-hidden="true">
       <svg width={width} height={BARS_PX}>
         <path d={path} />
       </svg>
@@ -47,26 +51,26 @@ export function Overview({
   round,
   part,
   nowMs,
-  marks,
+  markerTimes,
   onSeek,
 }: {
-  round: Round
+  round: ReplayRound
   part: { fromMs: SimMs; toMs: SimMs }
   nowMs: SimMs
-  marks: readonly SimMs[]
+  markerTimes: readonly SimMs[]
   onSeek: (ms: SimMs) => void
 }) {
-  const place = useRef<HTMLDivElement>(null)
+  const container = useRef<HTMLDivElement>(null)
   const { endMs } = round
   const percent = (ms: SimMs): string => `${Math.max(0, Math.min(1, ms / Math.max(1, endMs))) * 100}%`
   const seek = (event: PointerEvent): void => {
-    const box = place.current?.getBoundingClientRect()
+    const box = container.current?.getBoundingClientRect()
     if (box !== undefined) onSeek(Math.round(Math.max(0, Math.min(1, (event.clientX - box.left) / box.width)) * endMs))
   }
   return (
     <div
       class="overview"
-      ref={place}
+      ref={container}
       role="img"
       aria-label={texts.overview(round.violations.length)}
       onPointerDown={event => {
@@ -77,7 +81,7 @@ export function Overview({
         if (event.currentTarget.hasPointerCapture(event.pointerId)) seek(event)
       }}
     >
-      <Activity round={round} fromMs={0} toMs={endMs} />
+      <ActivityBars round={round} fromMs={0} toMs={endMs} />
       {round.bands.map(band => (
         <i
           key={band.key}
@@ -88,7 +92,7 @@ export function Overview({
       {round.violations.map(({ n, atMs }) => (
         <i key={n} class="overview-breach" style={{ left: percent(atMs) }} />
       ))}
-      {marks.map(ms => (
+      {markerTimes.map(ms => (
         <i key={ms} class="overview-mark" style={{ left: percent(ms) }} />
       ))}
       <i

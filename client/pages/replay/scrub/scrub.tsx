@@ -2,40 +2,40 @@ import type { FactNo, SimMs } from '#shared/sim/model/types.ts'
 import { Icon, Timeline } from '../../../components/index.ts'
 import type { IconName } from '../../../components/index.ts'
 import { PLAYER_SPEEDS } from '../../../model/replay/player.ts'
-import type { Player } from '../../../model/replay/player.ts'
-import { LONG_MS, partAt } from '../../../model/replay/activity.ts'
+import type { PlaybackClock } from '../../../model/replay/player.ts'
+import { LONG_ROUND_MS, partAt } from '../../../model/replay/activity.ts'
 import { BAND_ROWS_MAX } from '../../../model/replay/replay.ts'
-import type { Round } from '../../../model/replay/replay.ts'
+import type { ReplayRound } from '../../../model/replay/replay.ts'
 import { texts as all } from '../../../texts/replay.ts'
-import { Activity, Overview } from './overview.tsx'
-import type { MomentsHeld } from '../round/use-moments.ts'
+import { ActivityBars, Overview } from './overview.tsx'
+import type { MomentsState } from '../round/use-moments.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 
 const texts = all.scrub
 
-export interface ScrubProps {
-  round: Round
-  player: Player
+export interface ScrubberProps {
+  round: ReplayRound
+  player: PlaybackClock
   nowMs: SimMs
   index: FactNo
   onSeek: (ms: SimMs) => void
   onToggle: () => void
-  onStep: (by: 1 | -1) => void
+  onStep: (direction: 1 | -1) => void
   onViolation: (violation: number) => void
-  moments: MomentsHeld
+  moments: MomentsState
   /** When the open comparison diverges from the round, or null. */
-  partsMs: SimMs | null
+  divergenceMs: SimMs | null
   onMoments: () => void
 }
 
-const ticksOf = ({ fromMs, toMs }: { fromMs: SimMs; toMs: SimMs }): { atMs: SimMs; label: string }[] =>
+const minuteTicks = ({ fromMs, toMs }: { fromMs: SimMs; toMs: SimMs }): { atMs: SimMs; label: string }[] =>
   Array.from({ length: Math.floor(toMs / 60_000) - Math.ceil(fromMs / 60_000) + 1 }, (_, n) => ({
     atMs: (Math.ceil(fromMs / 60_000) + n) * 60_000,
     label: `${Math.ceil(fromMs / 60_000) + n}:00`,
   }))
 
 /** The clock, the playback controls and the round's timeline. */
-export function Scrub({
+export function Scrubber({
   round,
   player,
   nowMs,
@@ -45,26 +45,26 @@ export function Scrub({
   onStep,
   onViolation,
   moments,
-  partsMs,
+  divergenceMs,
   onMoments,
-}: ScrubProps) {
+}: ScrubberProps) {
   const playing = player.playing.value
   const speed = player.speed.value
-  const faster = (): void =>
+  const cycleSpeed = (): void =>
     player.setSpeed(PLAYER_SPEEDS[(PLAYER_SPEEDS.indexOf(speed) + 1) % PLAYER_SPEEDS.length] ?? 1, performance.now())
-  const isLong = round.endMs > LONG_MS
+  const isLong = round.endMs > LONG_ROUND_MS
   const part = isLong ? partAt(nowMs, round.endMs) : { fromMs: 0, toMs: round.endMs }
-  const marks = [
-    ...moments.bookmarks.map(mark => ({
-      key: `mark ${mark.own} ${mark.atMs}`,
-      atMs: mark.atMs,
-      label: texts.mark(formatClock(mark.atMs), mark.text),
+  const markers = [
+    ...moments.bookmarks.map(bookmark => ({
+      key: `mark ${bookmark.isLocal} ${bookmark.atMs}`,
+      atMs: bookmark.atMs,
+      label: texts.mark(formatClock(bookmark.atMs), bookmark.text),
       icon: 'flag' as const,
     })),
-    ...moments.questions.map(one => ({
-      key: `asked ${one.n}`,
-      atMs: one.atMs,
-      label: texts.questionAsked(formatClock(one.atMs), one.question),
+    ...moments.questions.map(question => ({
+      key: `asked ${question.n}`,
+      atMs: question.atMs,
+      label: texts.questionAsked(formatClock(question.atMs), question.question),
       icon: 'help' as const,
     })),
   ]
@@ -74,7 +74,7 @@ export function Scrub({
         <time class="mono">{formatClock(nowMs)}</time>
         <b class="scrub-rate">{speed}x</b>
         <div class="scrub-keys">
-          <Key icon="stepBack" label={texts.back} onPress={() => onStep(-1)} />
+          <IconButton icon="stepBack" label={texts.back} onPress={() => onStep(-1)} />
           <button
             type="button"
             class="scrub-play"
@@ -84,12 +84,12 @@ export function Scrub({
           >
             <Icon name={playing ? 'pause' : 'play'} sizePx={20} />
           </button>
-          <Key icon="step" label={texts.on} onPress={() => onStep(1)} />
-          <button type="button" class="scrub-speed" title={texts.speed} onClick={faster}>
+          <IconButton icon="step" label={texts.on} onPress={() => onStep(1)} />
+          <button type="button" class="scrub-speed" title={texts.speed} onClick={cycleSpeed}>
             <span class="sr-only">{texts.nextSpeed} </span>
             {speed}x
           </button>
-          <Key icon="flag" label={texts.moments} onPress={onMoments} />
+          <IconButton icon="flag" label={texts.moments} onPress={onMoments} />
           <span class="scrub-fact">{index < 0 ? texts.start : texts.fact(index)}</span>
         </div>
       </div>
@@ -100,24 +100,24 @@ export function Scrub({
         endMs={round.endMs}
         bands={round.bands}
         cursorMs={nowMs}
-        ticks={isLong ? ticksOf(part) : round.ticks}
-        marks={marks}
+        ticks={isLong ? minuteTicks(part) : round.ticks}
+        bookmarks={markers}
         rowsMax={BAND_ROWS_MAX}
         onSeek={onSeek}
-        violations={round.violations.map((violation, at) => ({
-          key: String(at),
+        violations={round.violations.map((violation, violationIndex) => ({
+          key: String(violationIndex),
           atMs: violation.atMs,
           label: texts.broke(violation.invariant, formatClock(violation.atMs)),
         }))}
         onViolation={key => onViolation(Number(key))}
       >
-        <Activity round={round} fromMs={part.fromMs} toMs={part.toMs} />
-        {partsMs !== null && partsMs >= part.fromMs && partsMs <= part.toMs && (
+        <ActivityBars round={round} fromMs={part.fromMs} toMs={part.toMs} />
+        {divergenceMs !== null && divergenceMs >= part.fromMs && divergenceMs <= part.toMs && (
           <span
             class="timeline-parts"
             role="img"
-            aria-label={all.fork.first(formatClock(partsMs))}
-            style={{ left: `${((partsMs - part.fromMs) / Math.max(1, part.toMs - part.fromMs)) * 100}%` }}
+            aria-label={all.fork.first(formatClock(divergenceMs))}
+            style={{ left: `${((divergenceMs - part.fromMs) / Math.max(1, part.toMs - part.fromMs)) * 100}%` }}
           >
             <Icon name="fork" sizePx={16} />
           </span>
@@ -128,7 +128,7 @@ export function Scrub({
           round={round}
           part={part}
           nowMs={nowMs}
-          marks={[...marks.map(({ atMs }) => atMs), ...(partsMs === null ? [] : [partsMs])]}
+          markerTimes={[...markers.map(({ atMs }) => atMs), ...(divergenceMs === null ? [] : [divergenceMs])]}
           onSeek={onSeek}
         />
       )}
@@ -136,7 +136,7 @@ export function Scrub({
   )
 }
 
-function Key({ icon, label, onPress }: { icon: IconName; label: string; onPress: () => void }) {
+function IconButton({ icon, label, onPress }: { icon: IconName; label: string; onPress: () => void }) {
   return (
     <button type="button" class="scrub-key" aria-label={label} title={label} onClick={onPress}>
       <Icon name={icon} />

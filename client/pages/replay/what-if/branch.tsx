@@ -3,10 +3,10 @@ import { encodeRecording } from '#shared/recording/format.ts'
 import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { Button } from '../../../components/index.ts'
 import { saveFile } from '../../../link/storage/save-file.ts'
-import type { Beside } from '../../../model/what-if/fork-view.ts'
+import type { Comparison } from '../../../model/what-if/fork-view.ts'
 import { factIndexAt } from '../../../model/replay/replay.ts'
-import type { Round } from '../../../model/replay/replay.ts'
-import { firstViolations, namesOf } from '../../../model/replay/side-by-side.ts'
+import type { ReplayRound } from '../../../model/replay/replay.ts'
+import { firstViolations, distinctClusterNames } from '../../../model/replay/side-by-side.ts'
 import { texts as all } from '../../../texts/replay.ts'
 import { FactList } from '../panels/fact-list.tsx'
 import { formatClock } from '#shared/i18n/format.ts'
@@ -14,17 +14,17 @@ import { formatClock } from '#shared/i18n/format.ts'
 const texts = all.fork
 
 export interface BranchPanelProps {
-  round: Round
+  round: ReplayRound
   /** The recording's file name. */
   name: string
-  branch: Beside
+  branch: Comparison
   nowMs: SimMs
   index: FactNo
   node: NodeId | null
   playing: boolean
   onPick: (fact: FactNo) => void
   onSeek: (ms: SimMs) => void
-  onParting: () => void
+  onGoToDivergence: () => void
   onClose: () => void
 }
 
@@ -42,21 +42,21 @@ export function BranchPanel({
   playing,
   onPick,
   onSeek,
-  onParting,
+  onGoToDivergence,
   onClose,
 }: BranchPanelProps) {
   const { facts } = branch.round.replayed
-  const parts = branch.firstDifference
+  const divergence = branch.firstDifference
   const { mission } = round
   const { fork } = branch
   // Among facts of the same millisecond, select the diverging one in the other list.
-  const its = parts?.its ?? -1
-  const itsIndex = facts[its]?.atMs === nowMs ? its : factIndexAt(facts, nowMs)
+  const otherFact = divergence?.other ?? -1
+  const otherIndex = facts[otherFact]?.atMs === nowMs ? otherFact : factIndexAt(facts, nowMs)
   return (
     <div class={fork === null ? 'replay-branch is-compared' : 'replay-branch'}>
       <FactList
-        title={fork === null ? namesOf(round, branch.round)[0] : texts.original}
-        parts={parts?.own ?? null}
+        title={fork === null ? distinctClusterNames(round, branch.round)[0] : texts.original}
+        divergingFact={divergence?.own ?? null}
         facts={round.replayed.facts}
         mission={mission}
         index={index}
@@ -66,10 +66,10 @@ export function BranchPanel({
       />
       <FactList
         title={branch.title}
-        parts={parts?.its ?? null}
+        divergingFact={divergence?.other ?? null}
         facts={facts}
         mission={mission}
-        index={itsIndex}
+        index={otherIndex}
         node={node}
         playing={playing}
         onPick={fact => onSeek(facts[fact]?.atMs ?? nowMs)}
@@ -94,27 +94,27 @@ export function BranchPanel({
             </Button>
           </div>
           <p>
-            {parts === null ? (
+            {divergence === null ? (
               texts.never
             ) : (
-              <button type="button" class="branch-part" title={texts.firstKey} onClick={onParting}>
-                {texts.first(formatClock(parts.atMs))}
+              <button type="button" class="branch-part" title={texts.firstKey} onClick={onGoToDivergence}>
+                {texts.first(formatClock(divergence.atMs))}
               </button>
             )}
           </p>
           <FirstViolations round={branch.round} name={null} onSeek={onSeek} />
-          {fork.taken.length > 0 && (
+          {fork.takenOverNodes.length > 0 && (
             <p>
-              {texts.taken(fork.taken.join(' '))} {texts.kept(fork.replayedCount)}
+              {texts.taken(fork.takenOverNodes.join(' '))} {texts.kept(fork.replayedCount)}
             </p>
           )}
           {fork.dropped.length > 0 && (
             <>
               <p>{texts.dropped(fork.dropped.length)}</p>
               <ul>
-                {fork.dropped.map(({ node: id, atMs, did, cause, why }, at) => (
-                  <li key={at}>
-                    <time class="mono">{formatClock(atMs)}</time> {id}: {did}{' '}
+                {fork.dropped.map(({ node: id, atMs, actionLabel, cause, why }, position) => (
+                  <li key={position}>
+                    <time class="mono">{formatClock(atMs)}</time> {id}: {actionLabel}{' '}
                     <small>{cause === 'refused' ? why : texts.causes[cause]}</small>
                   </li>
                 ))}
@@ -133,7 +133,7 @@ export function FirstViolations({
   name,
   onSeek,
 }: {
-  round: Round
+  round: ReplayRound
   name: string | null
   onSeek: (ms: SimMs) => void
 }) {

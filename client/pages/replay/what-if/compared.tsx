@@ -1,10 +1,10 @@
 import { useEffect, useState } from 'preact/hooks'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { Button } from '../../../components/index.ts'
-import type { Beside } from '../../../model/what-if/fork-view.ts'
-import { inSlices } from '../../../model/what-if/in-slices.ts'
-import type { Round } from '../../../model/replay/replay.ts'
-import { compareMetrics, namesOf } from '../../../model/replay/side-by-side.ts'
+import type { Comparison } from '../../../model/what-if/fork-view.ts'
+import { runInSlices } from '../../../model/what-if/in-slices.ts'
+import type { ReplayRound } from '../../../model/replay/replay.ts'
+import { compareMetrics, distinctClusterNames } from '../../../model/replay/side-by-side.ts'
 import type { MetricComparison } from '../../../model/replay/side-by-side.ts'
 import { texts as all } from '../../../texts/replay.ts'
 import { FirstViolations } from './branch.tsx'
@@ -12,18 +12,18 @@ import { formatClock } from '#shared/i18n/format.ts'
 
 const texts = all.compare
 
-export interface ComparedProps {
-  round: Round
-  branch: Beside
+export interface ComparisonPanelProps {
+  round: ReplayRound
+  branch: Comparison
   onSeek: (ms: SimMs) => void
-  onParting: () => void
+  onGoToDivergence: () => void
   onClose: () => void
 }
 
 /** Compares two clusters: where they diverge, their metrics and their violations. */
-export function Compared({ round, branch, onSeek, onParting, onClose }: ComparedProps) {
-  const names = namesOf(round, branch.round)
-  const parts = branch.firstDifference
+export function ComparisonPanel({ round, branch, onSeek, onGoToDivergence, onClose }: ComparisonPanelProps) {
+  const names = distinctClusterNames(round, branch.round)
+  const divergence = branch.firstDifference
   const { decision } = branch
   return (
     <section class="compared" aria-label={texts.both(...names)}>
@@ -34,18 +34,18 @@ export function Compared({ round, branch, onSeek, onParting, onClose }: Compared
         </Button>
       </div>
       <p>
-        {parts === null ? (
+        {divergence === null ? (
           all.fork.never
         ) : (
-          <button type="button" class="branch-part" title={all.fork.firstKey} onClick={onParting}>
-            {all.fork.first(formatClock(parts.atMs))}
+          <button type="button" class="branch-part" title={all.fork.firstKey} onClick={onGoToDivergence}>
+            {all.fork.first(formatClock(divergence.atMs))}
           </button>
         )}
       </p>
       {decision !== null && (
         <p>
           <button type="button" class="branch-part" onClick={() => onSeek(decision.atMs)}>
-            {texts.decision(decision.node, formatClock(decision.atMs), decision.did)}
+            {texts.decision(decision.node, formatClock(decision.atMs), decision.actionLabel)}
           </button>
         </p>
       )}
@@ -57,17 +57,25 @@ export function Compared({ round, branch, onSeek, onParting, onClose }: Compared
 }
 
 /** Shows both rounds' metrics once they are computed. */
-function MetricsTable({ round, other, names }: { round: Round; other: Round; names: readonly [string, string] }) {
+function MetricsTable({
+  round,
+  other,
+  names,
+}: {
+  round: ReplayRound
+  other: ReplayRound
+  names: readonly [string, string]
+}) {
   const [rows, setRows] = useState<readonly MetricComparison[] | null>(null)
   useEffect(() => {
-    const counting = new AbortController()
+    const controller = new AbortController()
     setRows(null)
-    inSlices(compareMetrics(round, other), counting.signal, () => undefined)
+    runInSlices(compareMetrics(round, other), controller.signal, () => undefined)
       .then(setRows)
       .catch((error: unknown) => {
-        if (!counting.signal.aborted) throw error
+        if (!controller.signal.aborted) throw error
       })
-    return () => counting.abort()
+    return () => controller.abort()
   }, [round, other])
   if (rows === null)
     return (
@@ -91,8 +99,8 @@ function MetricsTable({ round, other, names }: { round: Round; other: Round; nam
         {rows.map(({ key, label, values }) => (
           <tr key={key}>
             <th scope="row">{label}</th>
-            {values.map((value, at) => (
-              <td key={at}>{value ?? <span class="quiet">{texts.nothing}</span>}</td>
+            {values.map((value, index) => (
+              <td key={index}>{value ?? <span class="quiet">{texts.nothing}</span>}</td>
             ))}
           </tr>
         ))}

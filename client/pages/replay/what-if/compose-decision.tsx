@@ -1,25 +1,25 @@
 import { useMemo, useState } from 'preact/hooks'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { Button, Segmented, Slider } from '../../../components/index.ts'
-import { decidedAs } from '../../../model/what-if/alternatives.ts'
-import type { Alternative, Decision } from '../../../model/what-if/alternatives.ts'
+import { replaceDecision } from '../../../model/what-if/alternatives.ts'
+import type { Alternative, RecordedDecision } from '../../../model/what-if/alternatives.ts'
 import type { OpenField } from '../../../model/student/desk.ts'
-import { valueText } from '../../../model/student/sliders.ts'
-import { refuserAt } from '../../../model/what-if/open-action.ts'
-import type { OpenAction, Values } from '../../../model/what-if/open-action.ts'
-import type { Round } from '../../../model/replay/replay.ts'
+import { formatValueWithUnit } from '../../../model/student/sliders.ts'
+import { createActionValidator } from '../../../model/what-if/open-action.ts'
+import type { OpenAction, FieldValues } from '../../../model/what-if/open-action.ts'
+import type { ReplayRound } from '../../../model/replay/replay.ts'
 import { texts as play } from '../../../texts/play.ts'
 import { texts as all } from '../../../texts/replay.ts'
-import { StampInput } from '../../play/round/keys.tsx'
+import { TimestampInput } from '../../play/round/keys.tsx'
 import { formatClock } from '#shared/i18n/format.ts'
 
 const texts = all.compose
 
 export interface DecisionPartProps {
-  round: Round
+  round: ReplayRound
   /** The node whose decisions are listed; null for all nodes. */
   node: NodeId | null
-  decisions: readonly Decision[]
+  decisions: readonly RecordedDecision[]
   onAdd: (part: Alternative) => void
 }
 
@@ -30,20 +30,20 @@ export function DecisionPart({ round, node, decisions, onAdd }: DecisionPartProp
   return (
     <ul class="compose-decisions">
       {decisions.map(decision => {
-        const open = decision.open.map(one => ({ one, key: `${decision.input} ${one.action.kind}` }))
+        const open = decision.openActions.map(item => ({ item, key: `${decision.input} ${item.action.kind}` }))
         const expanded = open.find(({ key }) => key === expandedKey)
         return (
           <li key={decision.input}>
             <p>
-              <time class="mono">{formatClock(decision.atMs)}</time> {decision.node}: {decision.did}
+              <time class="mono">{formatClock(decision.atMs)}</time> {decision.node}: {decision.actionLabel}
             </p>
             <div>
-              {decision.otherwise.map(one => (
-                <button type="button" key={one.key} class="button" onClick={() => onAdd(one)}>
-                  {one.label}
+              {decision.alternatives.map(item => (
+                <button type="button" key={item.key} class="button" onClick={() => onAdd(item)}>
+                  {item.label}
                 </button>
               ))}
-              {open.map(({ one, key }) => (
+              {open.map(({ item, key }) => (
                 <button
                   type="button"
                   key={key}
@@ -51,7 +51,9 @@ export function DecisionPart({ round, node, decisions, onAdd }: DecisionPartProp
                   aria-expanded={key === expandedKey}
                   onClick={() => setExpandedKey(key === expandedKey ? '' : key)}
                 >
-                  {one.isSame ? texts.otherValues : `${all.whatIf.does(decision.node, one.label, decision.did)} ...`}
+                  {item.isRecorded
+                    ? texts.otherValues
+                    : `${all.whatIf.does(decision.node, item.label, decision.actionLabel)} ...`}
                 </button>
               ))}
             </div>
@@ -60,7 +62,7 @@ export function DecisionPart({ round, node, decisions, onAdd }: DecisionPartProp
                 key={expanded.key}
                 round={round}
                 decision={decision}
-                open={expanded.one}
+                open={expanded.item}
                 onAdd={part => {
                   onAdd(part)
                   setExpandedKey('')
@@ -81,17 +83,17 @@ function ValuesForm({
   open,
   onAdd,
 }: {
-  round: Round
-  decision: Decision
+  round: ReplayRound
+  decision: RecordedDecision
   open: OpenAction
   onAdd: (part: Alternative) => void
 }) {
-  const [values, setValues] = useState<Values>(open.values)
-  const refusalOf = useMemo(() => refuserAt(round, decision.input), [round, decision.input])
-  const refusal = refusalOf({ ...open.action, ...values })
-  const peers = round.replayed.recording.header.nodes.filter(one => one !== decision.node)
+  const [values, setValues] = useState<FieldValues>(open.values)
+  const validate = useMemo(() => createActionValidator(round, decision.input), [round, decision.input])
+  const refusal = validate({ ...open.action, ...values })
+  const peers = round.replayed.recording.header.nodes.filter(item => item !== decision.node)
   const input = ({ name, field }: OpenField) => {
-    const set = (value: Values[string]): void => setValues({ ...values, [name]: value })
+    const set = (value: FieldValues[string]): void => setValues({ ...values, [name]: value })
     switch (field.type) {
       case 'integer':
         return (
@@ -102,13 +104,13 @@ function ValuesForm({
             max={field.max}
             step={field.step}
             value={Number(values[name])}
-            text={valueText(Number(values[name]), field.unit)}
+            text={formatValueWithUnit(Number(values[name]), field.unit)}
             onInput={set}
           />
         )
       case 'stamp':
         return (
-          <StampInput key={name} label={field.label} peers={peers} value={values[name] as number[]} onInput={set} />
+          <TimestampInput key={name} label={field.label} peers={peers} value={values[name] as number[]} onInput={set} />
         )
       case 'peer':
       case 'choice': {
@@ -132,14 +134,14 @@ function ValuesForm({
       aria-label={open.label}
       onSubmit={event => {
         event.preventDefault()
-        if (refusal === null) onAdd(decidedAs(decision, open, values))
+        if (refusal === null) onAdd(replaceDecision(decision, open, values))
       }}
     >
-      {open.asks.map(input)}
+      {open.openFields.map(input)}
       <p class="compose-refusal" role="status">
         {refusal}
       </p>
-      <Button type="submit" refusal={refusal}>
+      <Button type="submit" disabledReason={refusal}>
         {texts.add}
       </Button>
     </form>

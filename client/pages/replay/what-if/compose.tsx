@@ -1,33 +1,33 @@
 import { useMemo, useState } from 'preact/hooks'
 import type { InputIndex } from '#shared/fork/change.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
-import { Button, Icon, Segmented, Sheet } from '../../../components/index.ts'
+import { Button, Icon, Segmented, Dialog } from '../../../components/index.ts'
 import { FormField } from '../../../components/fault-fields.tsx'
 import { faults } from '../../../localized/faults.ts'
-import { faultsFrom } from '../../../model/what-if/alternatives.ts'
-import type { Alternative, Decision } from '../../../model/what-if/alternatives.ts'
+import { removableFaults } from '../../../model/what-if/alternatives.ts'
+import type { Alternative, RecordedDecision } from '../../../model/what-if/alternatives.ts'
 import {
-  addedFault,
-  goneIn,
-  joined,
-  otherPlayer,
-  refusalOf,
+  addFaultAlternative,
+  removedFaults,
+  combineAlternatives,
+  botAlternative,
+  validateAlternative,
   withPart,
   withoutFaults,
 } from '../../../model/what-if/composed.ts'
 import {
-  castOf,
-  durationFor,
-  durationsOf,
-  paramsFor,
+  createTargetContext,
+  clampDuration,
+  allowedDurations,
+  resolveFormValues,
   defaultFormValues,
-  lastsText,
+  formatFaultDuration,
 } from '../../../model/faults/form.ts'
 import type { FormValues } from '../../../model/faults/form.ts'
-import { faultName, grouped } from '../../../model/faults/groups.ts'
-import { neverAllowed, previewOf } from '../../../model/faults/preview.ts'
+import { shortFaultName, groupByFaultGroup } from '../../../model/faults/groups.ts'
+import { disallowedReason, previewFault } from '../../../model/faults/preview.ts'
 import { leaderAt } from '../../../model/replay/replay.ts'
-import type { Round } from '../../../model/replay/replay.ts'
+import type { ReplayRound } from '../../../model/replay/replay.ts'
 import { texts as instructorView } from '../../../texts/cockpit.ts'
 import { texts as all } from '../../../texts/replay.ts'
 import { DecisionPart } from './compose-decision.tsx'
@@ -37,23 +37,23 @@ const texts = all.compose
 /** Initial duration of an added fault. */
 const DEFAULT_DURATION_MS = 30_000
 
-export interface ComposeProps {
-  round: Round
+export interface ComposeSheetProps {
+  round: ReplayRound
   atMs: SimMs
   /** The selected node, whose decisions are listed; null for all nodes. */
   node: NodeId | null
-  decisions: readonly Decision[]
-  onDone: (made: Alternative) => void
+  decisions: readonly RecordedDecision[]
+  onDone: (alternative: Alternative) => void
   onClose: () => void
 }
 
 /** Composes a what-if from changes to faults, players and decisions from the cursor on. */
-export function Compose({ round, atMs, node, decisions, onDone, onClose }: ComposeProps) {
+export function ComposeSheet({ round, atMs, node, decisions, onDone, onClose }: ComposeSheetProps) {
   const [parts, setParts] = useState<readonly Alternative[]>([])
   const [kind, setKind] = useState<'fault' | 'without' | 'player' | 'decision'>('fault')
-  const add = (part: Alternative): void => setParts(now => withPart(now, part))
+  const add = (part: Alternative): void => setParts(current => withPart(current, part))
   return (
-    <Sheet title={texts.title(formatClock(atMs))} closeLabel={texts.close} onClose={onClose}>
+    <Dialog title={texts.title(formatClock(atMs))} closeLabel={texts.close} onClose={onClose}>
       <Segmented
         label={texts.what}
         value={kind}
@@ -68,7 +68,7 @@ export function Compose({ round, atMs, node, decisions, onDone, onClose }: Compo
       {kind === 'fault' ? (
         <FaultPart round={round} atMs={atMs} onAdd={add} />
       ) : kind === 'without' ? (
-        <WithoutPart round={round} atMs={atMs} parts={parts} onParts={setParts} />
+        <RemoveFaultsPart round={round} atMs={atMs} parts={parts} onParts={setParts} />
       ) : kind === 'player' ? (
         <PlayerPart round={round} onAdd={add} />
       ) : (
@@ -87,7 +87,7 @@ export function Compose({ round, atMs, node, decisions, onDone, onClose }: Compo
                   type="button"
                   class="chip-stop"
                   aria-label={texts.remove(part.label)}
-                  onClick={() => setParts(parts.filter(one => one !== part))}
+                  onClick={() => setParts(parts.filter(item => item !== part))}
                 >
                   <Icon name="cross" sizePx={14} />
                 </button>
@@ -98,13 +98,15 @@ export function Compose({ round, atMs, node, decisions, onDone, onClose }: Compo
         <Button
           kind="primary"
           icon="fork"
-          refusal={parts.length === 0 ? texts.none : refusalOf(round, joined(parts), atMs)}
-          onClick={() => onDone(joined(parts))}
+          disabledReason={
+            parts.length === 0 ? texts.none : validateAlternative(round, combineAlternatives(parts), atMs)
+          }
+          onClick={() => onDone(combineAlternatives(parts))}
         >
           {texts.weigh}
         </Button>
       </section>
-    </Sheet>
+    </Dialog>
   )
 }
 
@@ -112,11 +114,11 @@ function FaultPart({
   round,
   atMs,
   onAdd,
-}: Pick<ComposeProps, 'round' | 'atMs'> & { onAdd: (part: Alternative) => void }) {
+}: Pick<ComposeSheetProps, 'round' | 'atMs'> & { onAdd: (part: Alternative) => void }) {
   const { nodes } = round.replayed.recording.header
   const leader = useMemo(() => leaderAt(round, atMs), [round, atMs])
-  const offered = grouped(
-    Object.entries(faults).filter(([, fault]) => neverAllowed(fault, round.mission) === null),
+  const offered = groupByFaultGroup(
+    Object.entries(faults).filter(([, fault]) => disallowedReason(fault, round.mission) === null),
     ([, fault]) => fault,
   )
   const [type, setType] = useState('partition')
@@ -124,9 +126,9 @@ function FaultPart({
   const [values, setValues] = useState<FormValues>(fault === undefined ? {} : defaultFormValues(fault))
   const [wantedMs, setWantedMs] = useState<number | null>(DEFAULT_DURATION_MS)
   if (fault === undefined) return null
-  const params = paramsFor(fault, values, castOf(nodes, leader, 0))
-  const preview = previewOf(fault, params, nodes, round.mission)
-  const lastsMs = durationFor(fault, wantedMs)
+  const params = resolveFormValues(fault, values, createTargetContext(nodes, leader, 0))
+  const preview = previewFault(fault, params, nodes, round.mission)
+  const durationMs = clampDuration(fault, wantedMs)
   const choose = (next: string): void => {
     setType(next)
     const chosen = faults[next]
@@ -137,7 +139,8 @@ function FaultPart({
       class="compose-form"
       onSubmit={event => {
         event.preventDefault()
-        if (preview.refusal === null) onAdd(addedFault(round, { type, fault, params, durationMs: lastsMs }, atMs))
+        if (preview.refusal === null)
+          onAdd(addFaultAlternative(round, { type, fault, params, durationMs: durationMs }, atMs))
       }}
     >
       <label class="palette-field">
@@ -145,9 +148,9 @@ function FaultPart({
         <select value={type} onChange={event => choose(event.currentTarget.value)}>
           {offered.map(({ group, title, entries }) => (
             <optgroup key={group} label={title}>
-              {entries.map(([id, one]) => (
+              {entries.map(([id, item]) => (
                 <option key={id} value={id}>
-                  {faultName(id) ?? one.title}
+                  {shortFaultName(id) ?? item.title}
                 </option>
               ))}
             </optgroup>
@@ -160,22 +163,22 @@ function FaultPart({
           field={field}
           value={values[name] ?? ''}
           nodes={nodes}
-          unled={round.mission.leading === undefined}
-          resolved={[params[name] ?? []].flat().filter(one => typeof one === 'string')}
+          isLeaderless={round.mission.leading === undefined}
+          resolved={[params[name] ?? []].flat().filter(item => typeof item === 'string')}
           onChange={value => setValues({ ...values, [name]: value })}
         />
       ))}
       <label class="palette-field">
         <span>{instructorView.faults.lasts}</span>
         <select
-          value={String(lastsMs)}
+          value={String(durationMs)}
           onChange={event =>
             setWantedMs(event.currentTarget.value === 'null' ? null : Number(event.currentTarget.value))
           }
         >
-          {[...new Set([...durationsOf(fault), lastsMs])].map(ms => (
+          {[...new Set([...allowedDurations(fault), durationMs])].map(ms => (
             <option key={ms} value={String(ms)}>
-              {lastsText(ms)}
+              {formatFaultDuration(ms)}
             </option>
           ))}
         </select>
@@ -187,7 +190,7 @@ function FaultPart({
           </>
         )}
       </p>
-      <Button type="submit" refusal={preview.refusal}>
+      <Button type="submit" disabledReason={preview.refusal}>
         {texts.add}
       </Button>
     </form>
@@ -195,20 +198,22 @@ function FaultPart({
 }
 
 /** Selects recorded faults to remove. */
-function WithoutPart({
+function RemoveFaultsPart({
   round,
   atMs,
   parts,
   onParts,
-}: Pick<ComposeProps, 'round' | 'atMs'> & {
+}: Pick<ComposeSheetProps, 'round' | 'atMs'> & {
   parts: readonly Alternative[]
   onParts: (parts: readonly Alternative[]) => void
 }) {
-  const recorded = useMemo(() => faultsFrom(round, atMs), [round, atMs])
-  const gone = goneIn(parts)
+  const recorded = useMemo(() => removableFaults(round, atMs), [round, atMs])
+  const removed = removedFaults(parts)
   if (recorded.length === 0) return <p class="quiet">{texts.noFault}</p>
-  const take = (isGone: (no: InputIndex) => boolean): void =>
-    onParts(withoutFaults(parts, recorded, new Set(recorded.flatMap(({ no }) => (isGone(no) ? [no] : [])))))
+  const updateRemoved = (isRemoved: (inputNo: InputIndex) => boolean): void =>
+    onParts(
+      withoutFaults(parts, recorded, new Set(recorded.flatMap(({ inputNo }) => (isRemoved(inputNo) ? [inputNo] : [])))),
+    )
   return (
     <fieldset class="compose-ideas compose-faults">
       <legend>{texts.recorded}</legend>
@@ -216,19 +221,23 @@ function WithoutPart({
         <label>
           <input
             type="checkbox"
-            checked={gone.size === recorded.length}
-            onChange={() => take(() => gone.size < recorded.length)}
+            checked={removed.size === recorded.length}
+            onChange={() => updateRemoved(() => removed.size < recorded.length)}
           />
           <span>{texts.all}</span>
         </label>
       )}
-      {recorded.map(({ no, description, acts, atMs: fromMs }) => (
-        <label key={no}>
-          <input type="checkbox" checked={gone.has(no)} onChange={() => take(one => gone.has(one) !== (one === no))} />
+      {recorded.map(({ inputNo, description, isActive, atMs: fromMs }) => (
+        <label key={inputNo}>
+          <input
+            type="checkbox"
+            checked={removed.has(inputNo)}
+            onChange={() => updateRemoved(item => removed.has(item) !== (item === inputNo))}
+          />
           <time class="mono">{formatClock(fromMs)}</time>
           <span>
             {description}
-            {acts && <small> {texts.acts}</small>}
+            {isActive && <small> {texts.acts}</small>}
           </span>
         </label>
       ))}
@@ -236,33 +245,39 @@ function WithoutPart({
   )
 }
 
-function PlayerPart({ round, onAdd }: { round: Round; onAdd: (part: Alternative) => void }) {
+function PlayerPart({ round, onAdd }: { round: ReplayRound; onAdd: (part: Alternative) => void }) {
   const { nodes } = round.replayed.recording.header
   const { misconceptions } = round.mission
   const [node, setNode] = useState<NodeId>(nodes[0] ?? '')
-  const [belief, setBelief] = useState('')
+  const [misconception, setMisconception] = useState('')
   return (
     <form
       class="compose-form"
       onSubmit={event => {
         event.preventDefault()
-        onAdd(otherPlayer(round, node, belief === '' ? null : belief))
+        onAdd(botAlternative(round, node, misconception === '' ? null : misconception))
       }}
     >
       <Segmented
         label={texts.seat}
         value={node}
         onChange={setNode}
-        options={nodes.map(one => ({ value: one, label: one }))}
+        options={nodes.map(item => ({ value: item, label: item }))}
       />
       <fieldset class="compose-ideas">
         <legend>{texts.plays(node)}</legend>
         {[
           ['', texts.rules] as const,
-          ...Object.entries(misconceptions).map(([id, { statement: idea }]) => [id, texts.idea(idea)] as const),
+          ...Object.entries(misconceptions).map(([id, { statement }]) => [id, texts.idea(statement)] as const),
         ].map(([id, label]) => (
           <label key={id}>
-            <input type="radio" name="belief" value={id} checked={belief === id} onChange={() => setBelief(id)} />
+            <input
+              type="radio"
+              name="belief"
+              value={id}
+              checked={misconception === id}
+              onChange={() => setMisconception(id)}
+            />
             <span>{label}</span>
           </label>
         ))}

@@ -1,16 +1,16 @@
 import { useRef } from 'preact/hooks'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { useSize } from '../../../components/hooks/use-size.ts'
-import { FUTURES } from '../../../model/what-if/what-if.ts'
+import { FUTURE_COUNT } from '../../../model/what-if/what-if.ts'
 import { texts as all } from '../../../texts/replay.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 
 const texts = all.whatIf
-const leftPx = 30
-const rightPx = 12
-const topPx = 8
-const bottomPx = 20
-const dotPx = 5
+const MARGIN_LEFT_PX = 30
+const MARGIN_RIGHT_PX = 12
+const MARGIN_TOP_PX = 8
+const MARGIN_BOTTOM_PX = 20
+const DOT_PX = 5
 
 export interface FutureCurveProps {
   points: readonly { atMs: SimMs; percent: number }[]
@@ -22,25 +22,30 @@ export interface FutureCurveProps {
 
 /** Plots the percentage of violating futures against the fork time. Clicking seeks to that time. */
 export function FutureCurve({ points, endMs, nowMs, noReturnMs, onSeek }: FutureCurveProps) {
-  const place = useRef<HTMLDivElement>(null)
-  const { width, height } = useSize(place)
-  const x = (ms: SimMs): number => leftPx + (ms / Math.max(1, endMs)) * (width - leftPx - rightPx)
-  const y = (percent: number): number => topPx + (1 - percent / 100) * (height - topPx - bottomPx)
+  const container = useRef<HTMLDivElement>(null)
+  const { width, height } = useSize(container)
+  const x = (ms: SimMs): number =>
+    MARGIN_LEFT_PX + (ms / Math.max(1, endMs)) * (width - MARGIN_LEFT_PX - MARGIN_RIGHT_PX)
+  const y = (percent: number): number =>
+    MARGIN_TOP_PX + (1 - percent / 100) * (height - MARGIN_TOP_PX - MARGIN_BOTTOM_PX)
   const first = points[0]
   const last = points.at(-1)
-  const near = points.findLast(({ atMs }) => atMs <= nowMs) ?? first
+  const pointAtCursor = points.findLast(({ atMs }) => atMs <= nowMs) ?? first
   const press = (event: PointerEvent): void => {
-    const box = place.current?.getBoundingClientRect()
+    const box = container.current?.getBoundingClientRect()
     if (box !== undefined)
       onSeek(
         Math.round(
-          Math.max(0, Math.min(1, (event.clientX - box.left - leftPx) / (box.width - leftPx - rightPx))) * endMs,
+          Math.max(
+            0,
+            Math.min(1, (event.clientX - box.left - MARGIN_LEFT_PX) / (box.width - MARGIN_LEFT_PX - MARGIN_RIGHT_PX)),
+          ) * endMs,
         ),
       )
   }
-  const late = noReturnMs !== null && x(noReturnMs) > (width * 2) / 3
+  const isLabelOnLeft = noReturnMs !== null && x(noReturnMs) > (width * 2) / 3
   return (
-    <div class="future-curve" ref={place}>
+    <div class="future-curve" ref={container}>
       {width > 0 && height > 0 && (
         <svg
           width={width}
@@ -58,8 +63,14 @@ export function FutureCurve({ points, endMs, nowMs, noReturnMs, onSeek }: Future
           </defs>
           {[0, 50, 100].map(percent => (
             <g key={percent}>
-              <line class="future-line" x1={leftPx} x2={width - rightPx} y1={y(percent)} y2={y(percent)} />
-              <text class="future-text" x={leftPx - 6} y={y(percent) + 4} text-anchor="end">
+              <line
+                class="future-line"
+                x1={MARGIN_LEFT_PX}
+                x2={width - MARGIN_RIGHT_PX}
+                y1={y(percent)}
+                y2={y(percent)}
+              />
+              <text class="future-text" x={MARGIN_LEFT_PX - 6} y={y(percent) + 4} text-anchor="end">
                 {percent}
               </text>
             </g>
@@ -68,9 +79,9 @@ export function FutureCurve({ points, endMs, nowMs, noReturnMs, onSeek }: Future
             <g>
               <rect
                 x={x(noReturnMs)}
-                y={topPx}
-                width={Math.max(0, width - rightPx - x(noReturnMs))}
-                height={Math.max(0, height - topPx - bottomPx)}
+                y={MARGIN_TOP_PX}
+                width={Math.max(0, width - MARGIN_RIGHT_PX - x(noReturnMs))}
+                height={Math.max(0, height - MARGIN_TOP_PX - MARGIN_BOTTOM_PX)}
                 fill="url(#future-hatch)"
                 opacity="0.5"
               />
@@ -78,14 +89,14 @@ export function FutureCurve({ points, endMs, nowMs, noReturnMs, onSeek }: Future
                 class="future-no-return"
                 x1={x(noReturnMs)}
                 x2={x(noReturnMs)}
-                y1={topPx}
-                y2={height - bottomPx + 4}
+                y1={MARGIN_TOP_PX}
+                y2={height - MARGIN_BOTTOM_PX + 4}
               />
               <text
                 class="future-words"
-                x={x(noReturnMs) + (late ? -6 : 6)}
-                y={(height - bottomPx) * 0.55}
-                text-anchor={late ? 'end' : 'start'}
+                x={x(noReturnMs) + (isLabelOnLeft ? -6 : 6)}
+                y={(height - MARGIN_BOTTOM_PX) * 0.55}
+                text-anchor={isLabelOnLeft ? 'end' : 'start'}
               >
                 {texts.noReturn}
               </text>
@@ -97,11 +108,22 @@ export function FutureCurve({ points, endMs, nowMs, noReturnMs, onSeek }: Future
           <path
             class="future-path"
             d={points
-              .map(({ atMs, percent }, at) => `${at === 0 ? 'M' : 'L'}${x(atMs).toFixed(1)} ${y(percent).toFixed(1)}`)
+              .map(
+                ({ atMs, percent }, index) =>
+                  `${index === 0 ? 'M' : 'L'}${x(atMs).toFixed(1)} ${y(percent).toFixed(1)}`,
+              )
               .join('')}
           />
-          <line class="space-cursor" x1={x(nowMs)} x2={x(nowMs)} y1={topPx - 4} y2={height - bottomPx + 4} />
-          {near !== undefined && <circle class="future-dot" cx={x(nowMs)} cy={y(near.percent)} r={dotPx} />}
+          <line
+            class="space-cursor"
+            x1={x(nowMs)}
+            x2={x(nowMs)}
+            y1={MARGIN_TOP_PX - 4}
+            y2={height - MARGIN_BOTTOM_PX + 4}
+          />
+          {pointAtCursor !== undefined && (
+            <circle class="future-dot" cx={x(nowMs)} cy={y(pointAtCursor.percent)} r={DOT_PX} />
+          )}
         </svg>
       )}
     </div>
@@ -109,15 +131,15 @@ export function FutureCurve({ points, endMs, nowMs, noReturnMs, onSeek }: Future
 }
 
 /** Shows one square per future: hatched if it has a violation, solid if not, and outlined while pending. */
-export function FutureGrid({ of, broken }: { of: number; broken: number }) {
+export function FutureGrid({ total, violated }: { total: number; violated: number }) {
   return (
     <>
       <div class="future-grid" aria-hidden="true">
-        {Array.from({ length: FUTURES }, (_, at) => (
-          <i key={at} class={at < broken ? 'is-broken' : at < of ? 'is-held' : ''} />
+        {Array.from({ length: FUTURE_COUNT }, (_, index) => (
+          <i key={index} class={index < violated ? 'is-broken' : index < total ? 'is-held' : ''} />
         ))}
       </div>
-      <p>{of === 0 ? texts.none : <b>{texts.breakHold(broken, of - broken)}</b>}</p>
+      <p>{total === 0 ? texts.none : <b>{texts.breakHold(violated, total - violated)}</b>}</p>
     </>
   )
 }

@@ -3,36 +3,36 @@ import type { SimMs } from '#shared/sim/model/types.ts'
 import { Button } from '../../../components/index.ts'
 import { AS_PLAYED } from '../../../model/what-if/alternatives.ts'
 import type { Alternative } from '../../../model/what-if/alternatives.ts'
-import { Crew, workers } from '../../../model/what-if/worker-pool.ts'
-import type { Round } from '../../../model/replay/replay.ts'
-import { invariantDifferences, partingMs } from '../../../model/what-if/what-differs.ts'
-import { FIRST_FUTURES, WhatIf, violatedInvariants, percentOf } from '../../../model/what-if/what-if.ts'
+import { WorkerPool, createWorkers } from '../../../model/what-if/worker-pool.ts'
+import type { ReplayRound } from '../../../model/replay/replay.ts'
+import { invariantDifferences, findDivergenceMs } from '../../../model/what-if/what-differs.ts'
+import { FIRST_FUTURES, WhatIfRunner, violatedInvariants, violationPercent } from '../../../model/what-if/what-if.ts'
 import { texts as all } from '../../../texts/replay.ts'
 import { FutureCurve, FutureGrid } from './futures.tsx'
 import { formatClock } from '#shared/i18n/format.ts'
 
 const texts = all.whatIf
 /** Futures are simulated once the cursor has been still for this long. */
-const STILL_MS = 40
+const EVALUATE_DEBOUNCE_MS = 40
 /** A longer delay, because the divergence is computed on the main thread. */
-const REST_MS = 400
-const ANY = ''
+const DIVERGENCE_DEBOUNCE_MS = 400
+const ANY_INVARIANT = ''
 
 export interface WhatIfProps {
-  round: Round
+  round: ReplayRound
   nowMs: SimMs
   /** The alternatives are not evaluated during playback. */
   playing: boolean
   alternatives: readonly Alternative[]
   /** The invariant of the selected violation, or null. */
-  walked: string | null
+  selectedInvariant: string | null
   /** A request to select an alternative. Each request is a new object. */
-  wish: { key: string } | null
+  selectRequest: { key: string } | null
   onSeek: (ms: SimMs) => void
   /** Opens an alternative beside the round; null while a fork is being simulated. */
   onOpen: ((alternative: Alternative) => void) | null
   /** Receives the selected alternative, so that a page shortcut can open it. */
-  choice: { current: Alternative | null }
+  chosenRef: { current: Alternative | null }
   onCompose: () => void
 }
 
@@ -42,68 +42,74 @@ export function WhatIfPanel({
   nowMs,
   playing,
   alternatives,
-  walked,
-  wish,
+  selectedInvariant,
+  selectRequest,
   onSeek,
   onOpen,
-  choice,
+  chosenRef,
   onCompose,
 }: WhatIfProps) {
-  const [key, setKey] = useState(wish?.key ?? AS_PLAYED)
+  const [key, setKey] = useState(selectRequest?.key ?? AS_PLAYED)
   useEffect(() => {
-    if (wish !== null) setKey(wish.key)
-  }, [wish])
-  const whatIf = useMemo(() => new WhatIf(round, new Crew(round.replayed, workers())), [round])
-  useEffect(() => () => whatIf.end(), [whatIf])
-  const chosen = alternatives.find(one => one.key === key) ?? alternatives[0]
-  choice.current = chosen ?? null
+    if (selectRequest !== null) setKey(selectRequest.key)
+  }, [selectRequest])
+  const runner = useMemo(() => new WhatIfRunner(round, new WorkerPool(round.replayed, createWorkers())), [round])
+  useEffect(() => () => runner.dispose(), [runner])
+  const chosen = alternatives.find(item => item.key === key) ?? alternatives[0]
+  chosenRef.current = chosen ?? null
   const atMs = Math.round(nowMs)
-  const alternativeKeys = alternatives.map(one => one.key).join()
+  const alternativeKeys = alternatives.map(item => item.key).join()
   useEffect(() => {
     if (playing) return
-    const timer = setTimeout(() => whatIf.look(atMs, alternatives, chosen?.key ?? ''), STILL_MS)
+    const timer = setTimeout(() => runner.evaluateAt(atMs, alternatives, chosen?.key ?? ''), EVALUATE_DEBOUNCE_MS)
     return () => clearTimeout(timer)
-  }, [whatIf, atMs, playing, alternativeKeys, chosen?.key])
+  }, [runner, atMs, playing, alternativeKeys, chosen?.key])
   useEffect(() => {
-    if (chosen !== undefined) whatIf.draw(chosen)
-  }, [whatIf, chosen?.key])
+    if (chosen !== undefined) runner.computeCurve(chosen)
+  }, [runner, chosen?.key])
   // Follows the selected violation until the user picks another invariant.
-  const [invariant, setInvariant] = useState(walked)
-  useEffect(() => setInvariant(walked), [walked])
-  const shares = whatIf.shares.value
-  const own = chosen === undefined ? undefined : shares.get(chosen.key)
-  const done = whatIf.done.value
-  const stopped = whatIf.stopped.value
-  const curve = whatIf.curve.value
-  const asPlayed = alternatives.find(one => one.key === AS_PLAYED)
-  const before = shares.get(AS_PLAYED)
+  const [invariant, setInvariant] = useState(selectedInvariant)
+  useEffect(() => setInvariant(selectedInvariant), [selectedInvariant])
+  const shares = runner.shares.value
+  const chosenShares = chosen === undefined ? undefined : shares.get(chosen.key)
+  const progress = runner.progress.value
+  const stopped = runner.stopped.value
+  const curve = runner.curve.value
+  const asPlayed = alternatives.find(item => item.key === AS_PLAYED)
+  const asPlayedShares = shares.get(AS_PLAYED)
   const isOther = chosen !== undefined && asPlayed !== undefined && chosen !== asPlayed
   // With too few futures, differences are noise.
   const [largestDifference] =
-    isOther && own !== undefined && before !== undefined && Math.min(own.total, before.total) >= FIRST_FUTURES
-      ? invariantDifferences(before, own)
+    isOther &&
+    chosenShares !== undefined &&
+    asPlayedShares !== undefined &&
+    Math.min(chosenShares.total, asPlayedShares.total) >= FIRST_FUTURES
+      ? invariantDifferences(asPlayedShares, chosenShares)
       : []
-  const [partsMs, setPartsMs] = useState<SimMs | null>(null)
+  const [divergenceMs, setDivergenceMs] = useState<SimMs | null>(null)
   useEffect(() => {
-    setPartsMs(null)
+    setDivergenceMs(null)
     if (playing || !isOther) return
-    const timer = setTimeout(() => setPartsMs(partingMs(round, asPlayed, chosen, atMs)), REST_MS)
+    const timer = setTimeout(
+      () => setDivergenceMs(findDivergenceMs(round, asPlayed, chosen, atMs)),
+      DIVERGENCE_DEBOUNCE_MS,
+    )
     return () => clearTimeout(timer)
   }, [round, atMs, playing, chosen?.key])
-  const seen = violatedInvariants([...shares.values(), ...curve.map(point => point.shares)])
-  const invariants = Object.keys(round.mission.invariants).filter(one => one === invariant || seen.has(one))
+  const violated = violatedInvariants([...shares.values(), ...curve.map(point => point.shares)])
+  const invariants = Object.keys(round.mission.invariants).filter(item => item === invariant || violated.has(item))
   return (
     <section class="what-if" aria-label={texts.head(formatClock(nowMs))}>
       <div class="what-if-choose">
         <h3>{texts.head(formatClock(nowMs))}</h3>
         <div role="radiogroup" aria-label={texts.head(formatClock(nowMs))}>
-          {alternatives.map(one => {
-            const share = shares.get(one.key)
-            const percent = share === undefined ? null : percentOf(share, invariant)
+          {alternatives.map(item => {
+            const share = shares.get(item.key)
+            const percent = share === undefined ? null : violationPercent(share, invariant)
             return (
-              <label key={one.key} class={one === chosen ? 'is-chosen' : ''}>
-                <input type="radio" name="what-if" checked={one === chosen} onChange={() => setKey(one.key)} />
-                <span title={one.label}>{one.label}</span>
+              <label key={item.key} class={item === chosen ? 'is-chosen' : ''}>
+                <input type="radio" name="what-if" checked={item === chosen} onChange={() => setKey(item.key)} />
+                <span title={item.label}>{item.label}</span>
                 <b
                   class="mono"
                   aria-label={percent === null || share === undefined ? texts.none : texts.share(percent, share.total)}
@@ -114,13 +120,13 @@ export function WhatIfPanel({
             )
           })}
         </div>
-        {(largestDifference !== undefined || partsMs !== null) && (
+        {(largestDifference !== undefined || divergenceMs !== null) && (
           <p class="what-if-why">
             {largestDifference !== undefined &&
               texts.differs(largestDifference.invariant, largestDifference.other, largestDifference.asPlayed)}{' '}
-            {partsMs !== null && (
-              <button type="button" class="link" onClick={() => onSeek(partsMs)}>
-                {texts.partsAt(formatClock(partsMs, 'm:ss'))}
+            {divergenceMs !== null && (
+              <button type="button" class="link" onClick={() => onSeek(divergenceMs)}>
+                {texts.partsAt(formatClock(divergenceMs, 'm:ss'))}
               </button>
             )}
           </p>
@@ -128,7 +134,7 @@ export function WhatIfPanel({
         <div class="what-if-keys">
           <Button
             icon="fork"
-            refusal={
+            disabledReason={
               chosen === undefined || chosen.key === AS_PLAYED ? texts.same : onOpen === null ? texts.making : null
             }
             onClick={() => {
@@ -148,45 +154,49 @@ export function WhatIfPanel({
           <select
             aria-label={texts.breaking}
             title={texts.curve(invariant)}
-            value={invariant ?? ANY}
-            onChange={({ currentTarget: { value } }) => setInvariant(value === ANY ? null : value)}
+            value={invariant ?? ANY_INVARIANT}
+            onChange={({ currentTarget: { value } }) => setInvariant(value === ANY_INVARIANT ? null : value)}
           >
-            {[null, ...invariants].map(one => (
-              <option key={one ?? ANY} value={one ?? ANY}>
-                {texts.ofInvariant(one, own === undefined ? null : percentOf(own, one))}
+            {[null, ...invariants].map(item => (
+              <option key={item ?? ANY_INVARIANT} value={item ?? ANY_INVARIANT}>
+                {texts.ofInvariant(item, chosenShares === undefined ? null : violationPercent(chosenShares, item))}
               </option>
             ))}
           </select>
-          {done !== null && (
+          {progress !== null && (
             <button
               type="button"
               class="what-if-stop"
-              title={texts.progress(done)}
-              onClick={() => (stopped ? whatIf.goOn() : whatIf.stop())}
+              title={texts.progress(progress)}
+              onClick={() => (stopped ? runner.resume() : runner.stop())}
             >
-              <progress max={1} value={done} aria-label={texts.progress(done)} />
+              <progress max={1} value={progress} aria-label={texts.progress(progress)} />
               {stopped ? texts.goOn : texts.stop}
             </button>
           )}
         </div>
         <FutureCurve
-          points={curve.map(point => ({ atMs: point.atMs, percent: percentOf(point.shares, invariant) ?? 0 }))}
+          points={curve.map(point => ({ atMs: point.atMs, percent: violationPercent(point.shares, invariant) ?? 0 }))}
           endMs={round.endMs}
           nowMs={nowMs}
-          noReturnMs={whatIf.noReturnMs(invariant)}
+          noReturnMs={runner.noReturnMs(invariant)}
           onSeek={onSeek}
         />
       </div>
       <div class="what-if-grid">
         <h3>{texts.futures}</h3>
         <FutureGrid
-          of={own?.total ?? 0}
-          broken={own === undefined ? 0 : Math.round(((percentOf(own, invariant) ?? 0) * own.total) / 100)}
+          total={chosenShares?.total ?? 0}
+          violated={
+            chosenShares === undefined
+              ? 0
+              : Math.round(((violationPercent(chosenShares, invariant) ?? 0) * chosenShares.total) / 100)
+          }
         />
       </div>
-      {whatIf.error.value !== null && (
+      {runner.error.value !== null && (
         <p role="alert" class="what-if-error">
-          {texts.failed(whatIf.error.value)}
+          {texts.failed(runner.error.value)}
         </p>
       )}
     </section>

@@ -21,12 +21,12 @@ const nodes: StageNode[] = ids.map((id, at) => ({
   own: viewport === 'student' && at === 0,
   selected: false,
   fill: at === 2 ? 'full' : 'empty',
-  pennant: at === 2,
-  tab: 'T3',
+  isLeader: at === 2,
+  badge: 'T3',
   state: 'ok',
   ring: { fraction: 0.6 },
   freshness: 0.8,
-  lines: [],
+  labelLines: [],
 }))
 
 /** Returns packet `n`, which flies repeatedly between the same two nodes. */
@@ -61,7 +61,7 @@ function scene(): StageScene {
     nowMs,
     nodes: burning,
     packets: Array.from({ length: PACKET_COUNT }, (_, n) => packetAt(n, nowMs)),
-    cuts: [],
+    partitions: [],
   }
 }
 

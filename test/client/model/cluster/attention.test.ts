@@ -1,23 +1,28 @@
 import { describe, expect, test } from 'vitest'
-import { needsOf } from '#client/model/cluster/attention.ts'
-import type { ClusterSeen } from '#client/model/cluster/cockpit.ts'
+import { findAttentionItems } from '#client/model/cluster/attention.ts'
+import type { ObservedCluster } from '#client/model/cluster/cockpit.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { IdleSeat } from '#shared/wire/messages.ts'
 
 const election = scenarios['election']!
 
 /** Returns a cluster with these leaders since `sinceMs`, and violations at the given times. */
-function clusterOf(cluster: number, leaders: string[], sinceMs: number, broken: readonly number[] = []): ClusterSeen {
+function clusterOf(
+  cluster: number,
+  leaders: string[],
+  sinceMs: number,
+  broken: readonly number[] = [],
+): ObservedCluster {
   return {
     cluster,
     name: `Cluster ${cluster}`,
     nodes: ['A', 'B', 'C'],
-    led: true,
+    hasLeaderRole: true,
     ended: false,
     leaders: () => leaders,
     leadersSinceMs: sinceMs,
-    above: { violations: broken.map(atMs => ({ atMs, severity: 'severe', invariant: 'one-vote', values: {} })) },
-  } as unknown as ClusterSeen
+    observer: { violations: broken.map(atMs => ({ atMs, severity: 'severe', invariant: 'one-vote', values: {} })) },
+  } as unknown as ObservedCluster
 }
 const idleAt = (cluster: number, seat: number, forMs: number): IdleSeat => ({
   cluster,
@@ -28,8 +33,8 @@ const idleAt = (cluster: number, seat: number, forMs: number): IdleSeat => ({
   rule: 'grant',
   hasStandIn: false,
 })
-const kinds = (clusters: readonly ClusterSeen[], idle: readonly IdleSeat[], atMs: number): string[] =>
-  needsOf(election, 'L2', clusters, idle, () => atMs).map(({ cluster, kind }) => `${cluster} ${kind}`)
+const kinds = (clusters: readonly ObservedCluster[], idle: readonly IdleSeat[], atMs: number): string[] =>
+  findAttentionItems(election, 'L2', clusters, idle, () => atMs).map(({ cluster, kind }) => `${cluster} ${kind}`)
 
 describe('findAttentionItems', () => {
   test('ranks no leader, then idle students, then several leaders, then violations', () => {
@@ -83,5 +88,7 @@ test('ranks students covered by bots last', () => {
 
 test('reports two absent students but not one', () => {
   const clusters = [clusterOf(0, ['A'], 0), clusterOf(1, ['A'], 0)]
-  expect(needsOf(election, 'L2', clusters, [], () => 100_000, [1, 2])).toMatchObject([{ cluster: 1, kind: 'away' }])
+  expect(findAttentionItems(election, 'L2', clusters, [], () => 100_000, [1, 2])).toMatchObject([
+    { cluster: 1, kind: 'away' },
+  ])
 })

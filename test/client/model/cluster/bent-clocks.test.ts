@@ -2,11 +2,11 @@ import { afterEach, expect, test } from 'vitest'
 import { toChildArray } from 'preact'
 import type { ComponentChildren, VNode } from 'preact'
 import { Button } from '#client/components/index.ts'
-import { offsetText } from '#client/model/cluster/figure-words.ts'
+import { formatOffset } from '#client/model/cluster/figure-words.ts'
 import { createInstructorModel } from '#client/model/cluster/cockpit.ts'
 import type { InstructorModel } from '#client/model/cluster/cockpit.ts'
-import { everywhere } from '#client/pages/host/faults/fault-commands.ts'
-import { BentClocks } from '#client/pages/host/faults/faults-active.tsx'
+import { targetsAllClusters } from '#client/pages/host/faults/fault-commands.ts'
+import { SkewedClocksNotice } from '#client/pages/host/faults/faults-active.tsx'
 import { playRound } from '#shared/recording/play-headless.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import { scenarios } from '#shared/missions/index.ts'
@@ -27,7 +27,7 @@ const bump = {
 const open: InstructorModel[] = []
 afterEach(() => {
   for (const one of open.splice(0)) one.close()
-  everywhere.value = false
+  targetsAllClusters.value = false
 })
 
 function bent(): InstructorModel['clusters'][number] {
@@ -45,7 +45,7 @@ function bent(): InstructorModel['clusters'][number] {
   )
   const made = createInstructorModel(bendable, 'L2')
   open.push(made)
-  made.snapshot(
+  made.applySnapshot(
     {
       round: 1,
       clusters: [
@@ -91,7 +91,7 @@ test('lists clocks that remain skewed after a fault ends, and resets them with o
       return Promise.resolve(true)
     },
   }
-  const at = (atMs: number) => BentClocks({ session, cluster, atMs })
+  const at = (atMs: number) => SkewedClocksNotice({ session, cluster, atMs })
   expect([at(4_000), at(9_000)]).toEqual([null, null])
   const shown = at(20_000)
   expect(textOf(shown)).toBe('Clocks are still bent: B −4.0 s Set clocks right')
@@ -101,7 +101,7 @@ test('lists clocks that remain skewed after a fault ends, and resets them with o
       .find(one => one.type === Button)
       ?.props.onClick?.()
   press()
-  everywhere.value = true
+  targetsAllClusters.value = true
   press()
   expect(sent).toEqual([
     { kind: 'set-clocks', cluster: 4 },
@@ -116,4 +116,4 @@ test.each([
   [-60, '−0.1 s'],
   [1_234, '+1.2 s'],
   [-10_000, '−10.0 s'],
-])('formats an offset of %i ms as %s', (ms, text) => expect(offsetText(ms)).toBe(text))
+])('formats an offset of %i ms as %s', (ms, text) => expect(formatOffset(ms)).toBe(text))

@@ -1,21 +1,21 @@
 import { afterEach, describe, expect, test, vi } from 'vitest'
-import { createInstructorModel, PANELS_EVERY_MS } from '#client/model/cluster/cockpit.ts'
+import { createInstructorModel, PANEL_REFRESH_MS } from '#client/model/cluster/cockpit.ts'
 import type { InstructorModel } from '#client/model/cluster/cockpit.ts'
-import { safetyText, standingText } from '#client/model/cluster/standing-words.ts'
+import { formatSafety, formatInvariantStatus } from '#client/model/cluster/standing-words.ts'
 import { AHEAD_MS_MAX, createClusterClock } from '#client/model/cluster/cockpit-clock.ts'
 import {
-  asksWhoLeads,
-  castOf,
-  choicesFor,
-  durationFor,
-  durationsOf,
-  paramsFor,
+  dependsOnLeader,
+  createTargetContext,
+  nodeFaultOptions,
+  clampDuration,
+  allowedDurations,
+  resolveFormValues,
   presetsFor,
   defaultFormValues,
   summarizeParams,
 } from '#client/model/faults/form.ts'
-import { neverAllowed, previewOf } from '#client/model/faults/preview.ts'
-import { readHash } from '#client/link/room/host-link.ts'
+import { disallowedReason, previewFault } from '#client/model/faults/preview.ts'
+import { parseInstructorHash } from '#client/link/room/host-link.ts'
 import { faults, faultRegistry } from '#shared/faults/index.ts'
 import { spanishFaults } from '#shared/faults/spanish.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
@@ -57,7 +57,7 @@ const open: InstructorModel[] = []
 function opened(facts: Fact[] = [], clusters = 1): InstructorModel {
   const made = createInstructorModel(election, 'L2')
   open.push(made)
-  made.snapshot(snapshot(facts, clusters), 0)
+  made.applySnapshot(snapshot(facts, clusters), 0)
   return made
 }
 afterEach(() => {
@@ -81,11 +81,11 @@ describe('InstructorModel', () => {
     const pieces = opened()
     for (let at = 0; at < facts.length; at += 7) {
       expect(
-        pieces.facts({ cluster: 0, nowMs: facts[at]?.atMs ?? 0, facts: facts.slice(at, at + 7), badges: {} }, 0),
+        pieces.applyFacts({ cluster: 0, nowMs: facts[at]?.atMs ?? 0, facts: facts.slice(at, at + 7), badges: {} }, 0),
       ).toBe('taken')
     }
     expect(pieces.clusters[0]?.score()).toEqual(whole.clusters[0]?.score())
-    expect(pieces.clusters[0]?.lamps(300_000)).toEqual(whole.clusters[0]?.lamps(300_000))
+    expect(pieces.clusters[0]?.invariantStatuses(300_000)).toEqual(whole.clusters[0]?.invariantStatuses(300_000))
     expect(pieces.clusters[0]?.missionMetrics(300_000)).toEqual(whole.clusters[0]?.missionMetrics(300_000))
     expect(pieces.feed(50)).toEqual(whole.feed(50))
   })
@@ -94,15 +94,15 @@ describe('InstructorModel', () => {
     const facts = round(1)
     const made = opened(facts.slice(0, 50))
     const before = made.clusters[0]?.score()
-    expect(made.facts({ cluster: 0, nowMs: 0, facts: facts.slice(51, 60), badges: {} }, 0)).toBe('gap')
+    expect(made.applyFacts({ cluster: 0, nowMs: 0, facts: facts.slice(51, 60), badges: {} }, 0)).toBe('gap')
     expect(
-      made.facts({ cluster: 0, nowMs: 0, facts: [...facts.slice(50, 55), ...facts.slice(56, 60)], badges: {} }, 0),
+      made.applyFacts({ cluster: 0, nowMs: 0, facts: [...facts.slice(50, 55), ...facts.slice(56, 60)], badges: {} }, 0),
     ).toBe('gap')
     expect(made.clusters[0]?.score()).toEqual(before)
-    expect(made.facts({ cluster: 0, nowMs: 0, facts: facts.slice(40, 60), badges: {} }, 0)).toBe('taken')
-    expect(made.facts({ cluster: 0, nowMs: 0, facts: facts.slice(60), badges: {} }, 0)).toBe('taken')
+    expect(made.applyFacts({ cluster: 0, nowMs: 0, facts: facts.slice(40, 60), badges: {} }, 0)).toBe('taken')
+    expect(made.applyFacts({ cluster: 0, nowMs: 0, facts: facts.slice(60), badges: {} }, 0)).toBe('taken')
     expect(made.clusters[0]?.score()).toEqual(opened(facts).clusters[0]?.score())
-    expect(made.facts({ cluster: 7, nowMs: 0, facts: [], badges: {} }, 0)).toBe('gap')
+    expect(made.applyFacts({ cluster: 7, nowMs: 0, facts: [], badges: {} }, 0)).toBe('gap')
   })
 
   test('updates the invariant status and the feed on a violation', () => {
@@ -110,8 +110,8 @@ describe('InstructorModel', () => {
     const made = opened(facts)
     const violation = facts.find(fact => fact.kind === 'breached')
     if (violation?.kind !== 'breached') throw new Error('no breach')
-    const lamp = made.clusters[0]?.lamps(300_000).find(one => one.invariant === violation.claim)
-    expect(lamp?.standing).toEqual({
+    const lamp = made.clusters[0]?.invariantStatuses(300_000).find(one => one.invariant === violation.claim)
+    expect(lamp?.status).toEqual({
       state: 'broken',
       times: facts.filter(one => one.kind === 'breached' && one.claim === violation.claim).length,
     })
@@ -127,9 +127,9 @@ describe('InstructorModel', () => {
       const cluster = opened(facts).clusters[0]!
       return {
         lamps: Object.fromEntries(
-          cluster.lamps(60_000).map(one => [one.invariant, standingText(one.standing, 60_000)]),
+          cluster.invariantStatuses(60_000).map(one => [one.invariant, formatInvariantStatus(one.status, 60_000)]),
         ),
-        safety: safetyText(cluster.score().safety),
+        safety: formatSafety(cluster.score().safety),
       }
     }
     expect(actual([])).toMatchObject({
@@ -148,11 +148,11 @@ describe('InstructorModel', () => {
     vi.useFakeTimers()
     const made = opened()
     const facts = round(1)
-    vi.advanceTimersByTime(PANELS_EVERY_MS)
+    vi.advanceTimersByTime(PANEL_REFRESH_MS)
     const before = made.version.value
-    for (const fact of facts.slice(0, 40)) made.facts({ cluster: 0, nowMs: 0, facts: [fact], badges: {} }, 0)
+    for (const fact of facts.slice(0, 40)) made.applyFacts({ cluster: 0, nowMs: 0, facts: [fact], badges: {} }, 0)
     expect(made.version.value).toBe(before)
-    vi.advanceTimersByTime(PANELS_EVERY_MS)
+    vi.advanceTimersByTime(PANEL_REFRESH_MS)
     expect(made.version.value).toBe(before + 1)
   })
 
@@ -162,7 +162,7 @@ describe('InstructorModel', () => {
     const actual: (readonly string[] | undefined)[] = []
     const due: (string | null)[][] = []
     for (const fact of round(3)) {
-      made.facts({ cluster: 0, nowMs: fact.atMs, facts: [fact], badges: { B: leads } }, 0)
+      made.applyFacts({ cluster: 0, nowMs: fact.atMs, facts: [fact], badges: { B: leads } }, 0)
       if (fact.kind === 'sent' && fact.body.kind === 'beat') beats.push(fact)
       // There is a single leader until the mission's plan partitions it at 60 s.
       if (fact.atMs >= 60_000) continue
@@ -177,9 +177,9 @@ describe('InstructorModel', () => {
   test('replaces the badge array only when a badge changes', () => {
     const made = opened()
     const first = made.clusters[0]?.badges
-    made.facts({ cluster: 0, nowMs: 1, facts: [], badges: {} }, 0)
+    made.applyFacts({ cluster: 0, nowMs: 1, facts: [], badges: {} }, 0)
     expect(made.clusters[0]?.badges).toBe(first)
-    made.facts({ cluster: 0, nowMs: 1, facts: [], badges: { D: leads } }, 0)
+    made.applyFacts({ cluster: 0, nowMs: 1, facts: [], badges: { D: leads } }, 0)
     expect(made.clusters[0]?.badges.map(one => one.isLeader)).toEqual([false, false, false, true, false])
   })
 
@@ -194,8 +194,8 @@ describe('InstructorModel', () => {
 
   test('stores the latest bookmarks per cluster', () => {
     const made = opened([], 2)
-    made.marks({ cluster: 1, marks: [4_000, 9_000] })
-    expect(made.clusters.map(({ marks }) => marks)).toEqual([[], [4_000, 9_000]])
+    made.bookmarks({ cluster: 1, marks: [4_000, 9_000] })
+    expect(made.clusters.map(({ bookmarks: marks }) => marks)).toEqual([[], [4_000, 9_000]])
   })
 
   test('returns the feed newest first and within the limit', () => {
@@ -209,39 +209,39 @@ describe('ClusterClock', () => {
   test('is stopped initially and then runs at the set speed', () => {
     const clock = createClusterClock(1_000, 0)
     expect(clock.at(500)).toBe(1_000)
-    clock.runs(2, 500)
+    clock.setSpeed(2, 500)
     expect(clock.at(600)).toBe(1_200)
   })
   test('ignores backward jitter but follows a real jump', () => {
     const clock = createClusterClock(0, 0)
-    clock.runs(1, 0)
+    clock.setSpeed(1, 0)
     expect(clock.at(500)).toBe(500)
-    clock.heard(480, 500)
+    clock.sync(480, 500)
     expect(clock.at(510)).toBe(500)
     expect(clock.at(540)).toBe(520)
-    clock.heard(100_000, 600)
+    clock.sync(100_000, 600)
     expect(clock.at(600)).toBe(100_000)
-    clock.heard(20, 700)
+    clock.sync(20, 700)
     expect(clock.at(700)).toBe(20)
   })
   test('stops when the server is silent', () => {
     const clock = createClusterClock(0, 0)
-    clock.runs(1, 0)
+    clock.setSpeed(1, 0)
     expect(clock.at(60_000)).toBe(AHEAD_MS_MAX)
   })
   test("shows exactly the server's time while paused", () => {
     const clock = createClusterClock(0, 0)
-    clock.runs(4, 0)
+    clock.setSpeed(4, 0)
     clock.at(1_000)
-    clock.runs(0, 1_000)
-    clock.heard(3_960, 1_010)
+    clock.setSpeed(0, 1_000)
+    clock.sync(3_960, 1_010)
     expect(clock.at(5_000)).toBe(3_960)
   })
   test('does not count a pause as silence', () => {
     const clock = createClusterClock(0, 0)
-    clock.runs(1, 0)
-    clock.runs(0, 100)
-    clock.runs(1, 90_000)
+    clock.setSpeed(1, 0)
+    clock.setSpeed(0, 100)
+    clock.setSpeed(1, 90_000)
     expect(clock.at(90_100)).toBe(200)
   })
 })
@@ -265,30 +265,32 @@ describe('fault form', () => {
           for (let drawn = 0; drawn < 20; drawn++) {
             const nodes = 'ABCDEFG'.slice(0, size).split('')
             for (const values of [defaultFormValues(fault), ...fault.presets.map(preset => preset.params)]) {
-              const params = paramsFor(fault, values, castOf(nodes, leader, drawn))
+              const params = resolveFormValues(fault, values, createTargetContext(nodes, leader, drawn))
               expect(validateFaultParams(fault, params, nodes)).toBeNull()
-              expect(previewOf(fault, params, nodes, open).refusal).toBeNull()
+              expect(previewFault(fault, params, nodes, open).refusal).toBeNull()
             }
           }
     },
   )
   test.each(all)('%s: offered, default and preset durations are valid', (_type, fault: Fault) => {
-    for (const ms of durationsOf(fault)) expect(validateFaultDuration(fault, ms)).toBeNull()
+    for (const ms of allowedDurations(fault)) expect(validateFaultDuration(fault, ms)).toBeNull()
     for (const wanted of [5_000, 45_000, 900_000, null])
-      expect(validateFaultDuration(fault, durationFor(fault, wanted))).toBeNull()
+      expect(validateFaultDuration(fault, clampDuration(fault, wanted))).toBeNull()
     for (const ms of [fault.defaultDurationMs, ...fault.presets.flatMap(preset => preset.durationMs ?? [])])
-      expect(durationFor(fault, ms)).toBe(ms)
-    expect(durationsOf(fault)).toContain(fault.defaultDurationMs)
+      expect(clampDuration(fault, ms)).toBe(ms)
+    expect(allowedDurations(fault)).toContain(fault.defaultDurationMs)
   })
   test('resolves a random selector the same for one seed and differently for others', () => {
     const chosen = (drawn: number, cluster = 0) =>
-      JSON.stringify(paramsFor(named('crash'), { nodes: ['any'] }, castOf(ids, 'A', drawn, cluster)))
+      JSON.stringify(
+        resolveFormValues(named('crash'), { nodes: ['any'] }, createTargetContext(ids, 'A', drawn, cluster)),
+      )
     expect(chosen(1)).toBe(chosen(1))
     expect(new Set(Array.from({ length: 40 }, (_, drawn) => chosen(drawn))).size).toBe(5)
     expect(new Set(Array.from({ length: 40 }, (_, cluster) => chosen(1, cluster))).size).toBe(5)
   })
   test('offers a valid node menu entry for every fault that targets nodes', () => {
-    const choices = choicesFor(faultRegistry, 'C', ids)
+    const choices = nodeFaultOptions(faultRegistry, 'C', ids)
     expect(new Set(choices.map(one => one.type))).toEqual(
       new Set(all.map(([type]) => type).filter(type => type !== 'ring')),
     )
@@ -298,12 +300,14 @@ describe('fault form', () => {
     expect(choices.find(one => one.type === 'bridge')?.params).toMatchObject({ bridge: 'C' })
   })
   test('drops duplicate nodes and nodes that the cluster lacks', () => {
-    expect(paramsFor(named('crash'), { nodes: ['leader', 'B', 'F'] }, castOf(['A', 'B', 'C'], 'B', 0))).toEqual({
+    expect(
+      resolveFormValues(named('crash'), { nodes: ['leader', 'B', 'F'] }, createTargetContext(['A', 'B', 'C'], 'B', 0)),
+    ).toEqual({
       nodes: ['B'],
     })
   })
   test('previews the affected nodes and links, or explains what is missing', () => {
-    const apply = (type: string, params: { [name: string]: Json }) => previewOf(named(type), params, ids, open)
+    const apply = (type: string, params: { [name: string]: Json }) => previewFault(named(type), params, ids, open)
     expect(apply('crash', { nodes: ['B'] })).toMatchObject({
       refusal: null,
       touches: 'Touches 1 of 5 nodes.',
@@ -328,22 +332,27 @@ describe('fault form', () => {
     expect(apply('one-way', { from: ['A'], to: ['A'] }).refusal).toBe('This touches nobody.')
   })
   test("reports the mission's restrictions before other errors", () => {
-    expect(previewOf(named('clock-bump'), { nodes: [], byMs: 10_000 }, ids, election).refusal).toMatch(
+    expect(previewFault(named('clock-bump'), { nodes: [], byMs: 10_000 }, ids, election).refusal).toMatch(
       /no clock is bent/,
     )
-    expect(all.filter(([, fault]) => neverAllowed(fault, election) !== null).map(([type]) => type)).toEqual([
+    expect(all.filter(([, fault]) => disallowedReason(fault, election) !== null).map(([type]) => type)).toEqual([
       'clock-bump',
       'clock-strobe',
       'clock-drift',
     ])
     expect(
-      previewOf(named('corrupt'), { from: ['A'], to: ['B'], share: 10, damage: 'let through' }, ids, election).refusal,
+      previewFault(named('corrupt'), { from: ['A'], to: ['B'], share: 10, damage: 'let through' }, ids, election)
+        .refusal,
     ).toMatch(/nobody lies/)
     expect(
-      previewOf(named('corrupt'), { from: ['A'], to: ['B'], share: 10, damage: 'caught by a checksum' }, ids, election)
-        .refusal,
+      previewFault(
+        named('corrupt'),
+        { from: ['A'], to: ['B'], share: 10, damage: 'caught by a checksum' },
+        ids,
+        election,
+      ).refusal,
     ).toBeNull()
-    expect(all.filter(([, fault]) => neverAllowed(fault, open) !== null)).toEqual([])
+    expect(all.filter(([, fault]) => disallowedReason(fault, open) !== null)).toEqual([])
   })
   test('summarises parameters for a chip', () => {
     expect(summarizeParams(named('partition'), { side: ['A', 'B'] })).toBe('A B')
@@ -381,7 +390,7 @@ describe('fault form', () => {
   })
   test('depends on the leader only when a selector refers to it', () => {
     const asks = Object.entries(faults).flatMap(([type, fault]: [string, Fault]) =>
-      fault.presets.filter(({ params }) => asksWhoLeads(fault, params, ids)).map(({ title }) => `${type}: ${title}`),
+      fault.presets.filter(({ params }) => dependsOnLeader(fault, params, ids)).map(({ title }) => `${type}: ${title}`),
     )
     expect(asks.filter(one => one.startsWith('partition'))).toEqual([
       'partition: Isolate the leader',
@@ -389,7 +398,7 @@ describe('fault form', () => {
       'partition: Leader in the majority',
     ])
     expect(asks).toContain('bridge: The leader is the bridge')
-    expect(asksWhoLeads(named('crash'), { nodes: ['B'] }, ids)).toBe(false)
+    expect(dependsOnLeader(named('crash'), { nodes: ['B'] }, ids)).toBe(false)
   })
   test.each(Object.entries({ English: faults, Spanish: spanishFaults }))(
     'leaderless missions have presets for every fault, none mentioning the leader: %s',
@@ -405,10 +414,10 @@ describe('fault form', () => {
 
 describe('instructor view URL', () => {
   test('parses a code with or without a secret', () => {
-    expect(readHash('#K7M4QX.se-cret.x')).toEqual({ code: 'K7M4QX', secret: 'se-cret.x' })
-    expect(readHash('#k7m4qx')).toEqual({ code: 'K7M4QX', secret: null })
+    expect(parseInstructorHash('#K7M4QX.se-cret.x')).toEqual({ code: 'K7M4QX', secret: 'se-cret.x' })
+    expect(parseInstructorHash('#k7m4qx')).toEqual({ code: 'K7M4QX', secret: null })
   })
   test.each(['', '#', '#K7M4Q', '#K7M4Q0', '#<b>.x', '#K7M4QXX.s'])('rejects %j', hash =>
-    expect(readHash(hash)).toBeNull(),
+    expect(parseInstructorHash(hash)).toBeNull(),
   )
 })

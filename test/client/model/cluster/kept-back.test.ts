@@ -1,10 +1,10 @@
 // Tests how held-back messages and intermittent faults appear on the stage and on fault chips.
 
 import { describe, expect, test } from 'vitest'
-import { above } from '#client/model/cluster/observer.ts'
+import { createClusterObserver } from '#client/model/cluster/observer.ts'
 import { describeFaultStats, describeFaultState } from '#client/model/cluster/fault-effects.ts'
-import { flightAt, queueAt } from '#client/stage/flight.ts'
-import { layoutNodes, tearsOf } from '#client/stage/layout.ts'
+import { packetPoseAt, offsetInQueue } from '#client/stage/flight.ts'
+import { layoutNodes, computeTears } from '#client/stage/layout.ts'
 import { linkEffectOf } from '#shared/faults/effects.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -95,7 +95,7 @@ const started = (n: number, type: string, params: object, links: [string, string
 })
 
 const seenOf = (...facts: Fact[]) => {
-  const seen = above(ids, election)
+  const seen = createClusterObserver(ids, election)
   seen.add(facts)
   return seen
 }
@@ -107,7 +107,7 @@ const places = (facts: Fact[], ...times: number[]): string[] => {
       .sceneAt(nowMs, [], {})
       .packets.filter(packet => packet.departMs <= nowMs && packet.arriveMs > nowMs)
     expect(all.length).toBeLessThanOrEqual(1)
-    return all[0] === undefined ? 'gone' : (all[0].waits ?? 'fly')
+    return all[0] === undefined ? 'gone' : (all[0].heldAt ?? 'fly')
   })
 }
 
@@ -163,7 +163,7 @@ describe('held message', () => {
       held(2, 500, 1, 'hold'),
       released(3, 2_000, 1, 0),
     )
-    expect([1_000, 2_500].map(nowMs => seen.nodesAt(nowMs, [], {})[1]?.lines)).toEqual([
+    expect([1_000, 2_500].map(nowMs => seen.nodesAt(nowMs, [], {})[1]?.labelLines)).toEqual([
       ['paused'],
       ['paused, 1 message waits'],
     ])
@@ -176,15 +176,15 @@ describe('held message', () => {
       const last = seenOf(...facts)
         .sceneAt(3_400, [], {})
         .packets.filter(packet => packet.fate === 'lost')
-      expect(last).toMatchObject([{ waits: 'near', departMs: 3_000 }])
+      expect(last).toMatchObject([{ heldAt: 'near', departMs: 3_000 }])
       expect(places(facts, 3_100, 5_000)).toEqual(['near', 'gone'])
     }
   })
   test('travels almost the whole link if corrupted, and the default share if lost', () => {
     const fateOf = (reason: 'cut' | 'corrupted') =>
       seenOf(sent(0, 0, [900]), lost(1, 900, 0, reason)).sceneAt(100, [], {}).packets[0]
-    expect(fateOf('corrupted')).toMatchObject({ fate: 'lost', endShare: 0.97 })
-    expect(fateOf('cut')?.endShare).toBeUndefined()
+    expect(fateOf('corrupted')).toMatchObject({ fate: 'lost', endFraction: 0.97 })
+    expect(fateOf('cut')?.endFraction).toBeUndefined()
   })
 
   const a = { x: 0, y: 0, r: 10 }
@@ -201,10 +201,10 @@ describe('held message', () => {
       departMs: 0,
       arriveMs: Infinity,
       fate: 'kept',
-      waits,
+      heldAt: waits,
     } as const
-    expect(flightAt(packet, 5_000, a, b, false, flight)).toMatchObject({ alpha: 1 })
-    queueAt(packet, at, flight)
+    expect(packetPoseAt(packet, 5_000, a, b, false, flight)).toMatchObject({ alpha: 1 })
+    offsetInQueue(packet, at, flight)
     return flight.x
   }
   test('queues behind earlier packets, never past the middle of the link', () => {
@@ -222,7 +222,7 @@ describe('fault statistics on a chip', () => {
   const statsText = (...facts: Fact[]): string | null => {
     const seen = seenOf(...facts)
     const fault = seen.faults[0]
-    return fault === undefined ? null : describeFaultStats(fault, seen.measured(fault))
+    return fault === undefined ? null : describeFaultStats(fault, seen.statsOf(fault))
   }
   test('shows how many messages a hold currently has', () => {
     const hold = started(0, 'hold', between, way)
@@ -329,8 +329,8 @@ describe('fault statistics on a chip', () => {
       'cut now',
       'open now',
     ])
-    expect([1_000, 4_999, 5_400].map(nowMs => seen.sceneAt(nowMs, [], {}).cuts.length)).toEqual([1, 1, 0])
-    expect(seen.cutSpans).toMatchObject([{ fromMs: 0, toMs: 5_000 }])
+    expect([1_000, 4_999, 5_400].map(nowMs => seen.sceneAt(nowMs, [], {}).partitions.length)).toEqual([1, 1, 0])
+    expect(seen.partitionSpans).toMatchObject([{ fromMs: 0, toMs: 5_000 }])
   })
   test('marks and labels a node while it is slow', () => {
     const seen = seenOf(started(0, 'slow-node', { nodes: ['B'], workMs: 3_000 }, [], ['B']), {
@@ -344,8 +344,8 @@ describe('fault statistics on a chip', () => {
       healed: true,
     })
     expect([8_999, 9_000].map(nowMs => seen.nodesAt(nowMs, [], {})[1])).toMatchObject([
-      { slow: true, lines: ['slow: 3 s a thing'] },
-      { slow: false, lines: [] },
+      { slow: true, labelLines: ['slow: 3 s a thing'] },
+      { slow: false, labelLines: [] },
     ])
   })
 })
@@ -386,15 +386,15 @@ describe('clock offsets', () => {
       sim.runUntil(nowMs)
       truth.push(sim.world.nodes.map(node => offsetAt(node.clock, nowMs)))
     }
-    const seen = above(ids, mission, Infinity, settings.clockOffsetsMs)
+    const seen = createClusterObserver(ids, mission, Infinity, settings.clockOffsetsMs)
     seen.add(facts)
     const all = truth.map((_, index) => ids.map(id => seen.offsetMs(id, 15_500 + index * 1_000)))
     expect(all).toEqual(truth)
     expect(new Set(truth.map(row => row[2])).size).toBeGreaterThan(20)
-    expect([9_999, 10_000, 60_000, 79_000].map(nowMs => seen.bentMs('A', nowMs))).toEqual([0, 10_000, 10_000, 0])
-    expect(seen.bentMs('B', 60_000)).toBe(0)
+    expect([9_999, 10_000, 60_000, 79_000].map(nowMs => seen.skewMs('A', nowMs))).toEqual([0, 10_000, 10_000, 0])
+    expect(seen.skewMs('B', 60_000)).toBe(0)
     const bump = seen.faults[0]
-    expect(bump && describeFaultState(bump, 12_000, seen.bentMs)).toBe('A bent by +10.0 s, C bent by +10.0 s')
+    expect(bump && describeFaultState(bump, 12_000, seen.skewMs)).toBe('A bent by +10.0 s, C bent by +10.0 s')
   })
 })
 
@@ -413,9 +413,9 @@ describe('partial partitions', () => {
     ['bridge', { bridge: 'A', side: ['B', 'C'] }],
   ])('%s: draws one tear in the middle of each blocked link and none elsewhere', (type, params) => {
     const links = linksOf(type, params)
-    const { cuts } = seenOf(started(0, type, params, links)).sceneAt(1_000, [], {})
+    const { partitions: cuts } = seenOf(started(0, type, params, links)).sceneAt(1_000, [], {})
     const pairs = cuts.flatMap(cut =>
-      tearsOf(cut, spots, 800, 500).map(tear => ({
+      computeTears(cut, spots, 800, 500).map(tear => ({
         name: [...tear.sides[0], ...tear.sides[1]].toSorted().join(''),
         line: tear.line,
       })),
@@ -437,7 +437,7 @@ describe('partial partitions', () => {
   })
   test('draws a full partition as one tear if a straight line separates its sides', () => {
     expect(
-      tearsOf(
+      computeTears(
         {
           sides: [
             ['A', 'B'],
@@ -450,7 +450,7 @@ describe('partial partitions', () => {
       ),
     ).toHaveLength(1)
     expect(
-      tearsOf(
+      computeTears(
         {
           sides: [
             ['A', 'C'],

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { above } from '#client/model/cluster/observer.ts'
-import type { Look } from '#client/model/cluster/observer.ts'
+import { createClusterObserver } from '#client/model/cluster/observer.ts'
+import type { SceneOptions } from '#client/model/cluster/observer.ts'
 import { describeFaultStats } from '#client/model/cluster/fault-effects.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -11,7 +11,7 @@ import { scenarios } from '#shared/missions/index.ts'
 const election = scenarios['election'] as Mission
 const ids = ['A', 'B', 'C', 'D', 'E']
 const badges: Badge[] = ids.map(() => ({ fill: 'empty', isLeader: false, tab: 'T1', summary: 'follows' }))
-const look: Look = {}
+const look: SceneOptions = {}
 
 function round(seed: number, chaos: 'default' | 'monkey', rules = 'good'): Fact[] {
   const facts: Fact[] = []
@@ -75,7 +75,7 @@ describe('ClusterObserver', () => {
   test.each(seeds)('matches a naive scan of the facts at any time, seeking backwards: seed %i', seed => {
     const facts = round(seed, 'monkey')
     const legs = dumbLegs(facts)
-    const seen = above(ids, election)
+    const seen = createClusterObserver(ids, election)
     seen.add(facts)
     for (let nowMs = 299_900; nowMs > 0; nowMs -= 1_370) {
       const expected = dumb(facts, nowMs)
@@ -90,7 +90,7 @@ describe('ClusterObserver', () => {
       const shown = scene.packets.filter(
         packet => packet.fate !== 'lost' && packet.departMs <= nowMs && packet.arriveMs >= nowMs,
       )
-      expect(shown.map(packet => `${packet.key.split('/')[0]} ${packet.waits ?? 'flies'}`).toSorted()).toEqual(
+      expect(shown.map(packet => `${packet.key.split('/')[0]} ${packet.heldAt ?? 'flies'}`).toSorted()).toEqual(
         legs
           .filter(leg => leg.fromMs <= nowMs && leg.toMs >= nowMs)
           .map(leg => `${leg.copy} ${leg.where}`)
@@ -107,8 +107,8 @@ describe('ClusterObserver', () => {
 
   test('gives the same scenes for facts added at once or one by one', () => {
     const facts = round(4, 'monkey')
-    const once = above(ids, election)
-    const piecewise = above(ids, election)
+    const once = createClusterObserver(ids, election)
+    const piecewise = createClusterObserver(ids, election)
     once.add(facts)
     for (const fact of facts) piecewise.add([fact])
     for (const nowMs of [0, 61_000, 131_000, 195_000])
@@ -118,8 +118,8 @@ describe('ClusterObserver', () => {
 
   test('discards only packets older than the retention time', () => {
     const facts = round(3, 'default')
-    const all = above(ids, election)
-    const short = above(ids, election, 20_000)
+    const all = createClusterObserver(ids, election)
+    const short = createClusterObserver(ids, election, 20_000)
     all.add(facts)
     for (const fact of facts) short.add([fact])
     const endMs = facts[facts.length - 1]?.atMs ?? 0
@@ -133,24 +133,24 @@ describe('ClusterObserver', () => {
 
   test('animates a partition between its two sides and labels when it heals', () => {
     const facts = round(3, 'default')
-    const seen = above(ids, election)
+    const seen = createClusterObserver(ids, election)
     seen.add(facts)
     const started = facts.find(fact => fact.kind === 'fault-started')
     const side = started?.kind === 'fault-started' ? (started.params as { side: string[] }).side : []
-    expect(seen.sceneAt(46_999, badges, look).cuts).toEqual([])
-    const open = seen.sceneAt(48_000, badges, look).cuts[0]
+    expect(seen.sceneAt(46_999, badges, look).partitions).toEqual([])
+    const open = seen.sceneAt(48_000, badges, look).partitions[0]
     expect(open?.sides.map(ids => ids.join()).toSorted()).toEqual(
       [side.join(), ids.filter(id => !side.includes(id)).join()].toSorted(),
     )
     expect(open).toMatchObject({ oneWay: false, progress: 1, label: 'cut since 00:47', sublabel: 'heals in 0:39' })
-    expect(seen.sceneAt(47_090, badges, look).cuts[0]?.progress).toBeCloseTo(0.25)
-    expect(seen.sceneAt(47_000, badges, { still: true }).cuts[0]?.progress).toBe(1)
-    expect(seen.sceneAt(87_090, badges, look).cuts[0]?.progress).toBeCloseTo(0.75)
-    expect(seen.sceneAt(87_360, badges, look).cuts).toEqual([])
+    expect(seen.sceneAt(47_090, badges, look).partitions[0]?.progress).toBeCloseTo(0.25)
+    expect(seen.sceneAt(47_000, badges, { isPaused: true }).partitions[0]?.progress).toBe(1)
+    expect(seen.sceneAt(87_090, badges, look).partitions[0]?.progress).toBeCloseTo(0.75)
+    expect(seen.sceneAt(87_360, badges, look).partitions).toEqual([])
   })
 
   test('labels nodes with names, notes and crash state', () => {
-    const seen = above(ids, election)
+    const seen = createClusterObserver(ids, election)
     const base = { atMs: 1_000, before: [], because: [] }
     seen.add([
       {
@@ -167,21 +167,25 @@ describe('ClusterObserver', () => {
       },
       { ...base, n: 1, kind: 'crashed', node: 'B', lostWrite: false },
     ])
-    const named: Look = {
-      names: seat => (seat === 2 ? null : `Student ${seat}`),
+    const named: SceneOptions = {
+      nameOf: seat => (seat === 2 ? null : `Student ${seat}`),
       students: seat => seat !== 2,
       selected: 'A',
       note: seat => (seat === 0 ? 'clock +1.0 s' : null),
     }
     const { nodes } = seen.sceneAt(3_500, badges, named)
-    expect(nodes[0]).toMatchObject({ selected: true, shape: 'circle', lines: ['Student 0', 'follows, clock +1.0 s'] })
-    expect(nodes[1]).toMatchObject({ state: 'crashed', lines: ['Student 1', 'crashed, back in 6 s'] })
+    expect(nodes[0]).toMatchObject({
+      selected: true,
+      shape: 'circle',
+      labelLines: ['Student 0', 'follows, clock +1.0 s'],
+    })
+    expect(nodes[1]).toMatchObject({ state: 'crashed', labelLines: ['Student 1', 'crashed, back in 6 s'] })
     // A power failure differs from a crash: unsynced writes are lost.
-    const cut = above(ids, election)
+    const cut = createClusterObserver(ids, election)
     cut.add([{ ...base, n: 0, kind: 'crashed', node: 'B', lostWrite: true }])
-    expect(cut.nodesAt(2_000, badges, look)[1]).toMatchObject({ state: 'crashed', lines: ['lost power'] })
-    expect(nodes[2]).toMatchObject({ shape: 'square', lines: ['bot', 'follows'] })
-    const short = seen.sceneAt(3_500, badges, { ...named, short: true }).nodes.map(node => node.lines)
+    expect(cut.nodesAt(2_000, badges, look)[1]).toMatchObject({ state: 'crashed', labelLines: ['lost power'] })
+    expect(nodes[2]).toMatchObject({ shape: 'square', labelLines: ['bot', 'follows'] })
+    const short = seen.sceneAt(3_500, badges, { ...named, isCompact: true }).nodes.map(node => node.labelLines)
     expect(short.slice(0, 3)).toEqual([['Student 0'], ['crashed, back in 6 s'], ['bot']])
   })
 })
@@ -239,10 +243,10 @@ describe('link fault statistics', () => {
     healed: true,
   })
   const statsText = (...facts: Fact[]) => {
-    const seen = above(ids, election)
+    const seen = createClusterObserver(ids, election)
     seen.add(facts)
     const fault = seen.faults[0]
-    return fault === undefined ? null : describeFaultStats(fault, seen.measured(fault))
+    return fault === undefined ? null : describeFaultStats(fault, seen.statsOf(fault))
   }
   const between = { from: ['A'], to: ['B'] }
   test("counts the fault's own losses against the messages sent over its links", () => {
@@ -303,7 +307,7 @@ describe('link fault statistics', () => {
 
 describe('one-way partitions', () => {
   const cutsOf = (from: string[], to: string[]) => {
-    const seen = above(ids, election)
+    const seen = createClusterObserver(ids, election)
     const links = from.flatMap(a => to.filter(b => b !== a).map((b): [string, string] => [a, b]))
     seen.add([
       {
@@ -323,7 +327,7 @@ describe('one-way partitions', () => {
     ])
     return seen
       .sceneAt(1_000, badges, look)
-      .cuts.map(cut => `${cut.sides[0].join('')}${cut.oneWay ? '>' : '|'}${cut.sides[1].join('')}`)
+      .partitions.map(cut => `${cut.sides[0].join('')}${cut.oneWay ? '>' : '|'}${cut.sides[1].join('')}`)
   }
   test('draws two groups as one partition', () => expect(cutsOf(['A', 'B'], ['C'])).toEqual(['AB>C']))
   test('draws a node that hears nobody as one partition', () => expect(cutsOf(ids, ['C'])).toEqual(['ABDE>C']))

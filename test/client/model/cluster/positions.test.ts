@@ -1,9 +1,9 @@
 // Tests the instructor view for rounds that begin at a start position.
 
 import { expect, test } from 'vitest'
-import { needsOf } from '#client/model/cluster/attention.ts'
-import type { ClusterSeen } from '#client/model/cluster/cockpit.ts'
-import { heldPlaces } from '#client/model/cluster/held.ts'
+import { findAttentionItems } from '#client/model/cluster/attention.ts'
+import type { ObservedCluster } from '#client/model/cluster/cockpit.ts'
+import { heldColumns } from '#client/model/cluster/held.ts'
 import { summarizeParams } from '#client/model/faults/form.ts'
 import { texts } from '#client/texts/cockpit.ts'
 import { findFirstCause } from '#shared/analysis/worst-first.ts'
@@ -23,14 +23,16 @@ test('reports a plan that waits for a milestone, ranking clusters with idle stud
     ({
       cluster,
       leaders: () => ['A'],
-      above: { violations: [] },
-      awaited: ({ chaos }: StartPosition, nowMs: number) =>
+      observer: { violations: [] },
+      awaitedMilestone: ({ chaos }: StartPosition, nowMs: number) =>
         awaitedMilestone([{ fromMs: 0, steps: chaos }], nowMs, () => isReached),
-    }) as unknown as ClusterSeen
+    }) as unknown as ObservedCluster
   const clusters = [clusterOf(0, false), clusterOf(1, true), clusterOf(2, false)]
   const idle = [{ cluster: 2, seat: 4, idleMs: 10_000, letters: 0, requests: 0, rule: 'stand', hasStandIn: false }]
   const attentionAt = (atMs: number) =>
-    needsOf(mission, 'L2', clusters, idle, () => atMs, [], figure8).map(({ cluster, kind }) => `${cluster} ${kind}`)
+    findAttentionItems(mission, 'L2', clusters, idle, () => atMs, [], figure8).map(
+      ({ cluster, kind }) => `${cluster} ${kind}`,
+    )
   expect(attentionAt(1_000)).toEqual([])
   expect(attentionAt(60_000)).toEqual(['2 held-up', '0 awaits'])
 })
@@ -44,8 +46,8 @@ test('has a text for every milestone', () => {
 
 test('aligns logs at the end of the longest, so that no entry appears to be missing', () => {
   const badge = (...places: number[]) => ({ recentItems: places.map(place => [place, 1, false]) }) as unknown as Badge
-  expect(heldPlaces([badge(1), badge(8, 9, 10), badge(7, 8, 9), badge()])).toEqual([8, 9, 10])
-  expect(heldPlaces([badge(), badge()])).toEqual([])
+  expect(heldColumns([badge(1), badge(8, 9, 10), badge(7, 8, 9), badge()])).toEqual([8, 9, 10])
+  expect(heldColumns([badge(), badge()])).toEqual([])
 })
 
 test('the debrief of Figure 8 points at the early commit, not at its symptoms', () => {

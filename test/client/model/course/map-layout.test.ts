@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { layOut, STOP_WIDTH } from '#client/model/course/map-layout.ts'
-import type { Way } from '#client/model/course/map-layout.ts'
+import { layOutCourseMap, STOP_WIDTH } from '#client/model/course/map-layout.ts'
+import type { MapEdge } from '#client/model/course/map-layout.ts'
 import { courseStops as registered } from '#shared/missions/registry.ts'
 import { eight, four, fourteen } from './planned.ts'
 
@@ -12,7 +12,7 @@ interface Box {
 }
 
 /** Returns an edge's straight segments as degenerate boxes. */
-const piecesOf = ({ points }: Way): Box[] =>
+const piecesOf = ({ points }: MapEdge): Box[] =>
   points.slice(1).map(([x, y], at) => {
     const [xBefore, yBefore] = points[at]!
     return {
@@ -36,7 +36,7 @@ describe.each([
   ['8 missions', eight],
   ['14 missions', fourteen],
 ])('course map of %s', (_, stops) => {
-  const { columns, rows, bands, cells, ways } = layOut(stops)
+  const { columns, rows, bands, cells, edges: ways } = layOutCourseMap(stops)
   const cellOf = (id: string) => cells.find(cell => cell.stop.id === id)!
 
   test("gives each stop its own cell in its part's band, in course order", () => {

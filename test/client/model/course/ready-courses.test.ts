@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest'
-import { classMinutes, nextStop, stopsIn } from '#client/model/course/ready-courses.ts'
+import { classMinutes, nextStop, stopsInCourse } from '#client/model/course/ready-courses.ts'
 import type { Course } from '#client/model/course/ready-courses.ts'
 import { eight, fourteen } from './planned.ts'
 
 test('an hour has one class, three weeks have nine, and a term has all', () => {
-  expect(stopsIn(fourteen, 'hour').map(classMinutes)).toEqual([60])
-  expect(stopsIn(fourteen, 'weeks').map(classMinutes)).toEqual([60, 50, 50, 50, 50, 50, 50, 50, 50])
-  expect(stopsIn(fourteen, 'term')).toEqual(fourteen)
+  expect(stopsInCourse(fourteen, 'hour').map(classMinutes)).toEqual([60])
+  expect(stopsInCourse(fourteen, 'weeks').map(classMinutes)).toEqual([60, 50, 50, 50, 50, 50, 50, 50, 50])
+  expect(stopsInCourse(fourteen, 'term')).toEqual(fourteen)
 })
 
 test('omits a class without a mission and does not move later ones up', () => {
   const stops = fourteen.filter(({ id }) => id !== 'lease')
-  expect(stopsIn(stops, 'weeks')).toEqual(eight)
+  expect(stopsInCourse(stops, 'weeks')).toEqual(eight)
 })
 
 test.each<[Course, string[], string | undefined]>([

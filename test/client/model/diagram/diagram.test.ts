@@ -1,24 +1,24 @@
 import { describe, expect, test } from 'vitest'
-import { LINES_MAX, NO_FILTER, chartOf, shows } from '#client/model/diagram/chart.ts'
-import type { Chart, Filter } from '#client/model/diagram/chart.ts'
+import { LINES_MAX, NO_FILTER, createChart, matchesFilter } from '#client/model/diagram/chart.ts'
+import type { Chart, MessageFilter } from '#client/model/diagram/chart.ts'
 import { lamportClocks } from '#client/model/diagram/axis.ts'
-import { intervals } from '#client/model/diagram/intervals.ts'
-import { linesOf, healthyLatencyMsMax } from '#client/model/diagram/lines.ts'
-import { isLineLit, isLit, litBy } from '#client/model/diagram/lit.ts'
-import { matchBeside, matching, searchTexts } from '#client/model/diagram/search.ts'
-import { downOf, tearsOf } from '#client/model/diagram/spans.ts'
+import { createIntervalTree } from '#client/model/diagram/intervals.ts'
+import { buildMessageLines, healthyLatencyMsMax } from '#client/model/diagram/lines.ts'
+import { isLineInCones, isInCones, computeCausalCones } from '#client/model/diagram/lit.ts'
+import { adjacentMatch, searchFacts, buildSearchIndex } from '#client/model/diagram/search.ts'
+import { findDowntimes, placePartitions } from '#client/model/diagram/spans.ts'
 import {
-  STRETCH_MS_MAX,
-  fitted,
-  following,
-  panned,
-  ticksOf,
-  whole,
-  within,
-  zoomed,
+  RANGE_MS_MAX,
+  defaultRange,
+  pageToPosition,
+  panRange,
+  axisTicks,
+  fullRange,
+  clampRange,
+  zoomRange,
 } from '#client/model/diagram/view.ts'
-import { roundSteps } from '#client/model/replay/replay.ts'
-import type { Round } from '#client/model/replay/replay.ts'
+import { buildReplayRound } from '#client/model/replay/replay.ts'
+import type { ReplayRound } from '#client/model/replay/replay.ts'
 import { describeFact } from '#client/localized/fact-words.ts'
 import { recordRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
@@ -28,11 +28,11 @@ import { scenarios } from '#shared/missions/index.ts'
 import type { FactNo } from '#shared/sim/model/types.ts'
 import { runToCompletion } from '#shared/recording/run-steps.ts'
 
-function roundOf(id: string, plan: Partial<HeadlessOptions> = {}): Round {
+function roundOf(id: string, plan: Partial<HeadlessOptions> = {}): ReplayRound {
   const mission = scenarios[id]
   if (mission === undefined) throw new Error(`the mission ${id} is gone`)
   return runToCompletion(
-    roundSteps(
+    buildReplayRound(
       replay(
         recordRound(mission, {
           seed: 1,
@@ -69,9 +69,9 @@ const rounds = [
   roundOf('logical-clocks', { seed: 3, durationMs: 120_000 }),
   roundOf('heartbeat'),
 ]
-const charts: { round: Round; chart: Chart }[] = rounds.flatMap(round => [
-  { round, chart: chartOf(round, 'true') },
-  { round, chart: chartOf(round, 'logical') },
+const charts: { round: ReplayRound; chart: Chart }[] = rounds.flatMap(round => [
+  { round, chart: createChart(round, 'true') },
+  { round, chart: createChart(round, 'logical') },
 ])
 
 describe('range queries', () => {
@@ -82,14 +82,14 @@ describe('range queries', () => {
         const from = Math.floor(draw() * 100)
         return { from, to: from + Math.floor(draw() * (draw() < 0.1 ? 100 : 12)) - 1 }
       }).sort((a, b) => a.from - b.from)
-      const tree = intervals(
+      const tree = createIntervalTree(
         all.map(one => one.from),
         all.map(one => one.to),
       )
       const from = Math.floor(draw() * 110) - 5
       const to = from + Math.floor(draw() * 30)
       const found: number[] = []
-      tree.touching(from, to, index => {
+      tree.forEachOverlapping(from, to, index => {
         found.push(index)
         return 'on'
       })
@@ -97,7 +97,7 @@ describe('range queries', () => {
         all.flatMap((one, index) => (one.to >= one.from && one.from <= to && one.to >= from ? [index] : [])),
       )
       let visitCount = 0
-      tree.touching(from, to, () => {
+      tree.forEachOverlapping(from, to, () => {
         visitCount++
         return 'stop'
       })
@@ -109,21 +109,24 @@ describe('range queries', () => {
     for (const { round, chart } of charts) {
       const draw = drawn(round.replayed.facts.length)
       const { facts } = round.replayed
-      const everything = chart.lines(whole(chart.axis), NO_FILTER, Infinity) ?? []
+      const everything = chart.lines(fullRange(chart.axis), NO_FILTER, Infinity) ?? []
       const kinds = [...new Set(everything.map(({ line }) => line.kind))]
       expect(everything.length).toBeGreaterThan(100)
       for (let run = 0; run < 60; run++) {
         const from = (draw() * 1.1 - 0.05) * chart.axis.end
         const view = { from, to: from + draw() ** 2 * chart.axis.end }
-        const filter: Filter = {
+        const filter: MessageFilter = {
           nodes: new Set(chart.nodes.filter(() => draw() < 0.2)),
           kinds: new Set(kinds.filter(() => draw() < 0.2)),
         }
         expect(chart.lines(view, filter, Infinity)).toEqual(
-          everything.filter(one => one.from <= view.to && one.to >= view.from && shows(filter, one.line)),
+          everything.filter(one => one.from <= view.to && one.to >= view.from && matchesFilter(filter, one.line)),
         )
         const inside = facts.filter(
-          fact => fact.node !== null && chart.axis.of(fact.n) >= view.from && chart.axis.of(fact.n) <= view.to,
+          fact =>
+            fact.node !== null &&
+            chart.axis.positionOf(fact.n) >= view.from &&
+            chart.axis.positionOf(fact.n) <= view.to,
         )
         expect(
           chart
@@ -133,7 +136,7 @@ describe('range queries', () => {
         ).toEqual(inside.map(fact => fact.n))
         expect(
           chart
-            .flags(view)
+            .clientEvents(view)
             .map(({ fact }) => fact)
             .sort((a, b) => a - b),
         ).toEqual(inside.flatMap(fact => (fact.kind === 'requested' || fact.kind === 'replied' ? [fact.n] : [])))
@@ -143,7 +146,7 @@ describe('range queries', () => {
 
   test('returns null above the limit, and the density counts each event once', () => {
     for (const { chart } of charts) {
-      const view = whole(chart.axis)
+      const view = fullRange(chart.axis)
       const all = chart.lines(view, NO_FILTER, Infinity)?.length ?? 0
       expect(chart.lines(view, NO_FILTER, all)).toHaveLength(all)
       expect(chart.lines(view, NO_FILTER, all - 1)).toBeNull()
@@ -165,7 +168,7 @@ describe('range queries', () => {
         const at = draw() * chart.axis.end
         const away = round.replayed.facts
           .filter(fact => fact.node === chart.nodes[seat])
-          .map(fact => Math.abs(chart.axis.of(fact.n) - at))
+          .map(fact => Math.abs(chart.axis.positionOf(fact.n) - at))
         expect(Math.abs((chart.nearest(seat, at)?.at ?? Infinity) - at)).toBe(Math.min(...away))
       }
     }
@@ -177,7 +180,7 @@ describe('message lines', () => {
     const seen = { delivered: 0, late: 0, lost: 0, open: 0, again: 0 }
     for (const round of rounds) {
       const { facts, recording } = round.replayed
-      const legsOf = grouped(linesOf(round), line => {
+      const legsOf = grouped(buildMessageLines(round), line => {
         const [sent, copy = '0'] = (line.packet.key.split('/')[0] ?? '').split('.')
         return `${sent} ${copy}`
       })
@@ -198,7 +201,7 @@ describe('message lines', () => {
           const delivered = own.find(one => one.kind === 'delivered')
           const lost = own.find(one => one.kind === 'lost')
           const wasHeld = own.some(one => one.kind === 'held')
-          expect(legs.filter(leg => leg.first)).toHaveLength(1)
+          expect(legs.filter(leg => leg.isFirstLeg)).toHaveLength(1)
           expect(legs.every(leg => leg.again === copy > 0)).toBe(true)
           expect(legs[0]?.ended ?? null).toBe(lost?.n ?? delivered?.n ?? null)
           expect(legs.some(leg => leg.fate === 'delivered' || leg.fate === 'late') || delivered === undefined).toBe(
@@ -231,7 +234,7 @@ describe('message lines', () => {
   })
 
   test("ends a downtime at the node's next crash, restart, pause or resume", () => {
-    const down = rounds.flatMap(round => downOf(round.replayed.facts).map(one => ({ one, round })))
+    const down = rounds.flatMap(round => findDowntimes(round.replayed.facts).map(one => ({ one, round })))
     expect(new Set(down.map(({ one }) => one.kind)).size).toBe(2)
     for (const { one, round } of down) {
       const next = round.replayed.facts.find(
@@ -252,11 +255,11 @@ describe('message lines', () => {
       parts: [{ sides: [[...left], [...right]] as const, oneWay: false }],
     })
     const lanes = (left: string, right: string) =>
-      tearsOf([part(left, right)], ['A', 'B', 'C', 'D', 'E'], 99).map(tear => tear.lane)
+      placePartitions([part(left, right)], ['A', 'B', 'C', 'D', 'E'], 99).map(tear => tear.lane)
     expect(lanes('AB', 'CDE')).toEqual([1])
     expect(lanes('AD', 'BCE')).toEqual([0, 2, 3])
     expect(lanes('B', 'E')).toEqual([1])
-    expect(tearsOf([part('A', 'BCDE')], ['A', 'B', 'C', 'D', 'E'], 99)[0]).toMatchObject({
+    expect(placePartitions([part('A', 'BCDE')], ['A', 'B', 'C', 'D', 'E'], 99)[0]).toMatchObject({
       fromMs: 10,
       toMs: 99,
       oneWay: false,
@@ -281,13 +284,15 @@ describe('logical time', () => {
 
   test("orders messages and each node's events from left to right", () => {
     for (const { round, chart } of charts.filter(one => one.chart.axis.kind === 'logical')) {
-      const lines = chart.lines(whole(chart.axis), NO_FILTER, Infinity) ?? []
+      const lines = chart.lines(fullRange(chart.axis), NO_FILTER, Infinity) ?? []
       expect(lines.filter(one => one.to <= one.from)).toEqual([])
       for (const node of chart.nodes) {
-        const places = round.replayed.facts.filter(fact => fact.node === node).map(fact => chart.axis.of(fact.n))
+        const places = round.replayed.facts
+          .filter(fact => fact.node === node)
+          .map(fact => chart.axis.positionOf(fact.n))
         expect(places.every((at, n) => n === 0 || at > (places[n - 1] ?? 0))).toBe(true)
       }
-      expect(chart.tears).toEqual([])
+      expect(chart.partitions).toEqual([])
     }
   })
 })
@@ -324,12 +329,12 @@ describe('causal cones', () => {
       for (const n of [...chosen, ...(lost === undefined ? [] : [lost.n])]) {
         const past = reached(n, one => facts[one]?.before ?? [])
         const future = reached(n, one => after[one] ?? [])
-        const lit = litBy(n, facts, nodes, knowledge)
+        const lit = computeCausalCones(n, facts, nodes, knowledge)
         expect(
           facts.filter(
             fact =>
               fact.node !== null &&
-              isLit(lit, nodes.indexOf(fact.node), fact.n) !== (past.has(fact.n) || future.has(fact.n)),
+              isInCones(lit, nodes.indexOf(fact.node), fact.n) !== (past.has(fact.n) || future.has(fact.n)),
           ),
         ).toEqual([])
         for (const fact of facts) {
@@ -339,7 +344,7 @@ describe('causal cones', () => {
               const one = facts[cause]
               return one?.kind === 'sent' && one.message === fact.message
             }) ?? -1
-          expect(isLineLit(lit, nodes.indexOf(fact.from), nodes.indexOf(fact.node), sent, fact.n)).toBe(
+          expect(isLineInCones(lit, nodes.indexOf(fact.from), nodes.indexOf(fact.node), sent, fact.n)).toBe(
             (past.has(sent) && past.has(fact.n)) || future.has(sent) || n === fact.n,
           )
         }
@@ -349,20 +354,20 @@ describe('causal cones', () => {
 })
 
 describe('search', () => {
-  const round = rounds[1] as Round
+  const round = rounds[1] as ReplayRound
   const { facts } = round.replayed
-  const texts = runToCompletion(searchTexts(facts, round.mission))
+  const texts = runToCompletion(buildSearchIndex(facts, round.mission))
 
   test('matches facts that contain every term in their description, message, kind or command', () => {
-    expect(matching(texts, '  ')).toEqual([])
+    expect(searchFacts(texts, '  ')).toEqual([])
     for (const fact of facts.filter((_, n) => n % 97 === 0)) {
       const description = describeFact(fact, round.mission)
-      expect(matching(texts, description.toUpperCase())).toContain(fact.n)
+      expect(searchFacts(texts, description.toUpperCase())).toContain(fact.n)
     }
     const sent = facts.filter(fact => fact.kind === 'sent').filter((_, n) => n % 29 === 0)
     expect(sent.length).toBeGreaterThan(5)
-    for (const fact of sent) expect(matching(texts, `${fact.message} sent`)).toContain(fact.n)
-    const found = matching(texts, 'customer write')
+    for (const fact of sent) expect(searchFacts(texts, `${fact.message} sent`)).toContain(fact.n)
+    const found = searchFacts(texts, 'customer write')
     expect(found.length).toBeGreaterThan(0)
     expect(found).toEqual(
       facts.flatMap(fact => {
@@ -374,11 +379,11 @@ describe('search', () => {
 
   test('steps through matches in both directions and wraps around', () => {
     expect([
-      matchBeside([3, 8], 3, 1),
-      matchBeside([3, 8], 8, 1),
-      matchBeside([3, 8], 3, -1),
-      matchBeside([3, 8], 5, -1),
-      matchBeside([], 5, 1),
+      adjacentMatch([3, 8], 3, 1),
+      adjacentMatch([3, 8], 8, 1),
+      adjacentMatch([3, 8], 3, -1),
+      adjacentMatch([3, 8], 5, -1),
+      adjacentMatch([], 5, 1),
     ]).toEqual([8, 3, 8, 3, null])
   })
 })
@@ -389,44 +394,44 @@ describe('visible range', () => {
     expect(walks.length).toBeGreaterThan(0)
     for (const { round, walk } of walks) {
       for (const kind of ['true', 'logical'] as const) {
-        const { axis } = chartOf(round, kind)
-        const view = fitted(axis, walk, 0)
+        const { axis } = createChart(round, kind)
+        const view = defaultRange(axis, walk, 0)
         const last = walk.steps.at(-1)?.fact.n ?? walk.n
-        expect(view.from).toBeLessThanOrEqual(axis.of(last))
-        expect(view.to).toBeGreaterThanOrEqual(axis.of(last))
-        expect(kind === 'logical' || view.to - view.from <= STRETCH_MS_MAX).toBe(true)
+        expect(view.from).toBeLessThanOrEqual(axis.positionOf(last))
+        expect(view.to).toBeGreaterThanOrEqual(axis.positionOf(last))
+        expect(kind === 'logical' || view.to - view.from <= RANGE_MS_MAX).toBe(true)
       }
     }
   })
 
   test('stays within the round, zooms around a fixed point and pages after the cursor', () => {
-    const { axis } = chartOf(rounds[0] as Round, 'true')
+    const { axis } = createChart(rounds[0] as ReplayRound, 'true')
     const draw = drawn(9)
     let stayed = 0
     for (let run = 0; run < 300; run++) {
       const from = draw() * axis.end
-      const view = within(axis, { from, to: from + draw() * 40_000 })
+      const view = clampRange(axis, { from, to: from + draw() * 40_000 })
       const share = draw()
       const point = view.from + share * (view.to - view.from)
       for (const next of [
-        zoomed(axis, view, 0.5 + draw(), point),
-        panned(axis, view, draw() * 4 - 2),
-        following(axis, view, draw() * axis.end),
+        zoomRange(axis, view, 0.5 + draw(), point),
+        panRange(axis, view, draw() * 4 - 2),
+        pageToPosition(axis, view, draw() * axis.end),
       ]) {
         expect(next.to - next.from).toBeLessThanOrEqual(axis.end * 1.1 + 1)
         expect(next.to).toBeGreaterThan(0)
         expect(next.from).toBeLessThan(axis.end)
       }
-      const near = zoomed(axis, view, 0.8, point)
+      const near = zoomRange(axis, view, 0.8, point)
       const atEdge = near.from <= 0 || near.to >= axis.end || near.to - near.from <= 200
       stayed += atEdge ? 0 : 1
       expect(atEdge || Math.abs((point - near.from) / (near.to - near.from) - share) < 1e-6).toBe(true)
       const place = draw() * axis.end
-      const turned = following(axis, view, place)
+      const turned = pageToPosition(axis, view, place)
       expect(place).toBeGreaterThanOrEqual(turned.from)
       expect(place).toBeLessThanOrEqual(turned.to)
       expect(turned === view).toBe(place >= view.from && place <= view.to)
-      expect(ticksOf(axis, view, 8).length).toBeLessThanOrEqual(9)
+      expect(axisTicks(axis, view, 8).length).toBeLessThanOrEqual(9)
     }
     expect(stayed).toBeGreaterThan(50)
   })

@@ -1,7 +1,15 @@
 import { describe, expect, test } from 'vitest'
-import { comingOf, moved, notBegun, restOf, stillToCome, withAdded, without } from '#client/model/faults/plan-edit.ts'
-import { FRAGMENT_MAX } from '#client/link/storage/packed-fragment.ts'
-import { planFragment, planInFragment } from '#client/link/storage/plan-link.ts'
+import {
+  pendingSteps,
+  withStepMoved,
+  dropStarted,
+  pendingStepsToPlan,
+  dropStartedOrPast,
+  addStep,
+  withoutStep,
+} from '#client/model/faults/plan-edit.ts'
+import { FRAGMENT_CHARS_MAX } from '#client/link/storage/packed-fragment.ts'
+import { encodePlanFragment, decodePlanFragment } from '#client/link/storage/plan-link.ts'
 import { jitterSteps } from '#shared/chaos/mission-plan.ts'
 import { repeatPerLap, randomStepsForLap } from '#shared/chaos/repeat-plan.ts'
 import { parsePlan } from '#shared/chaos/validate-plan.ts'
@@ -12,7 +20,7 @@ import { scenarios } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import type { PlannedFault, PlanStep } from '#shared/sim/model/plan.ts'
 import type { ActivePlan } from '#shared/wire/messages.ts'
-import type { FaultSeen } from '#client/model/cluster/fault-effects.ts'
+import type { ObservedFault } from '#client/model/cluster/fault-effects.ts'
 
 const election = scenarios['election'] as Mission
 const endMs = 600_000
@@ -35,7 +43,7 @@ const plan = (steps: readonly PlanStep[], title = 'Thursday'): FaultPlan => ({
 const times = (coming: readonly { atMs: number }[]): number[] => coming.map(({ atMs }) => atMs)
 
 describe('editing pending steps', () => {
-  const coming = comingOf(
+  const coming = pendingSteps(
     [begun([cut(30_000), cut(90_000), { do: 'halt', atMs: 200_000 }]), begun([cut(10_000)], 'p7', 60_000)],
     [],
     40_000,
@@ -46,16 +54,16 @@ describe('editing pending steps', () => {
     expect(times(coming)).toEqual([70_000, 90_000, 200_000]))
   test('moves a step, also past others, but not before now or beyond the round', () => {
     const key = coming[0]!.key
-    expect(times(moved(coming, key, 1_000, 40_000, endMs))).toEqual([71_000, 90_000, 200_000])
-    const late = moved(coming, key, 30_000, 40_000, endMs)
+    expect(times(withStepMoved(coming, key, 1_000, 40_000, endMs))).toEqual([71_000, 90_000, 200_000])
+    const late = withStepMoved(coming, key, 30_000, 40_000, endMs)
     expect([times(late), late[1]!.key]).toEqual([[90_000, 100_000, 200_000], key])
-    expect(times(moved(coming, key, -60_000, 40_000.4, endMs))[0]).toBe(40_001)
-    expect(times(moved(coming, coming[2]!.key, 900_000, 40_000, endMs))[2]).toBe(599_000)
-    expect(moved(coming, 'nothing', 1_000, 0, endMs)).toEqual(coming)
+    expect(times(withStepMoved(coming, key, -60_000, 40_000.4, endMs))[0]).toBe(40_001)
+    expect(times(withStepMoved(coming, coming[2]!.key, 900_000, 40_000, endMs))[2]).toBe(599_000)
+    expect(withStepMoved(coming, 'nothing', 1_000, 0, endMs)).toEqual(coming)
   })
   test('removes a step and inserts one in time order', () => {
-    expect(times(without(coming, coming[1]!.key))).toEqual([70_000, 200_000])
-    expect(times(withAdded(coming, cut(0, { type: 'pause', params: { nodes: ['any'] } }), 80_000.2))).toEqual([
+    expect(times(withoutStep(coming, coming[1]!.key))).toEqual([70_000, 200_000])
+    expect(times(addStep(coming, cut(0, { type: 'pause', params: { nodes: ['any'] } }), 80_000.2))).toEqual([
       70_000, 80_001, 90_000, 200_000,
     ])
   })
@@ -68,8 +76,8 @@ describe('editing pending steps', () => {
       ]) {
         const all = [begun(repeatPerLap(ROUND_MS_MAX, () => steps))]
         for (const nowMs of [0, 100_000, 1_000_000]) {
-          const shown = comingOf(all, [], nowMs, ROUND_MS_MAX)
-          const rest = restOf('x'.repeat(80), shown, [], nowMs)
+          const shown = pendingSteps(all, [], nowMs, ROUND_MS_MAX)
+          const rest = pendingStepsToPlan('x'.repeat(80), shown, [], nowMs)
           expect(shown.length).toBeGreaterThan(8)
           expect(parsePlan(rest, { mission, nodes })).toMatchObject({ ok: true })
         }
@@ -77,13 +85,13 @@ describe('editing pending steps', () => {
     }
   })
   test('converts to a valid plan with the same steps at the same absolute times', () => {
-    const rest = restOf('Rest', coming, [], 50_000)
+    const rest = pendingStepsToPlan('Rest', coming, [], 50_000)
     expect(parsePlan(rest, { mission: election, nodes: 5 })).toEqual({ ok: true, plan: rest })
     expect(rest.steps.map(({ atMs }) => atMs)).toEqual([20_000, 40_000, 150_000])
     expect(rest.steps[2]).toEqual({ do: 'halt', atMs: 150_000 })
     expect(rest.steps[0]).toMatchObject({ type: 'partition', params: { side: ['leader'] }, durationMs: 20_000 })
     // An overdue step runs at once.
-    expect(restOf('Rest', coming, [], 75_000).steps[0]!.atMs).toBe(0)
+    expect(pendingStepsToPlan('Rest', coming, [], 75_000).steps[0]!.atMs).toBe(0)
   })
 
   test('preserves an `after` condition, or converts it to a time if its target has started', () => {
@@ -109,15 +117,15 @@ describe('editing pending steps', () => {
       endedMs: null,
       endsAtMs: 30_000,
     } as never
-    const rest = restOf('Rest', comingOf(waiting, [fault], 20_000, endMs), [fault], 20_000)
+    const rest = pendingStepsToPlan('Rest', pendingSteps(waiting, [fault], 20_000, endMs), [fault], 20_000)
     expect(parsePlan(rest, { mission: election, nodes: 5 })).toMatchObject({ ok: true })
     const [freed, waits, second] = rest.steps as [PlannedFault, PlannedFault, PlannedFault]
     expect([freed.when, freed.atMs]).toEqual([undefined, 15_000])
     expect(waits.when).toEqual({ kind: 'after', fault: second.id, ms: 3_000 })
     // The same id in another plan is a different fault.
-    const other = restOf(
+    const other = pendingStepsToPlan(
       'Rest',
-      comingOf([begun([cut(50_000, { id: 'first' })], 'p4'), ...waiting], [], 5_000, endMs),
+      pendingSteps([begun([cut(50_000, { id: 'first' })], 'p4'), ...waiting], [], 5_000, endMs),
       [],
       5_000,
     )
@@ -141,7 +149,7 @@ describe('editing pending steps', () => {
       endedMs: null,
       endsAtMs: startedMs + 20_000,
     }) as never
-  const waits = comingOf(
+  const waits = pendingSteps(
     [
       begun([
         cut(30_000, { id: 'w', when: { kind: 'leader', forMs: 5_000 } }),
@@ -156,24 +164,24 @@ describe('editing pending steps', () => {
 
   test('retains a conditional step past its time until it starts, and drops other past steps', () => {
     expect(times(waits)).toEqual([30_000, 70_000, 90_000])
-    expect(times(stillToCome(waits, [], 80_000, 40_000))).toEqual([30_000, 90_000])
-    expect(times(stillToCome(waits, [began('w', 45_000)], 80_000, 40_000))).toEqual([90_000])
+    expect(times(dropStartedOrPast(waits, [], 80_000, 40_000))).toEqual([30_000, 90_000])
+    expect(times(dropStartedOrPast(waits, [began('w', 45_000)], 80_000, 40_000))).toEqual([90_000])
     // A start in a replacement plan also counts. An earlier start belongs to an earlier step with that id.
-    expect(times(stillToCome(waits, [began('p12.w', 45_000)], 50_000, 40_000))).toEqual([70_000, 90_000])
-    expect(times(stillToCome(waits, [began('p12.w', 35_000), began('p12.cow', 45_000)], 50_000, 40_000))).toEqual([
-      30_000, 70_000, 90_000,
-    ])
+    expect(times(dropStartedOrPast(waits, [began('p12.w', 45_000)], 50_000, 40_000))).toEqual([70_000, 90_000])
+    expect(times(dropStartedOrPast(waits, [began('p12.w', 35_000), began('p12.cow', 45_000)], 50_000, 40_000))).toEqual(
+      [30_000, 70_000, 90_000],
+    )
   })
   test('drops steps that started during an edit, but not overdue ones that have not started', () => {
     const plain = waits[1]!
-    expect(times(notBegun(waits, [began('plan1', 70_000)], 69_900))).toEqual([30_000, 90_000])
-    expect(times(notBegun([{ ...plain, atMs: 69_950 }], [], 69_900))).toEqual([69_950])
+    expect(times(dropStarted(waits, [began('plan1', 70_000)], 69_900))).toEqual([30_000, 90_000])
+    expect(times(dropStarted([{ ...plain, atMs: 69_950 }], [], 69_900))).toEqual([69_950])
   })
   test('preserves ids across plans and avoids the positional ids of halts', () => {
-    const rest = restOf('Rest', waits, [], 40_000)
-    const again = comingOf([{ name: 'p5', fromMs: 40_000, steps: rest.steps, seed: null }], [], 50_000, endMs)
+    const rest = pendingStepsToPlan('Rest', waits, [], 40_000)
+    const again = pendingSteps([{ name: 'p5', fromMs: 40_000, steps: rest.steps, seed: null }], [], 50_000, endMs)
     expect(again.map(({ id }) => id).slice(0, 2)).toEqual(['w', 'plan1'])
-    const early = restOf(
+    const early = pendingStepsToPlan(
       'Rest',
       [waits[2]!, ...[0, 1].map(n => ({ ...waits[1]!, id: `plan${n}` })), { ...waits[1]!, plan: 'p9' }],
       [],
@@ -196,9 +204,9 @@ describe('plan in a URL', () => {
       plan([], 'Ñandú "1" & <b>'),
       plan(Array.from({ length: 40 }, (_, n) => cut(n * 1_000, { id: `s${n}` }))),
     ]) {
-      const fragment = await planFragment(one)
+      const fragment = await encodePlanFragment(one)
       expect(fragment).toMatch(/^#plan=[\w-]+$/)
-      expect(await planInFragment(fragment ?? '')).toEqual({ ok: true, plan: one })
+      expect(await decodePlanFragment(fragment ?? '')).toEqual({ ok: true, plan: one })
     }
   })
   test('is null if the plan is too long', async () => {
@@ -209,30 +217,31 @@ describe('plan in a URL', () => {
         }),
       ),
     )
-    expect(await planFragment(long)).toBeNull()
+    expect(await encodePlanFragment(long)).toBeNull()
   })
   test('returns null without a plan and an error for a corrupt one, and never throws', async () => {
-    for (const none of ['', '#', '#ABC234', '#ABC234.secret', 'plan=x']) expect(await planInFragment(none)).toBeNull()
-    const whole = (await planFragment(plan([cut(1_000)]))) ?? ''
+    for (const none of ['', '#', '#ABC234', '#ABC234.secret', 'plan=x'])
+      expect(await decodePlanFragment(none)).toBeNull()
+    const whole = (await encodePlanFragment(plan([cut(1_000)]))) ?? ''
     for (const broken of [
       '#plan=',
       '#plan=%%%',
       '#plan=AAAA',
       whole.slice(0, -3),
       `${whole}x`,
-      `#plan=${'A'.repeat(FRAGMENT_MAX)}`,
+      `#plan=${'A'.repeat(FRAGMENT_CHARS_MAX)}`,
     ])
-      expect(await planInFragment(broken)).toEqual({ ok: false, error: null })
-    const wrong = (await planFragment({ ...plan([]), format: 'netsplit-plan/9' } as never)) ?? ''
-    expect(await planInFragment(wrong)).toMatchObject({
+      expect(await decodePlanFragment(broken)).toEqual({ ok: false, error: null })
+    const wrong = (await encodePlanFragment({ ...plan([]), format: 'netsplit-plan/9' } as never)) ?? ''
+    expect(await decodePlanFragment(wrong)).toMatchObject({
       ok: false,
       error: { code: 'other-format', actual: { code: 'value', text: '"netsplit-plan/9"' } },
     })
   })
   test('rejects a decompression bomb', async () => {
-    const bomb = await planFragment({ ...plan([]), title: ' '.repeat(60_000) })
+    const bomb = await encodePlanFragment({ ...plan([]), title: ' '.repeat(60_000) })
     expect(bomb).not.toBeNull()
-    expect(await planInFragment(bomb ?? '')).toMatchObject({ ok: false })
+    expect(await decodePlanFragment(bomb ?? '')).toMatchObject({ ok: false })
     const packed = new Uint8Array(
       await new Response(
         new Blob([new Uint8Array(5_000_000)]).stream().pipeThrough(new CompressionStream('deflate-raw')),
@@ -242,15 +251,15 @@ describe('plan in a URL', () => {
       .replaceAll('+', '-')
       .replaceAll('/', '_')
       .replace(/=+$/, '')}`
-    expect(huge.length).toBeLessThan(FRAGMENT_MAX)
-    expect(await planInFragment(huge)).toEqual({ ok: false, error: null })
+    expect(huge.length).toBeLessThan(FRAGMENT_CHARS_MAX)
+    expect(await decodePlanFragment(huge)).toEqual({ ok: false, error: null })
   })
 })
 
 test('a conditional halt stays pending while an earlier fault is active, and retains its condition', () => {
   const halt: PlanStep = { do: 'halt', atMs: 30_000, when: { kind: 'reached', milestone: 'mended' } }
-  const acting = { id: 'cut', startedMs: 0, endedMs: null } as FaultSeen
-  const comingWith = (fault: FaultSeen) => comingOf([begun([halt])], [fault], 50_000, endMs)
-  expect(restOf('Rest', comingWith(acting), [acting], 50_000).steps).toEqual([{ ...halt, atMs: 0 }])
+  const acting = { id: 'cut', startedMs: 0, endedMs: null } as ObservedFault
+  const comingWith = (fault: ObservedFault) => pendingSteps([begun([halt])], [fault], 50_000, endMs)
+  expect(pendingStepsToPlan('Rest', comingWith(acting), [acting], 50_000).steps).toEqual([{ ...halt, atMs: 0 }])
   expect(comingWith({ ...acting, endedMs: 45_000 })).toEqual([])
 })

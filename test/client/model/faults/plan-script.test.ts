@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { above } from '#client/model/cluster/observer.ts'
-import { fileName, lengthMs, scriptOf, toCome } from '#client/model/faults/plan-script.ts'
-import { groupOf } from '#client/model/faults/groups.ts'
+import { createClusterObserver } from '#client/model/cluster/observer.ts'
+import { planFileName, planDurationMs, exportPlan, upcomingSteps } from '#client/model/faults/plan-script.ts'
+import { faultGroupOf } from '#client/model/faults/groups.ts'
 import { faults } from '#shared/faults/index.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
 import { parsePlan } from '#shared/chaos/validate-plan.ts'
@@ -17,10 +17,13 @@ const election = scenarios['election'] as Mission
 const ids = ['A', 'B', 'C', 'D', 'E']
 const endMs = 300_000
 
-function played(chaos: 'monkey' | 'default' | FaultPlan, seed = 4): { facts: Fact[]; seen: ReturnType<typeof above> } {
+function played(
+  chaos: 'monkey' | 'default' | FaultPlan,
+  seed = 4,
+): { facts: Fact[]; seen: ReturnType<typeof createClusterObserver> } {
   const facts: Fact[] = []
   playRound(election, { seed, nodes: 5, durationMs: endMs, rules: 'good', chaos }, fact => facts.push(fact))
-  const seen = above(ids, election)
+  const seen = createClusterObserver(ids, election)
   seen.add(facts)
   return { facts, seen }
 }
@@ -32,7 +35,7 @@ const beginnings = (facts: readonly Fact[]) =>
 describe('exportPlan', () => {
   test.each([4, 10, 34])('reproduces the same faults, nodes and durations after saving and loading: seed %i', seed => {
     const { facts, seen } = played('monkey', seed)
-    const saved = scriptOf('Monday', 'election', seen.faults, [], endMs, endMs)
+    const saved = exportPlan('Monday', 'election', seen.faults, [], endMs, endMs)
     const read = parsePlan(encodePlan(saved), { mission: election, nodes: 5 })
     expect(read).toEqual({ ok: true, plan: saved })
     expect(beginnings(facts).length).toBeGreaterThan(5)
@@ -53,13 +56,13 @@ describe('exportPlan', () => {
       nodes: [],
       links: [],
     })
-    const seen = above(ids, election)
+    const seen = createClusterObserver(ids, election)
     seen.add([
       start(1, 'h4'),
       start(2, 'h5'),
       { ...base, n: 3, atMs: 7_000, kind: 'fault-ended', node: null, fault: 'h4', type: 'ring', healed: true },
     ])
-    expect(scriptOf('x', 'election', seen.faults, [], 9_000, endMs).steps).toEqual([
+    expect(exportPlan('x', 'election', seen.faults, [], 9_000, endMs).steps).toEqual([
       { do: 'fault', id: 's1', atMs: 1_000, type: 'ring', params: {}, durationMs: 6_000 },
       { do: 'fault', id: 's2', atMs: 2_000, type: 'ring', params: {}, durationMs: null },
     ])
@@ -87,7 +90,7 @@ describe('exportPlan', () => {
       ],
     }
     const base = { before: [], because: [] }
-    const seen = above(ids, election)
+    const seen = createClusterObserver(ids, election)
     seen.add([
       {
         ...base,
@@ -103,13 +106,13 @@ describe('exportPlan', () => {
         links: [],
       },
     ])
-    expect(toCome([begun], seen.faults, 12_500, endMs).map(({ id, atMs }) => [id, atMs])).toEqual([
+    expect(upcomingSteps([begun], seen.faults, 12_500, endMs).map(({ id, atMs }) => [id, atMs])).toEqual([
       ['b', 12_000],
       ['d', 13_000],
       ['c', 30_000],
       ['plan4', 70_000],
     ])
-    const saved = scriptOf('x', 'election', seen.faults, [begun], 12_500, endMs)
+    const saved = exportPlan('x', 'election', seen.faults, [begun], 12_500, endMs)
     expect(saved.seed).toBe(9)
     expect(saved.steps).toEqual([
       { do: 'fault', id: 's1', atMs: 11_000, type: 'crash', params: { nodes: ['C'] }, durationMs: 5_000 },
@@ -124,7 +127,7 @@ describe('exportPlan', () => {
     const begun = [{ name: '', steps: election.chaos, seed: null, fromMs: 0 }]
     const left = [0, 100_000, 200_000, endMs].map(
       nowMs =>
-        toCome(
+        upcomingSteps(
           begun,
           seen.faults.filter(fault => fault.startedMs <= nowMs),
           nowMs,
@@ -137,7 +140,7 @@ describe('exportPlan', () => {
   })
   test('tracks two starts of the same plan separately', () => {
     const steps: PlanStep[] = [{ do: 'fault', id: 'a', atMs: 10_000, type: 'ring', params: {}, durationMs: 1_000 }]
-    const seen = above(ids, election)
+    const seen = createClusterObserver(ids, election)
     const begun = [
       { name: 'p7', fromMs: 0, steps, seed: null },
       { name: 'p8', fromMs: 5_000, steps, seed: null },
@@ -158,20 +161,20 @@ describe('exportPlan', () => {
         links: [],
       },
     ])
-    expect(toCome(begun, seen.faults, 11_000, endMs).map(({ atMs }) => atMs)).toEqual([15_000])
+    expect(upcomingSteps(begun, seen.faults, 11_000, endMs).map(({ atMs }) => atMs)).toEqual([15_000])
   })
   test("computes a plan's duration and file name", () => {
     expect(
-      lengthMs({
+      planDurationMs({
         steps: [
           { do: 'halt', atMs: 5_000 },
           { do: 'fault', atMs: 1_000, type: 'ring', params: {}, durationMs: 9_000 },
         ],
       }),
     ).toBe(10_000)
-    expect(lengthMs({ steps: [] })).toBe(0)
-    expect(fileName('Thursday group, round 1: Ähre')).toBe('thursday-group-round-1-ähre.plan.json')
-    expect(fileName('///')).toBe('netsplit.plan.json')
+    expect(planDurationMs({ steps: [] })).toBe(0)
+    expect(planFileName('Thursday group, round 1: Ähre')).toBe('thursday-group-round-1-ähre.plan.json')
+    expect(planFileName('///')).toBe('netsplit.plan.json')
   })
 })
 
@@ -183,7 +186,7 @@ test('the palette groups faults by what they affect', () => {
     nodes: ['crash', 'power-cut', 'restart', 'pause', 'slow-node'],
     clocks: ['clock-bump', 'clock-strobe', 'clock-drift'],
   }
-  const groups = Object.fromEntries(Object.entries(faults).map(([type, fault]) => [type, groupOf(fault)]))
+  const groups = Object.fromEntries(Object.entries(faults).map(([type, fault]) => [type, faultGroupOf(fault)]))
   for (const [group, types] of Object.entries(expected))
     for (const type of types) expect(groups[type], type).toBe(group)
 })

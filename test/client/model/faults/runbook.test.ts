@@ -1,7 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import { digitOf } from '#client/model/student/digit-key.ts'
-import { already, dueIn, firstSentence, onlyCaused } from '#client/model/faults/runbook.ts'
-import type { Due, RunbookEntry } from '#client/model/faults/runbook.ts'
+import {
+  runbookEntryStatus,
+  scheduleRunbook,
+  firstSentence,
+  dropUncausedEntries,
+} from '#client/model/faults/runbook.ts'
+import type { ScheduledEntry, RunbookEntry } from '#client/model/faults/runbook.ts'
 import { familiesOf } from '#client/components/stage/packet-legend.tsx'
 import { missionSteps } from '#shared/chaos/mission-plan.ts'
 import { scenarios } from '#shared/missions/index.ts'
@@ -27,10 +32,11 @@ describe('runbook status', () => {
       const own = mission.lesson.runbook.filter(({ faultType: does }) => does !== undefined)
       expect(own.length).toBeGreaterThan(0)
       for (const entry of own) {
-        expect(already(mission.lesson.runbook, entry, [], planned(mission.chaos), 0)?.how, `at ${entry.atMs}`).toBe(
-          'comes',
-        )
-        expect(already(mission.lesson.runbook, entry, [], [], entry.atMs)).toBeNull()
+        expect(
+          runbookEntryStatus(mission.lesson.runbook, entry, [], planned(mission.chaos), 0)?.state,
+          `at ${entry.atMs}`,
+        ).toBe('comes')
+        expect(runbookEntryStatus(mission.lesson.runbook, entry, [], [], entry.atMs)).toBeNull()
       }
       // A plan step at the exact time of an entry without a fault would make the instructor inject it a second time.
       const same = mission.lesson.runbook.filter(
@@ -42,21 +48,29 @@ describe('runbook status', () => {
 
   test('goes from upcoming to active to done, is done at once if manual, and is null without a plan', () => {
     const plan = planned(heartbeat.chaos)
-    expect(already(runbook, crash, [], plan, 60_000)).toEqual({ how: 'comes', atMs: crash.atMs })
-    expect(already(runbook, crash, [ran('crash', 70_000, null)], [], 71_000)).toEqual({ how: 'now', atMs: 70_000 })
-    expect(already(runbook, crash, [ran('crash', 70_000, 100_000)], [], 99_000)?.how).toBe('now')
-    expect(already(runbook, crash, [ran('crash', 70_000, 100_000)], [], 101_000)).toEqual({ how: 'done', atMs: 70_000 })
-    expect(already(runbook, crash, [ran('crash', 74_000, null, 'h12')], [], 75_000)).toEqual({
-      how: 'done',
+    expect(runbookEntryStatus(runbook, crash, [], plan, 60_000)).toEqual({ state: 'comes', atMs: crash.atMs })
+    expect(runbookEntryStatus(runbook, crash, [ran('crash', 70_000, null)], [], 71_000)).toEqual({
+      state: 'now',
+      atMs: 70_000,
+    })
+    expect(runbookEntryStatus(runbook, crash, [ran('crash', 70_000, 100_000)], [], 99_000)?.state).toBe('now')
+    expect(runbookEntryStatus(runbook, crash, [ran('crash', 70_000, 100_000)], [], 101_000)).toEqual({
+      state: 'done',
+      atMs: 70_000,
+    })
+    expect(runbookEntryStatus(runbook, crash, [ran('crash', 74_000, null, 'h12')], [], 75_000)).toEqual({
+      state: 'done',
       atMs: 74_000,
     })
-    expect(already(runbook, crash, [ran('crash', 74_000, null, 'h12-laptop')], [], 75_000)?.how).toBe('done')
-    expect(already(runbook, crash, [], [], 75_000)).toBeNull()
+    expect(runbookEntryStatus(runbook, crash, [ran('crash', 74_000, null, 'h12-laptop')], [], 75_000)?.state).toBe(
+      'done',
+    )
+    expect(runbookEntryStatus(runbook, crash, [], [], 75_000)).toBeNull()
   })
 
   test('ignores faults of another type or at another time', () => {
     expect(
-      already(
+      runbookEntryStatus(
         runbook,
         crash,
         [ran('pause', 70_000, null), ran('crash', 20_000, 40_000)],
@@ -67,30 +81,33 @@ describe('runbook status', () => {
         75_000,
       ),
     ).toBeNull()
-    expect(already(runbook, entryAt(0), [ran('latency', 0, null)], planned(heartbeat.chaos), 0)).toBeNull()
+    expect(runbookEntryStatus(runbook, entryAt(0), [ran('latency', 0, null)], planned(heartbeat.chaos), 0)).toBeNull()
   })
 
   test('delays entries while the plan waits for a leader', () => {
     const { lesson, chaos } = scenarios['election'] as Mission
-    const times = (...given: [Parameters<typeof already>[2], Parameters<typeof already>[3], number]) =>
-      dueIn(lesson.runbook, 300_000, ...given).map(({ atMs }) => atMs)
+    const times = (
+      ...given: [Parameters<typeof runbookEntryStatus>[2], Parameters<typeof runbookEntryStatus>[3], number]
+    ) => scheduleRunbook(lesson.runbook, 300_000, ...given).map(({ atMs }) => atMs)
     expect(times([], planned(chaos), 0)).toEqual([0, 40_000, 80_000, 100_000, 146_000, 195_000, 230_000])
     // There is still no leader at 1:30, so neither the partition nor its end is scheduled.
     expect(times([], planned(chaos), 90_000).slice(0, 3)).toEqual([0, null, null])
-    expect(already(lesson.runbook, lesson.runbook[1]!, [], planned(chaos), 90_000)).toMatchObject({
-      how: 'waits',
+    expect(runbookEntryStatus(lesson.runbook, lesson.runbook[1]!, [], planned(chaos), 90_000)).toMatchObject({
+      state: 'waits',
       when: { kind: 'leader' },
     })
     const late = [ran('partition', 92_000, 132_000, 'plan0')]
     expect(times(late, planned(chaos.slice(1)), 93_000)).toEqual([
       0, 92_000, 132_000, 132_000, 146_000, 195_000, 230_000,
     ])
-    expect(already(lesson.runbook, lesson.runbook[1]!, late, planned(chaos.slice(1)), 93_000)?.how).toBe('now')
+    expect(runbookEntryStatus(lesson.runbook, lesson.runbook[1]!, late, planned(chaos.slice(1)), 93_000)?.state).toBe(
+      'now',
+    )
   })
 
   test('schedules nothing after the end of a three-minute round', () => {
     for (const { lesson, chaos } of Object.values(scenarios)) {
-      const due = dueIn(lesson.runbook, 180_000, [], planned(chaos), 0)
+      const due = scheduleRunbook(lesson.runbook, 180_000, [], planned(chaos), 0)
       expect(due.length).toBeGreaterThan(1)
       expect(due.every(({ atMs }) => atMs !== null && atMs < 180_000)).toBe(true)
     }
@@ -117,25 +134,33 @@ describe('runbook with jittered times and repeated fault types', () => {
   const cuts = (...times: number[]) =>
     planned(times.map(atMs => ({ do: 'fault', atMs, type: 'partition', params: {}, durationMs: 20_000 })))
   const cut = (atMs: number, id?: string) => ran('partition', atMs, atMs + 20_000, id)
-  const timesOf = (due: readonly Due[]) => due.map(({ atMs }) => atMs)
+  const timesOf = (due: readonly ScheduledEntry[]) => due.map(({ atMs }) => atMs)
 
   test("matches the first fault from an entry's time on", () => {
-    expect(already(book, book[0]!, [], cuts(15_000, 44_000, 70_000), 0)).toEqual({ how: 'comes', atMs: 44_000 })
-    expect(already(book, book[0]!, [cut(15_000)], cuts(44_000), 20_000)).toEqual({ how: 'comes', atMs: 44_000 })
-    expect(already(book, book[0]!, [cut(15_000), cut(44_000), cut(120_000)], [], 121_000)).toEqual({
-      how: 'done',
+    expect(runbookEntryStatus(book, book[0]!, [], cuts(15_000, 44_000, 70_000), 0)).toEqual({
+      state: 'comes',
+      atMs: 44_000,
+    })
+    expect(runbookEntryStatus(book, book[0]!, [cut(15_000)], cuts(44_000), 20_000)).toEqual({
+      state: 'comes',
+      atMs: 44_000,
+    })
+    expect(runbookEntryStatus(book, book[0]!, [cut(15_000), cut(44_000), cut(120_000)], [], 121_000)).toEqual({
+      state: 'done',
       atMs: 44_000,
     })
     // If the plan has no other, the early one matches.
-    expect(already(book, book[0]!, [cut(15_000)], [], 20_000)).toEqual({ how: 'now', atMs: 15_000 })
+    expect(runbookEntryStatus(book, book[0]!, [cut(15_000)], [], 20_000)).toEqual({ state: 'now', atMs: 15_000 })
   })
 
   test('does not match the second partition to the first entry when the first is removed', () => {
-    expect(timesOf(dueIn(book, 300_000, [cut(200_000)], [], 201_000))).toEqual([40_000, 80_000, 200_000, 235_000])
+    expect(timesOf(scheduleRunbook(book, 300_000, [cut(200_000)], [], 201_000))).toEqual([
+      40_000, 80_000, 200_000, 235_000,
+    ])
   })
 
   test("prefers the plan's partition to an earlier manual one", () => {
-    const due = dueIn(book, 300_000, [cut(20_000, 'h3'), cut(50_000)], cuts(195_000), 51_000)
+    const due = scheduleRunbook(book, 300_000, [cut(20_000, 'h3'), cut(50_000)], cuts(195_000), 51_000)
     expect(timesOf(due)).toEqual([50_000, 90_000, 195_000, 230_000])
   })
 
@@ -150,7 +175,13 @@ describe('runbook with jittered times and repeated fault types', () => {
           .map(entry => steps[mission.chaos.findIndex(({ atMs }) => atMs === entry.atMs)]?.atMs)
         for (let nowMs = 0; nowMs < 300_000; nowMs += 5_000) {
           const faults = steps.filter(({ atMs }) => atMs <= nowMs).map(({ type, atMs }) => ran(type, atMs, null))
-          const due = dueIn(entries, 300_000, faults, planned(steps.filter(({ atMs }) => atMs > nowMs)), nowMs)
+          const due = scheduleRunbook(
+            entries,
+            300_000,
+            faults,
+            planned(steps.filter(({ atMs }) => atMs > nowMs)),
+            nowMs,
+          )
           expect(due).toHaveLength(entries.length)
           expect(
             timesOf(due.filter(({ entry }) => entry.faultType !== undefined)),
@@ -162,8 +193,8 @@ describe('runbook with jittered times and repeated fault types', () => {
   )
 
   test('omits a fault that does not fit in a short round', () => {
-    expect(timesOf(dueIn(book, 214_000, [], cuts(40_000), 0))).toEqual([40_000, 80_000])
-    expect(timesOf(dueIn(book, 215_000, [], cuts(40_000, 205_000), 0))).toEqual([40_000, 80_000, 205_000])
+    expect(timesOf(scheduleRunbook(book, 214_000, [], cuts(40_000), 0))).toEqual([40_000, 80_000])
+    expect(timesOf(scheduleRunbook(book, 215_000, [], cuts(40_000, 205_000), 0))).toEqual([40_000, 80_000, 205_000])
   })
 })
 
@@ -198,7 +229,7 @@ test('drops entries for uncaused faults together with the notes that follow them
     { atMs: 3, cue: 'cut', faultType: 'partition' },
     { atMs: 4, cue: 'after the cut' },
   ]
-  const remaining = onlyCaused(
+  const remaining = dropUncausedEntries(
     entries.map(entry => ({ entry, atMs: entry.atMs })),
     ({ faultType: does }) => does === 'partition',
   )

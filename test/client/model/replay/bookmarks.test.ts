@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest'
-import { LONG_MS, PART_MS, activityOf, partAt } from '#client/model/replay/activity.ts'
+import { LONG_ROUND_MS, PART_MS, activityHistogram, partAt } from '#client/model/replay/activity.ts'
 import {
   BOOKMARKS_MAX,
   BOOKMARK_CHARS_MAX,
-  allBookmarks,
+  mergeBookmarks,
   recordedQuestions,
   saveBookmarks,
   loadBookmarks,
-  momentBeside,
-  notedBookmark,
+  adjacentTime,
+  setBookmarkText,
   recordedBookmarks,
-  toggledBookmark,
-  withBookmarks,
+  toggleBookmark,
+  embedBookmarks,
 } from '#client/model/replay/bookmarks.ts'
 import type { Bookmark, BookmarkStorage } from '#client/model/replay/bookmarks.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
@@ -56,36 +56,40 @@ describe('bookmarks and questions', () => {
       prediction(30_000, 2, 2, 'yes', 100),
     ])
     expect(recordedQuestions(recording)).toEqual([
-      { n: 1, atMs: 9_000, question: 'Question 1?', answers: [{ answer: 'D leads', count: 3, surePercent: 70 }] },
-      { n: 2, atMs: 30_000, question: 'Question 2?', answers: [{ answer: 'yes', count: 1, surePercent: 100 }] },
+      { n: 1, atMs: 9_000, question: 'Question 1?', answers: [{ answer: 'D leads', count: 3, confidencePercent: 70 }] },
+      { n: 2, atMs: 30_000, question: 'Question 2?', answers: [{ answer: 'yes', count: 1, confidencePercent: 100 }] },
     ])
-    expect(recordedBookmarks(recording)).toEqual([{ atMs: 12_000, text: 'Here', own: false }])
+    expect(recordedBookmarks(recording)).toEqual([{ atMs: 12_000, text: 'Here', isLocal: false }])
     // Questions and bookmarks do not affect the digest.
     expect(replay(recording).digest).toBe(replay(recordingOf([])).digest)
     expect([recordedQuestions(recordingOf([])), recordedBookmarks(recordingOf([]))]).toEqual([[], []])
   })
 
   test('toggles a bookmark at a nearby time and enforces the limit', () => {
-    const once = toggledBookmark([], 5_000)
-    expect(once).toEqual([{ atMs: 5_000, text: '', own: true }])
-    expect(toggledBookmark(once ?? [], 5_400)).toEqual([])
-    expect(toggledBookmark(once ?? [], 4_000)?.map(({ atMs }) => atMs)).toEqual([4_000, 5_000])
-    const full: Bookmark[] = Array.from({ length: BOOKMARKS_MAX }, (_, n) => ({ atMs: n * 2_000, text: '', own: true }))
-    expect(toggledBookmark(full, 999_000)).toBeNull()
-    expect(toggledBookmark(full, 2_000)).toHaveLength(BOOKMARKS_MAX - 1)
+    const once = toggleBookmark([], 5_000)
+    expect(once).toEqual([{ atMs: 5_000, text: '', isLocal: true }])
+    expect(toggleBookmark(once ?? [], 5_400)).toEqual([])
+    expect(toggleBookmark(once ?? [], 4_000)?.map(({ atMs }) => atMs)).toEqual([4_000, 5_000])
+    const full: Bookmark[] = Array.from({ length: BOOKMARKS_MAX }, (_, n) => ({
+      atMs: n * 2_000,
+      text: '',
+      isLocal: true,
+    }))
+    expect(toggleBookmark(full, 999_000)).toBeNull()
+    expect(toggleBookmark(full, 2_000)).toHaveLength(BOOKMARKS_MAX - 1)
     expect([
-      momentBeside([5, 90, 40], 40, 1),
-      momentBeside([5, 90, 40], 40, -1),
-      momentBeside([5], 5, 1),
-      momentBeside([], 5, -1),
+      adjacentTime([5, 90, 40], 40, 1),
+      adjacentTime([5, 90, 40], 40, -1),
+      adjacentTime([5], 5, 1),
+      adjacentTime([], 5, -1),
     ]).toEqual([90, 5, null, null])
   })
 
   test('stores bookmarks by digest, reports storage failures and ignores invalid data', () => {
     const store = storage()
-    const marks: Bookmark[] = [{ atMs: 7, text: 'x'.repeat(200), own: true }]
+    const marks: Bookmark[] = [{ atMs: 7, text: 'x'.repeat(200), isLocal: true }]
     expect(saveBookmarks('d1', marks, store)).toBe(true)
-    expect(loadBookmarks('d1', store)).toEqual([{ atMs: 7, text: 'x'.repeat(BOOKMARK_CHARS_MAX), own: true }])
+    expect(loadBookmarks('d1', store)).toEqual([{ atMs: 7, text: 'x'.repeat(BOOKMARK_CHARS_MAX), isLocal: true }])
     expect(loadBookmarks('d2', store)).toEqual([])
     expect(saveBookmarks('d1', marks, storage(true))).toBe(false)
     for (const bad of [
@@ -104,12 +108,12 @@ describe('bookmarks and questions', () => {
     const text = encodeRecording(recording)
     const { endMs, digest } = replay(recording)
     const own: Bookmark[] = [
-      { atMs: 0, text: 'The start', own: true },
-      { atMs: 12_000, text: 'Here it begins', own: true },
-      { atMs: 30_000, text: '', own: true },
-      { atMs: endMs, text: 'The "end"\n', own: true },
+      { atMs: 0, text: 'The start', isLocal: true },
+      { atMs: 12_000, text: 'Here it begins', isLocal: true },
+      { atMs: 30_000, text: '', isLocal: true },
+      { atMs: endMs, text: 'The "end"\n', isLocal: true },
     ]
-    const read = parseRecording(withBookmarks(text, recording, own))
+    const read = parseRecording(embedBookmarks(text, recording, own))
     if (!read.ok) throw new Error(read.error)
     const played = replay(read.recording, read.damage)
     expect([played.damage, played.digestOk, played.digest, played.digestsCompared > 0, played.closed]).toEqual([
@@ -119,12 +123,14 @@ describe('bookmarks and questions', () => {
       true,
       true,
     ])
-    expect(allBookmarks(recordedBookmarks(read.recording), [])).toEqual(own.map(mark => ({ ...mark, own: false })))
-    expect(withBookmarks(text, recording, [])).toBe(text)
+    expect(mergeBookmarks(recordedBookmarks(read.recording), [])).toEqual(
+      own.map(mark => ({ ...mark, isLocal: false })),
+    )
+    expect(embedBookmarks(text, recording, [])).toBe(text)
     // Saving again from the same browser adds no duplicates.
     const again = encodeRecording(read.recording)
-    expect(withBookmarks(again, read.recording, own)).toBe(again)
-    expect(allBookmarks(recordedBookmarks(read.recording), own)).toEqual(own)
+    expect(embedBookmarks(again, read.recording, own)).toBe(again)
+    expect(mergeBookmarks(recordedBookmarks(read.recording), own)).toEqual(own)
   })
 
   test('embeds bookmarks before the damage in a damaged recording', () => {
@@ -133,7 +139,7 @@ describe('bookmarks and questions', () => {
     const text = [...lines.slice(0, 12), 'x', ...lines.slice(13)].join('\n')
     const cut = parseRecording(text)
     if (!cut.ok) throw new Error(cut.error)
-    const saved = withBookmarks(text, cut.recording, [{ atMs: 50_000, text: 'Late', own: true }])
+    const saved = embedBookmarks(text, cut.recording, [{ atMs: 50_000, text: 'Late', isLocal: true }])
     const read = parseRecording(saved)
     expect(
       saved
@@ -148,14 +154,16 @@ describe('bookmarks and questions', () => {
   })
 
   test('shadows a recorded bookmark with a local one when its text is edited', () => {
-    const recorded: Bookmark = { atMs: 5_000, text: '', own: false }
-    const own = notedBookmark([], recorded, 'Who leads?') ?? []
-    expect(allBookmarks([recorded], own)).toEqual([{ atMs: 5_000, text: 'Who leads?', own: true }])
-    expect(notedBookmark(own, own[0]!, 'Nobody leads')).toEqual([{ atMs: 5_000, text: 'Nobody leads', own: true }])
-    expect(allBookmarks([recorded], [])).toEqual([recorded])
+    const recorded: Bookmark = { atMs: 5_000, text: '', isLocal: false }
+    const own = setBookmarkText([], recorded, 'Who leads?') ?? []
+    expect(mergeBookmarks([recorded], own)).toEqual([{ atMs: 5_000, text: 'Who leads?', isLocal: true }])
+    expect(setBookmarkText(own, own[0]!, 'Nobody leads')).toEqual([
+      { atMs: 5_000, text: 'Nobody leads', isLocal: true },
+    ])
+    expect(mergeBookmarks([recorded], [])).toEqual([recorded])
     expect(
-      notedBookmark(
-        Array.from({ length: BOOKMARKS_MAX }, (_, n) => ({ atMs: n * 2_000 + 1, text: '', own: true })),
+      setBookmarkText(
+        Array.from({ length: BOOKMARKS_MAX }, (_, n) => ({ atMs: n * 2_000 + 1, text: '', isLocal: true })),
         recorded,
         'x',
       ),
@@ -165,17 +173,17 @@ describe('bookmarks and questions', () => {
   test('counts each fact in one histogram bar and splits a long round into contiguous parts', () => {
     const { facts, endMs } = replay(recordingOf([]))
     for (const columns of [1, 7, 200])
-      expect(activityOf(facts, 0, endMs, columns).reduce((sum, one) => sum + one, 0)).toBe(facts.length)
-    expect(activityOf(facts, 10_000, 20_000, 9).reduce((sum, one) => sum + one, 0)).toBe(
+      expect(activityHistogram(facts, 0, endMs, columns).reduce((sum, one) => sum + one, 0)).toBe(facts.length)
+    expect(activityHistogram(facts, 10_000, 20_000, 9).reduce((sum, one) => sum + one, 0)).toBe(
       facts.filter(({ atMs }) => atMs >= 10_000 && atMs <= 20_000).length,
     )
-    expect(activityOf([], 0, 0, 3)).toEqual([0, 0, 0])
+    expect(activityHistogram([], 0, 0, 3)).toEqual([0, 0, 0])
     const hour = 3_600_000
     for (let ms = 0; ms <= hour; ms += 61_000) {
       const { fromMs, toMs } = partAt(ms, hour)
       expect(ms >= fromMs && ms <= toMs && fromMs % PART_MS === 0 && toMs - fromMs <= PART_MS).toBe(true)
     }
     expect(partAt(hour, hour)).toEqual({ fromMs: hour - PART_MS, toMs: hour })
-    expect(partAt(0, LONG_MS + 1).toMs).toBe(PART_MS)
+    expect(partAt(0, LONG_ROUND_MS + 1).toMs).toBe(PART_MS)
   })
 })

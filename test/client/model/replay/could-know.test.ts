@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { newsOf } from '#client/model/replay/could-know.ts'
-import { chartOf } from '#client/model/diagram/chart.ts'
-import { hopsOf } from '#client/model/diagram/way.ts'
-import { roundSteps } from '#client/model/replay/replay.ts'
+import { traceAwareness } from '#client/model/replay/could-know.ts'
+import { createChart } from '#client/model/diagram/chart.ts'
+import { pathToHops } from '#client/model/diagram/way.ts'
+import { buildReplayRound } from '#client/model/replay/replay.ts'
 import { recordRound } from '#shared/recording/play-headless.ts'
 import { CausalHistory } from '#shared/analysis/causality/causal-past.ts'
 import { replay } from '#shared/recording/replay.ts'
@@ -16,7 +16,7 @@ describe.each([
   ['quorum-store', 'no-overlap', 5],
 ] as const)('traceAwareness in a round of %s', (mission, rules, seed) => {
   const round = runToCompletion(
-    roundSteps(
+    buildReplayRound(
       replay(recordRound(scenarios[mission]!, { seed, nodes: 5, durationMs: 300_000, rules, chaos: 'default' })),
     ),
   )
@@ -27,7 +27,7 @@ describe.each([
     },
   } = round.replayed
   const knowledge = new CausalHistory(facts, nodes)
-  const about = (node: string, fact: FactNo) => newsOf(knowledge, facts, nodes, node, fact)!
+  const about = (node: string, fact: FactNo) => traceAwareness(knowledge, facts, nodes, node, fact)!
 
   test("a node can know of a violation exactly when its whole witness is in the node's causal past", () => {
     const kinds = round.violations.slice(0, 4).flatMap(({ n, steps }) =>
@@ -42,14 +42,14 @@ describe.each([
           for (const one of witness) if (past.has(one)) known.add(one)
           return known.size === witness.length
         })
-        expect({ ...news, way: [] }).toEqual(
+        expect({ ...news, path: [] }).toEqual(
           first === undefined
-            ? { kind: 'part', way: [], known: known.size, of: witness.length }
-            : { kind: 'all', way: [] },
+            ? { kind: 'part', path: [], known: known.size, of: witness.length }
+            : { kind: 'all', path: [] },
         )
-        expect(news.way.at(-1)).toBe(first?.n)
-        expect([undefined, ...witness]).toContain(news.way[0])
-        news.way.slice(1).forEach((one, at) => expect(facts[one]!.before).toContain(news.way[at]))
+        expect(news.path.at(-1)).toBe(first?.n)
+        expect([undefined, ...witness]).toContain(news.path[0])
+        news.path.slice(1).forEach((one, at) => expect(facts[one]!.before).toContain(news.path[at]))
         return news.kind
       }),
     )
@@ -60,7 +60,7 @@ describe.each([
     const seen = new Map<string, number>()
     for (const fact of facts.filter(({ n, kind }) => n % 7 === 0 && kind !== 'breached'))
       for (const node of nodes) {
-        const { kind, way } = about(node, fact.n)
+        const { kind, path: way } = about(node, fact.n)
         const could = nodes.filter(one => knowledge.firstAwareAt(one, fact.n) !== null)
         expect(kind).toBe(
           fact.node === node ? 'own' : could.includes(node) ? 'came' : could.length === 0 ? 'nobody' : 'never',
@@ -69,22 +69,22 @@ describe.each([
         seen.set(kind, (seen.get(kind) ?? 0) + 1)
       }
     expect([...seen.keys()].toSorted()).toEqual(['came', 'never', 'nobody', 'own'])
-    expect(newsOf(knowledge, facts, nodes, 'A', -1)).toBeNull()
+    expect(traceAwareness(knowledge, facts, nodes, 'A', -1)).toBeNull()
   })
 
   test('draws the causal path as contiguous left-to-right hops on both axes', () => {
     let changes = 0
     for (const axis of ['true', 'logical'] as const) {
-      const chart = chartOf(round, axis)
+      const chart = createChart(round, axis)
       for (const fact of facts.filter(({ n, node }) => n % 31 === 0 && node !== null))
         for (const node of nodes) {
-          const { way } = about(node, fact.n)
-          const hops = hopsOf(chart, facts, way)
+          const { path: way } = about(node, fact.n)
+          const hops = pathToHops(chart, facts, way)
           const places = way.filter(one => facts[one]!.node !== null)
           expect(hops.map(({ to }) => to.fact)).toEqual(places.slice(1))
           hops.forEach(({ from, to }, at) => {
             expect(from).toEqual(
-              hops[at - 1]?.to ?? { fact: fact.n, at: chart.axis.of(fact.n), seat: nodes.indexOf(fact.node!) },
+              hops[at - 1]?.to ?? { fact: fact.n, at: chart.axis.positionOf(fact.n), seat: nodes.indexOf(fact.node!) },
             )
             expect(to.at).toBeGreaterThanOrEqual(from.at)
             expect(nodes[to.seat]).toBe(facts[to.fact]!.node)

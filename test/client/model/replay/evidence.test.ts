@@ -1,7 +1,7 @@
 import { afterEach, expect, test } from 'vitest'
 import { createInstructorModel } from '#client/model/cluster/cockpit.ts'
 import type { InstructorModel } from '#client/model/cluster/cockpit.ts'
-import { evidence, LISTED_CLUSTERS_MAX } from '#client/model/replay/evidence.ts'
+import { describeEvidence, LISTED_CLUSTERS_MAX } from '#client/model/replay/evidence.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -17,7 +17,7 @@ afterEach(() => {
 function clustersOf(rules: readonly string[]): InstructorModel['clusters'] {
   const made = createInstructorModel(election, 'L2')
   open.push(made)
-  made.snapshot(
+  made.applySnapshot(
     {
       round: 1,
       clusters: rules.map((rule, cluster) => {
@@ -47,7 +47,7 @@ function clustersOf(rules: readonly string[]): InstructorModel['clusters'] {
   return made.clusters
 }
 const evidenceFor = (facts: string, clusters: InstructorModel['clusters']): string | null =>
-  evidence(
+  describeEvidence(
     facts,
     clusters,
     () => 300_000,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { KnownScene } from '#client/model/replay/known-scene.ts'
-import { roundSteps } from '#client/model/replay/replay.ts'
-import type { Round } from '#client/model/replay/replay.ts'
+import { buildReplayRound } from '#client/model/replay/replay.ts'
+import type { ReplayRound } from '#client/model/replay/replay.ts'
 import { recordRound } from '#shared/recording/play-headless.ts'
 import { CausalHistory } from '#shared/analysis/causality/causal-past.ts'
 import { createCursor } from '#shared/recording/cursor.ts'
@@ -14,9 +14,9 @@ import { draws } from '../../../draws.ts'
 import { pastOf } from '../../../shared/sim/past.ts'
 import { engineMissions } from '../../../missions.ts'
 
-const roundOf = (id: string, seed: number): Round =>
+const roundOf = (id: string, seed: number): ReplayRound =>
   runToCompletion(
-    roundSteps(
+    buildReplayRound(
       replay(
         recordRound(scenarios[id]!, {
           seed,
@@ -31,7 +31,7 @@ const roundOf = (id: string, seed: number): Round =>
   )
 
 /** Returns a node's causal past as of fact `until`, by searching the causal graph. */
-function knownTo({ replayed: { facts } }: Round, node: string, until: FactNo): Set<FactNo> {
+function knownTo({ replayed: { facts } }: ReplayRound, node: string, until: FactNo): Set<FactNo> {
   const last = facts.slice(0, until + 1).findLast(fact => fact.node === node)
   return last === undefined ? new Set() : pastOf(facts, last.n)
 }
@@ -51,9 +51,12 @@ test.each(Object.keys(engineMissions))(
     const known = new KnownScene(round, new CausalHistory(facts, nodes))
     const cursor = createCursor(round.replayed, round.mission)
     const look = (atMs: number, node: string): string => {
-      const { fill, pennant, tab, state } = round.above
-        .nodesAt(atMs, cursor.at(atMs).badges, {})
-        .find(one => one.id === node)!
+      const {
+        fill,
+        isLeader: pennant,
+        badge: tab,
+        state,
+      } = round.observer.nodesAt(atMs, cursor.at(atMs).badges, {}).find(one => one.id === node)!
       return JSON.stringify([fill, pennant, tab, state])
     }
     const seen = { lit: 0, grey: 0, litPackets: 0, greyPackets: 0 }
@@ -62,7 +65,7 @@ test.each(Object.keys(engineMissions))(
       const viewer = nodes[n % nodes.length]!
       const atMs = facts[until]!.atMs
       const past = knownTo(round, viewer, until)
-      const scene = known.at(round.above.sceneAt(atMs, cursor.at(atMs).badges, {}), viewer, until)
+      const scene = known.at(round.observer.sceneAt(atMs, cursor.at(atMs).badges, {}), viewer, until)
       for (const node of scene.nodes) {
         const latest = facts.findLast(fact => fact.node === node.id && past.has(fact.n))
         const lit = node.id === viewer || (latest !== undefined && look(latest.atMs, node.id) === look(atMs, node.id))
@@ -74,7 +77,7 @@ test.each(Object.keys(engineMissions))(
         expect(packet.unknown === true, `${viewer} of packet ${packet.key} at fact ${until}`).toBe(!lit)
         seen[lit ? 'litPackets' : 'greyPackets']++
       }
-      expect(scene.cuts.every(cut => cut.unknown === true)).toBe(true)
+      expect(scene.partitions.every(cut => cut.unknown === true)).toBe(true)
     }
     expect(Object.entries(seen).filter(([, count]) => count === 0)).toEqual([])
   },

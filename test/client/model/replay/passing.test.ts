@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import { above } from '#client/model/cluster/observer.ts'
-import { passing } from '#client/model/replay/passing.ts'
-import { touchedBy } from '#client/model/faults/preview.ts'
-import { placeOf } from '#client/model/replay/fact-place.ts'
-import { clockOf, hearLooked, knownTo, seenScene } from '#client/pages/host/state/see-as.ts'
+import { createClusterObserver } from '#client/model/cluster/observer.ts'
+import { packetsVisibleTo } from '#client/model/replay/passing.ts'
+import { affectedNodes } from '#client/model/faults/preview.ts'
+import { locateFact } from '#client/model/replay/fact-place.ts'
+import { nodeClockMs, receiveNodeState, nodeStateOf, buildNodeScene } from '#client/pages/host/state/see-as.ts'
 import { createInstructorModel } from '#client/model/cluster/cockpit.ts'
 import { faults } from '#shared/faults/index.ts'
 import { recordRound } from '#shared/recording/play-headless.ts'
@@ -24,7 +24,7 @@ const replayed = replay(
 const { facts } = replayed
 
 describe('packetsVisibleTo', () => {
-  const seen = above(replayed.recording.header.nodes, election)
+  const seen = createClusterObserver(replayed.recording.header.nodes, election)
   seen.add(facts)
 
   test.each(['A', 'B', 'C', 'D', 'E'])('%s sees its own sends and arrivals, and nothing that it cannot know', node => {
@@ -33,11 +33,11 @@ describe('packetsVisibleTo', () => {
     let leaving = 0
     let arriving = 0
     for (let atMs = 500; atMs < 120_000; atMs += 500) {
-      for (const packet of passing(seen, node, atMs)) {
+      for (const packet of packetsVisibleTo(seen, node, atMs)) {
         expect([packet.from, packet.to], 'only its own links').toContain(node)
         const leaves = packet.from === node
         expect(packet.fate, 'its true fate stays hidden').toBe(leaves ? 'fades' : 'arrives')
-        expect(leaves && packet.endShare !== undefined).toBe(false)
+        expect(leaves && packet.endFraction !== undefined).toBe(false)
         expect(leaves || packet.arriveMs <= atMs, 'nothing is seen before it is there').toBe(true)
         if (leaves) leaving++
         else arriving++
@@ -58,13 +58,13 @@ describe('packetsVisibleTo', () => {
       arriveMs: 3_000,
     } as const
     const packets = [
-      { ...look, key: '7', fate: 'lost', endShare: 0.3 },
+      { ...look, key: '7', fate: 'lost', endFraction: 0.3 },
       { ...look, key: '8.0', fate: 'delivered' },
       { ...look, key: '8.1', fate: 'delivered' },
       { ...look, key: '9.0', fate: 'kept' },
-      { ...look, key: '9.0/1', fate: 'kept', waits: 'far' },
+      { ...look, key: '9.0/1', fate: 'kept', heldAt: 'far' },
     ] as const
-    const leaving = passing({ packetsBetween: () => [...packets] }, 'A', 1_200)
+    const leaving = packetsVisibleTo({ packetsBetween: () => [...packets] }, 'A', 1_200)
     expect(leaving.map(({ key }) => key)).toEqual(['7', '8.0', '9.0'])
     expect(new Set(leaving.map(packet => JSON.stringify({ ...packet, key: '' }))).size).toBe(1)
   })
@@ -72,7 +72,7 @@ describe('packetsVisibleTo', () => {
 
 describe("stage from a node's viewpoint", () => {
   const made = createInstructorModel(election, 'L2')
-  made.snapshot(
+  made.applySnapshot(
     {
       round: 1,
       clusters: [
@@ -107,24 +107,24 @@ describe("stage from a node's viewpoint", () => {
   })
 
   test("shows the node's local clock, which stops while the node is paused", () => {
-    expect(clockOf(cluster, eyes, known(), 61_000)).toBe(clockAt(createClock(1_500), 61_000))
-    expect(clockOf(cluster, eyes, known({ frozen: true }), 61_000)).toBe(55_000)
+    expect(nodeClockMs(cluster, eyes, known(), 61_000)).toBe(clockAt(createClock(1_500), 61_000))
+    expect(nodeClockMs(cluster, eyes, known({ frozen: true }), 61_000)).toBe(55_000)
   })
 
   test("hides partitions, true states and other nodes' clocks", () => {
-    const scene = seenScene(cluster, eyes, known(), election, 60_000, () => false)
+    const scene = buildNodeScene(cluster, eyes, known(), election, 60_000, () => false)
     expect(scene.viewport).toBe('student')
-    expect(scene.cuts).toEqual([])
+    expect(scene.partitions).toEqual([])
     expect(scene.nodes.map(({ state }) => state).filter(state => state === 'paused')).toEqual([])
     expect(JSON.stringify(scene.nodes)).not.toContain('clock')
     expect(scene.nodes.find(({ own }) => own)?.id).toBe(known().self.id)
   })
 
   test('ignores a snapshot of another node', () => {
-    hearLooked({ cluster: 0, seat: 1, snapshot: known() })
-    expect(knownTo(eyes)).toBeNull()
-    hearLooked({ cluster: 0, seat: 0, snapshot: known() })
-    expect(knownTo(eyes)?.self.clockMs).toBe(55_000)
+    receiveNodeState({ cluster: 0, seat: 1, snapshot: known() })
+    expect(nodeStateOf(eyes)).toBeNull()
+    receiveNodeState({ cluster: 0, seat: 0, snapshot: known() })
+    expect(nodeStateOf(eyes)?.self.clockMs).toBe(55_000)
     made.close()
   })
 })
@@ -132,7 +132,7 @@ describe("stage from a node's viewpoint", () => {
 describe('stage locations', () => {
   test("locates every fact on the cluster's nodes and links", () => {
     for (const fact of facts) {
-      const { nodes, links } = placeOf(fact)
+      const { nodes, links } = locateFact(fact)
       for (const id of [...nodes, ...links.flat()]) expect(ids).toContain(id)
       const goesTo =
         'to' in fact && fact.kind !== 'redirected' && fact.kind !== 'asked' && fact.kind !== 'unreached'
@@ -145,10 +145,10 @@ describe('stage locations', () => {
   })
 
   test('counts the nodes at both ends of an affected link, and no others', () => {
-    expect([...touchedBy(registry['partition']!, { side: ['A'] }, ids)].toSorted()).toEqual(ids)
-    expect([...touchedBy(registry['crash']!, { nodes: ['B', 'D'] }, ids)].toSorted()).toEqual(['B', 'D'])
+    expect([...affectedNodes(registry['partition']!, { side: ['A'] }, ids)].toSorted()).toEqual(ids)
+    expect([...affectedNodes(registry['crash']!, { nodes: ['B', 'D'] }, ids)].toSorted()).toEqual(['B', 'D'])
     expect(
-      [...touchedBy(registry['loss']!, { from: ['A'], to: ['C'], share: 50, percent: 50 }, ids)].toSorted(),
+      [...affectedNodes(registry['loss']!, { from: ['A'], to: ['C'], share: 50, percent: 50 }, ids)].toSorted(),
     ).toEqual(['A', 'C'])
   })
 })

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { localLink } from '#client/link/room/local-link.ts'
-import { foreseenIn } from '#client/model/replay/predictions.ts'
+import { createLocalConnection } from '#client/link/room/local-link.ts'
+import { crashPredictions } from '#client/model/replay/predictions.ts'
 import { recordedQuestions } from '#client/model/replay/bookmarks.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { CRASH_QUESTIONS_FROM } from '#shared/seat/prediction.ts'
@@ -36,7 +36,7 @@ function found(more: readonly Input[], mission: Mission = election) {
     play(election, { seed: 2, level: 'L2', who: 'idle', minutes: 1, chaos: false, more }).recording,
   )
   return {
-    all: foreseenIn({ replayed, mission, cursor: createCursor(replayed) }),
+    all: crashPredictions({ replayed, mission, cursor: createCursor(replayed) }),
     questions: recordedQuestions(replayed.recording),
   }
 }
@@ -44,23 +44,25 @@ function found(more: readonly Input[], mission: Mission = election) {
 describe('crashPredictions', () => {
   test("grades the last answer against the node's state, and is not listed as a class question", () => {
     const { all, questions } = found([crash, prediction(22_000, 'Term', 50), prediction(23_000, 'Timeout', 95)])
-    expect(all).toEqual([{ atMs: 23_000, node: 'A', asks: 'gone', answer: 'Timeout', right: true, surePercent: 95 }])
+    expect(all).toEqual([
+      { atMs: 23_000, node: 'A', asks: 'gone', answer: 'Timeout', isCorrect: true, confidencePercent: 95 },
+    ])
     expect(questions).toEqual([])
-    expect(found([crash, prediction(22_000, 'Term', 50)]).all).toMatchObject([{ answer: 'Term', right: false }])
+    expect(found([crash, prediction(22_000, 'Term', 50)]).all).toMatchObject([{ answer: 'Term', isCorrect: false }])
   })
 
   test('translates the answer, and leaves an unknown answer as it is and ungraded', () => {
     expect(found([crash, prediction(22_000, 'Term', 50)], inSpanish['election']).all).toMatchObject([
-      { answer: 'Mandato', right: false },
+      { answer: 'Mandato', isCorrect: false },
     ])
-    expect(found([crash, prediction(22_000, 'Lease', 50)]).all).toMatchObject([{ answer: 'Lease', right: null }])
+    expect(found([crash, prediction(22_000, 'Lease', 50)]).all).toMatchObject([{ answer: 'Lease', isCorrect: null }])
     // There is no question before a crash.
-    expect(found([prediction(10_000, 'Term', 50)]).all).toMatchObject([{ asks: null, answer: 'Term', right: null }])
+    expect(found([prediction(10_000, 'Term', 50)]).all).toMatchObject([{ asks: null, answer: 'Term', isCorrect: null }])
   })
 
   test('solo practice records a prediction only while the node is down', async () => {
     const settings = createSettings(election, 7, 3, 60_000, 'L2', ['student', 'bot', 'bot'])
-    const link = localLink(
+    const link = createLocalConnection(
       { mission: election, seed: 7, settings, steps: [], seat: 0, name: 'Ann', cluster: 'Practice' },
       {},
       () => undefined,

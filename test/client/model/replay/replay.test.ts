@@ -1,18 +1,18 @@
 import { describe, expect, test } from 'vitest'
-import { player } from '#client/model/replay/player.ts'
+import { createPlaybackClock } from '#client/model/replay/player.ts'
 import {
   BAND_ROWS_MAX,
-  factBeside,
+  adjacentFact,
   factIndexAt,
   factsAround,
   nextViolation,
-  nodesOf,
-  roundSteps,
-  witnessBeside,
+  factEndpoints,
+  buildReplayRound,
+  adjacentWitnessStep,
 } from '#client/model/replay/replay.ts'
-import type { Round } from '#client/model/replay/replay.ts'
-import { bandRows } from '#client/model/timeline.ts'
-import { describeDigest, warnings } from '#client/model/replay/replay-words.ts'
+import type { ReplayRound } from '#client/model/replay/replay.ts'
+import { assignBandRows } from '#client/model/timeline.ts'
+import { describeDigest, replayWarnings } from '#client/model/replay/replay-words.ts'
 import { recordRound } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { replay, REPLAY_FACTS_MAX } from '#shared/recording/replay.ts'
@@ -24,9 +24,9 @@ import { draws } from '../../../draws.ts'
 const { election } = scenarios
 if (election === undefined) throw new Error('the mission election is gone')
 
-function roundOf(plan: Partial<HeadlessOptions> = {}): Round {
+function roundOf(plan: Partial<HeadlessOptions> = {}): ReplayRound {
   return runToCompletion(
-    roundSteps(
+    buildReplayRound(
       replay(
         recordRound(election as NonNullable<typeof election>, {
           seed: 1,
@@ -53,10 +53,10 @@ describe('fact navigation', () => {
   })
 
   test('steps to the adjacent fact, optionally of one node, and returns null at the ends', () => {
-    expect(factBeside(facts, -1, 1, null)).toBe(0)
-    expect(factBeside(facts, 0, -1, null)).toBeNull()
-    expect(factBeside(facts, facts.length - 1, 1, null)).toBeNull()
-    const next = factBeside(facts, 100, 1, 'C')
+    expect(adjacentFact(facts, -1, 1, null)).toBe(0)
+    expect(adjacentFact(facts, 0, -1, null)).toBeNull()
+    expect(adjacentFact(facts, facts.length - 1, 1, null)).toBeNull()
+    const next = adjacentFact(facts, 100, 1, 'C')
     expect(next).not.toBeNull()
     expect(facts[next ?? -1]?.node).toBe('C')
     expect(facts.slice(101, next ?? 0).some(fact => fact.node === 'C')).toBe(false)
@@ -79,17 +79,17 @@ describe('fact navigation', () => {
       const walked: (number | null)[] = []
       const back: (number | null)[] = []
       for (let at: number | null = violation.n, n = 0; n < stops.length; n++)
-        walked.push((at = witnessBeside(violation, at ?? -1, 1)))
+        walked.push((at = adjacentWitnessStep(violation, at ?? -1, 1)))
       expect(walked).toEqual(stops)
       for (let at: number | null = violation.n, n = 0; n < stops.length; n++)
-        back.push((at = witnessBeside(violation, at ?? -1, -1)))
+        back.push((at = adjacentWitnessStep(violation, at ?? -1, -1)))
       expect(back).toEqual([...stops.slice(0, -1).toReversed(), null])
-      expect(witnessBeside(violation, -1, 1)).toBe(stops[0])
+      expect(adjacentWitnessStep(violation, -1, 1)).toBe(stops[0])
     }
   })
 
   test('wraps from the last violation to the first', () => {
-    const violations = [{ n: 10 }, { n: 20 }] as Round['violations'][number][]
+    const violations = [{ n: 10 }, { n: 20 }] as ReplayRound['violations'][number][]
     expect(nextViolation({ violations }, -1)).toBe(0)
     expect(nextViolation({ violations }, 10)).toBe(1)
     expect(nextViolation({ violations }, 20)).toBe(0)
@@ -112,8 +112,8 @@ describe('buildReplayRound', () => {
 
   test('fits overlapping faults into few rows that still cover every faulty moment', () => {
     for (let seed = 1; seed <= draws({ test: 6, soak: 30 }); seed++) {
-      const { bands, above } = roundOf({ seed, durationMs: 600_000 })
-      expect(Math.max(0, ...bandRows(bands))).toBeLessThan(BAND_ROWS_MAX)
+      const { bands, observer: above } = roundOf({ seed, durationMs: 600_000 })
+      expect(Math.max(0, ...assignBandRows(bands))).toBeLessThan(BAND_ROWS_MAX)
       const moments = Array.from({ length: 1_200 }, (_, n) => n * 500)
       const shown = moments.filter(ms => bands.some(band => band.fromMs <= ms && band.toMs > ms))
       expect(shown).toEqual(moments.filter(ms => above.faultsAt(ms).length > 0))
@@ -128,23 +128,23 @@ describe('buildReplayRound', () => {
       })()
     const sent = of('sent')
     const delivered = of('delivered')
-    expect(sent.kind === 'sent' && nodesOf(sent)).toEqual({
+    expect(sent.kind === 'sent' && factEndpoints(sent)).toEqual({
       at: sent.node,
       from: sent.node,
       to: sent.kind === 'sent' ? sent.to : '',
     })
-    expect(nodesOf(delivered)).toEqual({
+    expect(factEndpoints(delivered)).toEqual({
       at: delivered.node,
       from: delivered.kind === 'delivered' ? delivered.from : '',
       to: delivered.node,
     })
-    expect(nodesOf(of('timer'))).toMatchObject({ from: null, to: null })
+    expect(factEndpoints(of('timer'))).toMatchObject({ from: null, to: null })
   })
 })
 
 describe('PlaybackClock', () => {
   test('plays at the set speed, holds while paused and stops at the end', () => {
-    const play = player(10_000)
+    const play = createPlaybackClock(10_000)
     play.play(1_000)
     expect(play.at(3_000)).toBe(2_000)
     play.setSpeed(4, 3_000)
@@ -156,14 +156,14 @@ describe('PlaybackClock', () => {
   })
 
   test('restarts when played from the end', () => {
-    const play = player(10_000)
+    const play = createPlaybackClock(10_000)
     play.seek(10_000, 0)
     play.play(500)
     expect(play.at(500)).toBe(0)
   })
 
   test('clamps a seek to the round, also during playback', () => {
-    const play = player(10_000)
+    const play = createPlaybackClock(10_000)
     play.seek(-5, 0)
     expect(play.at(0)).toBe(0)
     play.play(0)
@@ -174,7 +174,7 @@ describe('PlaybackClock', () => {
   })
 
   test('does not go back when the wall clock does', () => {
-    const play = player(10_000)
+    const play = createPlaybackClock(10_000)
     play.play(5_000)
     expect(play.at(4_000)).toBe(0)
   })
@@ -194,7 +194,7 @@ describe('replay warnings', () => {
     recording: round.replayed.recording,
   } as const
   test('are empty for an intact recording', () => {
-    expect(warnings(sound)).toEqual([])
+    expect(replayWarnings(sound)).toEqual([])
     expect(describeDigest(sound)).toBe(
       `replayed to the same digest ${'ab'.repeat(8)}, ${facts.length.toLocaleString('en')} facts`,
     )
@@ -202,16 +202,16 @@ describe('replay warnings', () => {
 
   test('report a replay at the fact limit as full, not as damaged', () => {
     const all = Array.from({ length: REPLAY_FACTS_MAX }, () => facts[0]!)
-    expect(warnings({ ...sound, facts: all, damage: 'It has more facts.', closed: false })).toEqual([
+    expect(replayWarnings({ ...sound, facts: all, damage: 'It has more facts.', closed: false })).toEqual([
       expect.stringContaining('This replay is full'),
     ])
   })
 
   test('report divergence, damage, a version mismatch and a missing end', () => {
-    expect(warnings({ ...sound, divergedAtFact: 4_000 })).toEqual([
+    expect(replayWarnings({ ...sound, divergedAtFact: 4_000 })).toEqual([
       'This replay differs from the recording at fact 4,000 or soon after. Do not trust what follows.',
     ])
-    expect(warnings({ ...sound, damage: 'Line 3 is damaged.' })[0]).toContain('Line 3 is damaged.')
+    expect(replayWarnings({ ...sound, damage: 'Line 3 is damaged.' })[0]).toContain('Line 3 is damaged.')
     const { header } = sound.recording
     const older = {
       ...sound,
@@ -219,16 +219,16 @@ describe('replay warnings', () => {
       recording: { ...sound.recording, header: { ...header, simVersion: 2, scenarioVersion: 1 } },
     } as const
     const versions = `(simulation 2, mission 1; this page has simulation ${header.simVersion}, mission ${header.scenarioVersion})`
-    expect(warnings({ ...older, digestsCompared: 0 })).toEqual([
+    expect(replayWarnings({ ...older, digestsCompared: 0 })).toEqual([
       `This round was recorded by another version of Netsplit ${versions}. Played again, it need not give the same facts.`,
     ])
-    expect(warnings({ ...older, fromCache: true })).toEqual([
+    expect(replayWarnings({ ...older, fromCache: true })).toEqual([
       `This round was recorded by another version of Netsplit ${versions}, and comes out differently here. It is shown from the facts that were kept with it.`,
     ])
     // All digests match to the end, so the version does not matter.
-    expect(warnings(older)).toEqual([])
-    expect(warnings({ ...older, closed: false })).toHaveLength(2)
-    expect(warnings({ ...sound, closed: false })[0]).toContain('not brought to its end')
+    expect(replayWarnings(older)).toEqual([])
+    expect(replayWarnings({ ...older, closed: false })).toHaveLength(2)
+    expect(replayWarnings({ ...sound, closed: false })[0]).toContain('not brought to its end')
     expect(describeDigest({ ...sound, digestOk: false })).toContain('not the recorded one')
     expect(describeDigest({ ...sound, fromCache: true })).toContain('facts that were kept')
     expect(describeDigest({ ...sound, digestsCompared: 0 })).toContain('none in the recording to compare with')

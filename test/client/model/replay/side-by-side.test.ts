@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { compared } from '#client/model/what-if/fork-view.ts'
-import { compareMetrics, firstViolations, namesOf } from '#client/model/replay/side-by-side.ts'
-import { roundSteps } from '#client/model/replay/replay.ts'
-import type { Round } from '#client/model/replay/replay.ts'
+import { compareRounds } from '#client/model/what-if/fork-view.ts'
+import { compareMetrics, firstViolations, distinctClusterNames } from '#client/model/replay/side-by-side.ts'
+import { buildReplayRound } from '#client/model/replay/replay.ts'
+import type { ReplayRound } from '#client/model/replay/replay.ts'
 import { recordRound } from '#shared/recording/play-headless.ts'
 import { inputsOf } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
@@ -15,13 +15,13 @@ import { runToCompletion } from '#shared/recording/run-steps.ts'
 import { play } from '../../../shared/analysis/decisions.ts'
 
 const election = scenarios['election']!
-const roundOf = (recording: Recording, cluster: string): Round =>
-  runToCompletion(roundSteps(replay({ ...recording, header: { ...recording.header, cluster } })))
+const roundOf = (recording: Recording, cluster: string): ReplayRound =>
+  runToCompletion(buildReplayRound(replay({ ...recording, header: { ...recording.header, cluster } })))
 const heron = roundOf(play(election, { seed: 7, level: 'L1', who: 'good' }).recording, 'Heron')
-const beside = (other: Round) => {
-  const found = compared(heron, other)
+const beside = (other: ReplayRound) => {
+  const found = compareRounds(heron, other)
   if (!found.ok) throw new Error(found.error)
-  return found.beside
+  return found.comparison
 }
 
 describe('comparing two clusters', () => {
@@ -35,7 +35,11 @@ describe('comparing two clusters', () => {
     // These rounds have no changes of seats or settings, so their facts can be compared index by index.
     const happened = (fact: object | undefined): string => JSON.stringify({ ...fact, rule: null, arrivals: [] })
     expect(first).toBe(ours.findIndex((fact, n) => happened(fact) !== happened(theirs[n])))
-    expect(firstDifference).toEqual({ own: first, its: first, atMs: Math.min(ours[first]!.atMs, theirs[first]!.atMs) })
+    expect(firstDifference).toEqual({
+      own: first,
+      other: first,
+      atMs: Math.min(ours[first]!.atMs, theirs[first]!.atMs),
+    })
     const acts = [heron, other].map(({ replayed }) =>
       inputsOf(replayed.recording).filter(input => input.kind === 'act'),
     )
@@ -53,9 +57,9 @@ describe('comparing two clusters', () => {
     )
     const plan = { seed: 5, durationMs: 30_000, rules: 'good', chaos: 'none' } as const
     expect(
-      compared(heron, roundOf(recordRound(scenarios['heartbeat']!, { ...plan, nodes: 5 }), 'Otter')),
+      compareRounds(heron, roundOf(recordRound(scenarios['heartbeat']!, { ...plan, nodes: 5 }), 'Otter')),
     ).toMatchObject({ ok: false, error: expect.stringMatching(/another mission/) })
-    expect(compared(heron, roundOf(recordRound(election, { ...plan, nodes: 3 }), 'Otter'))).toMatchObject({
+    expect(compareRounds(heron, roundOf(recordRound(election, { ...plan, nodes: 3 }), 'Otter'))).toMatchObject({
       ok: false,
       error: expect.stringMatching(/3 nodes/),
     })
@@ -91,8 +95,8 @@ describe('comparing two clusters', () => {
   })
 
   test("uses the clusters' names, and qualifies equal ones", () => {
-    const other = (cluster: string): Round => roundOf(heron.replayed.recording, cluster)
-    expect(namesOf(heron, other('Otter'))).toEqual(['Heron', 'Otter'])
-    expect(new Set(namesOf(heron, other('Heron'))).size).toBe(2)
+    const other = (cluster: string): ReplayRound => roundOf(heron.replayed.recording, cluster)
+    expect(distinctClusterNames(heron, other('Otter'))).toEqual(['Heron', 'Otter'])
+    expect(new Set(distinctClusterNames(heron, other('Heron'))).size).toBe(2)
   })
 })

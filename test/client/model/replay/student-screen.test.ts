@@ -1,8 +1,8 @@
 // Checks that the screen reconstructed from a recording equals the one that the student had during the round.
 
 import { describe, expect, test } from 'vitest'
-import { makeStudent } from '#client/model/student/student.ts'
-import type { Student } from '#client/model/student/known.ts'
+import { createStudentModel } from '#client/model/student/student.ts'
+import type { StudentModel } from '#client/model/student/known.ts'
 import { faults } from '#shared/faults/index.ts'
 import { inputsOf } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
@@ -24,7 +24,7 @@ import { engineMissions } from '../../../missions.ts'
 
 interface Watched {
   page: TimedPage
-  student: Student
+  student: StudentModel
   gaps: number
 }
 
@@ -32,7 +32,7 @@ function pageOf(mission: Mission): Watched {
   let nowMs = 0
   const made: Watched = {
     gaps: 0,
-    student: makeStudent(
+    student: createStudentModel(
       () => nowMs,
       () => {
         made.gaps++
@@ -47,14 +47,14 @@ function pageOf(mission: Mission): Watched {
         made.student.clockMs()
       },
       reset: moment => {
-        made.student.replayed(moment)
+        made.student.showMoment(moment)
       },
       send: (type, body) => {
-        ;(made.student.hear[type] as (message: unknown) => void)(body)
+        ;(made.student.handlers[type] as (message: unknown) => void)(body)
       },
     },
   }
-  made.student.pace(1)
+  made.student.setSpeed(1)
   return made
 }
 
@@ -72,11 +72,11 @@ function shown({ student }: Watched): unknown {
     self: crash === null ? { ...seat?.self, clockMs: 0 } : null,
     level: seat?.level,
     clockMs: crash === null ? student.clockMs() : null,
-    frozen: student.frozen.value,
+    frozen: student.isPaused.value,
     crash: crash === null || crash.backInMs === null ? crash : { backAtMs: crash.receivedAtMs + crash.backInMs },
     outcomes: student.outcomes.value.map(unkeyed),
-    answered: crash === null ? [...student.answered].filter(([message]) => here.has(message)) : null,
-    flights: crash === null ? student.flights().map(unkeyed) : null,
+    answered: crash === null ? [...student.answerLabels].filter(([message]) => here.has(message)) : null,
+    flights: crash === null ? student.packets().map(unkeyed) : null,
   }
 }
 

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import { pieceWriter } from '#client/link/api/work.ts'
+import { createPieceWriter } from '#client/link/api/work.ts'
 import type { DraftSlot } from '#client/link/storage/drafts.ts'
-import { RETRY_EVERY_MS, SAVE_EVERY_MS, SheetKeeper } from '#client/model/sheets/keeper.ts'
-import { roundMeant } from '#client/model/sheets/occasion.ts'
+import { RETRY_INTERVAL_MS, SAVE_INTERVAL_MS, SheetSync } from '#client/model/sheets/keeper.ts'
+import { defaultSheetRound } from '#client/model/sheets/occasion.ts'
 import { withDraft, withSubmission, ownHead, ownPiece, pieceOf, classifyWrite } from '#server/work/piece.ts'
 import { createSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
@@ -46,17 +46,17 @@ function browser(keeps = true): DraftSlot {
   }
 }
 
-const open = (slot = browser(), fresh = createSheetWork('explain')): SheetKeeper =>
-  new SheetKeeper(fresh, slot, {
+const open = (slot = browser(), fresh = createSheetWork('explain')): SheetSync =>
+  new SheetSync(fresh, slot, {
     piece: ownPiece(server.piece),
     remote: {
       fetch: () => Promise.resolve({ ok: true, value: ownPiece(server.piece) }),
-      writerFrom: base => pieceWriter({ code: 'ABC234', key: 'token' }, item, base),
+      writerFrom: base => createPieceWriter({ code: 'ABC234', key: 'token' }, item, base),
     },
   })
 const onServer = (): unknown => ownPiece(server.piece).content
 
-async function type(keeper: SheetKeeper, text: string): Promise<void> {
+async function type(keeper: SheetSync, text: string): Promise<void> {
   keeper.change(workWith(text))
   await keeper.save()
 }
@@ -71,7 +71,7 @@ afterEach(() => {
 })
 
 /** Advances time and waits for the requests that this starts. */
-async function pass(keeper: SheetKeeper, ms: number): Promise<void> {
+async function pass(keeper: SheetSync, ms: number): Promise<void> {
   vi.advanceTimersByTime(ms)
   await keeper.refresh()
 }
@@ -83,7 +83,7 @@ describe('SheetSync', () => {
     expect(keeper.saveState.value).toBe('untouched')
     for (const text of ['a', 'ab', 'abc']) keeper.change(workWith(text))
     expect([keeper.saveState.value, slot.read(), onServer()]).toMatchObject(['saving', { work: workWith('abc') }, null])
-    await pass(keeper, SAVE_EVERY_MS)
+    await pass(keeper, SAVE_INTERVAL_MS)
     expect([keeper.saveState.value, slot.read(), onServer(), server.writes]).toEqual([
       'server',
       null,
@@ -106,7 +106,7 @@ describe('SheetSync', () => {
     await type(keeper, 'offline')
     expect([keeper.saveState.value, forgetful.saveState.value]).toEqual(['browser', 'nowhere'])
     server.line = 'up'
-    await pass(keeper, RETRY_EVERY_MS)
+    await pass(keeper, RETRY_INTERVAL_MS)
     expect([keeper.saveState.value, onServer()]).toEqual(['server', workWith('offline')])
   })
 
@@ -132,11 +132,11 @@ describe('SheetSync', () => {
     await type(open(), 'new laptop')
     const old = open(slot)
     await old.save()
-    await old.hand()
-    expect([old.work.value, old.rival.value, onServer()]).toEqual(
+    await old.submit()
+    expect([old.work.value, old.conflict.value, onServer()]).toEqual(
       ['old laptop', 'new laptop', 'new laptop'].map(workWith),
     )
-    old.choose(which)
+    old.resolveConflict(which)
     await old.save()
     expect([old.work.value, onServer(), old.saveState.value, slot.read()]).toEqual([
       workWith(text),
@@ -151,7 +151,7 @@ describe('SheetSync', () => {
     await type(first, 'first')
     await type(second, 'second')
     await idle.refresh()
-    expect([second.rival.value, idle.work.value, onServer()]).toEqual(['first', 'first', 'first'].map(workWith))
+    expect([second.conflict.value, idle.work.value, onServer()]).toEqual(['first', 'first', 'first'].map(workWith))
   })
 
   test('does not treat its own unacknowledged write as a conflict after a reload', async () => {
@@ -164,23 +164,26 @@ describe('SheetSync', () => {
     server.line = 'up'
     const reloaded = open(slot)
     await reloaded.save()
-    expect([reloaded.rival.value, onServer()]).toEqual([null, workWith('ab')])
+    expect([reloaded.conflict.value, onServer()]).toEqual([null, workWith('ab')])
   })
 
   test('submits the latest edit, and can resubmit after a change', async () => {
     const keeper = open()
     keeper.change(workWith('one'))
-    await keeper.hand()
-    expect([keeper.head.value, keeper.handIn.value]).toMatchObject([{ handed: { n: 1 }, hasDraft: false }, 'idle'])
+    await keeper.submit()
+    expect([keeper.summary.value, keeper.submitState.value]).toMatchObject([
+      { handed: { n: 1 }, hasDraft: false },
+      'idle',
+    ])
     await type(keeper, 'two')
-    expect([keeper.head.value?.hasDraft, server.piece.content]).toEqual([true, JSON.stringify(workWith('one'))])
-    await keeper.hand()
-    expect([keeper.head.value?.handed?.n, server.piece.content]).toEqual([2, JSON.stringify(workWith('two'))])
+    expect([keeper.summary.value?.hasDraft, server.piece.content]).toEqual([true, JSON.stringify(workWith('one'))])
+    await keeper.submit()
+    expect([keeper.summary.value?.handed?.n, server.piece.content]).toEqual([2, JSON.stringify(workWith('two'))])
   })
 
   test('stores work in the browser without a class, and ignores an invalid draft', () => {
     const slot = browser()
-    const alone = () => new SheetKeeper(createSheetWork('explain'), slot, null)
+    const alone = () => new SheetSync(createSheetWork('explain'), slot, null)
     alone().change(workWith('mine'))
     expect([alone().work.value, alone().saveState.value]).toEqual([workWith('mine'), 'browser'])
     slot.write({ work: { ...workWith('mine'), given: 7 }, base: 0, unanswered: [] })
@@ -192,7 +195,7 @@ test("defaults to the started sheet's round until it is submitted and a newer ro
   const begun = ownHead(pieceOf('ana', item, null))
   const handed = { ...begun, handed: { n: 1, atMs: 1, firstAtMs: 1, by: 'student', about: null, found: null } } as const
   const meant = (pieces: (typeof begun)[], mission: string) =>
-    roundMeant('explain', { round: 2, pieces }, [{ round: 2, mission, clusters: [] }])
+    defaultSheetRound('explain', { round: 2, pieces }, [{ round: 2, mission, clusters: [] }])
   expect([meant([], 'cap'), meant([begun], 'sharding'), meant([handed], 'cap'), meant([handed], 'sharding')]).toEqual([
     2, 1, 1, 2,
   ])

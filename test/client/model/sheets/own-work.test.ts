@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { isMarkedAsItStands, markedSheets, sheetToDo } from '#client/model/sheets/own-work.ts'
+import { isGradeCurrent, gradedSheets, sheetToDo } from '#client/model/sheets/own-work.ts'
 import type { Grade, OwnPieceSummary } from '#shared/wire/work.ts'
 
 const handed = { n: 1, atMs: 1, firstAtMs: 1, by: 'student', found: null } as const
@@ -28,12 +28,12 @@ describe("a student's work", () => {
       piece('explain', 'habc', { mark: mark(2) }),
       piece('gone', 'r1', { mark: mark(3) }),
     ]
-    expect(markedSheets({ pieces }).map(({ sheet }) => sheet)).toEqual(['explain', 'stamps'])
+    expect(gradedSheets({ pieces }).map(({ sheet }) => sheet)).toEqual(['explain', 'stamps'])
   })
 
   test('treats a grade as current only until the work changes', () => {
     const marked = { mark: mark(1) }
     const heads = [marked, {}, { ...marked, hasDraft: true }, { ...marked, handed: { ...handed, n: 2 } }]
-    expect(heads.map(more => isMarkedAsItStands(piece('stamps', 'r1', more)))).toEqual([true, false, false, false])
+    expect(heads.map(more => isGradeCurrent(piece('stamps', 'r1', more)))).toEqual([true, false, false, false])
   })
 })

@@ -1,13 +1,18 @@
 import { describe, expect, test } from 'vitest'
 import { describeRefusal } from '#shared/describe/refusals.ts'
-import { deskOf, keyAt, KEYS_MAX, defaultTargetPeer } from '#client/model/student/actions.ts'
-import type { Choice, Desk, Picked } from '#client/model/student/desk.ts'
-import { STEADY_MS, CONFIRM_MS_MIN, CONFIRM_MS_MAX, makeHands } from '#client/model/student/selection.ts'
-import { nodeClock } from '#client/model/student/node-clock.ts'
-import { nowLine } from '#client/model/student/now-line.ts'
+import { buildActionPanel, buttonForShortcut, BUTTONS_MAX, defaultTargetPeer } from '#client/model/student/actions.ts'
+import type { ActionButton, ActionPanel, PanelSelection } from '#client/model/student/desk.ts'
+import {
+  SHORTCUT_GUARD_MS,
+  CONFIRM_MS_MIN,
+  CONFIRM_MS_MAX,
+  createInputController,
+} from '#client/model/student/selection.ts'
+import { createNodeClock } from '#client/model/student/node-clock.ts'
+import { buildStatusLine } from '#client/model/student/now-line.ts'
 import { crashQuestionOf } from '#shared/seat/prediction.ts'
-import { glossedParts } from '#client/pages/play/round/glossed.tsx'
-import { sceneOf } from '#client/model/student/scene.ts'
+import { splitByTerms } from '#client/pages/play/round/glossed.tsx'
+import { buildStudentScene } from '#client/model/student/scene.ts'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { toGlobalMessageId } from '#shared/sim/engine/inbox.ts'
@@ -19,11 +24,11 @@ import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Level, Self } from '#shared/sim/model/types.ts'
-import type { Answer } from '#client/link/room/requests.ts'
-import { hintsOf } from '#client/model/student/hint.ts'
+import type { RequestResult } from '#client/link/room/requests.ts'
+import { computeHints } from '#client/model/student/hint.ts'
 
 const mission = scenarios['election'] as Mission
-const none: Picked = { letter: null, request: null, taken: null, last: null }
+const none: PanelSelection = { letter: null, request: null, pinnedMessage: null, lastColumn: null }
 
 /** Starts a round with a student at A and bots elsewhere. */
 function round(n: number, level: Level, sink: (fact: Fact) => void = () => {}): Simulation {
@@ -70,10 +75,11 @@ const withRequests = (self: Self, count: number): Self => ({
     deadlineAtMs: self.clockMs + 9_000 - n * 1_000,
   })),
 })
-const activeMessageId = (desk: Desk): number | null => desk.cards.find(card => card.state === 'hot')?.letter.n ?? null
-const allChoices = (desk: Desk): Choice[] => [
-  ...desk.cards.flatMap(card => card.choices),
-  ...desk.tickets.flatMap(ticket => ticket.choices),
+const activeMessageId = (desk: ActionPanel): number | null =>
+  desk.cards.find(card => card.state === 'hot')?.letter.n ?? null
+const allChoices = (desk: ActionPanel): ActionButton[] => [
+  ...desk.cards.flatMap(card => card.buttons),
+  ...desk.tickets.flatMap(ticket => ticket.buttons),
   ...desk.dock,
 ]
 
@@ -96,16 +102,16 @@ describe('buildActionPanel', () => {
           const node = sim.world.nodes[0]
           if (node === undefined || !node.isUp) continue
           const self = structuredClone(sim.self(0))
-          const desk = deskOf(mission, self, level, picked, null)
-          picked = desk.picked
-          const numbered = allChoices(desk).filter(choice => choice.number !== null)
-          expect(new Set(numbered.map(choice => choice.number)).size).toBe(numbered.length)
-          expect(numbered.length).toBeLessThanOrEqual(KEYS_MAX)
-          if (numbered.length === KEYS_MAX) full++
+          const desk = buildActionPanel(mission, self, level, picked, null)
+          picked = desk.selection
+          const numbered = allChoices(desk).filter(choice => choice.shortcut !== null)
+          expect(new Set(numbered.map(choice => choice.shortcut)).size).toBe(numbered.length)
+          expect(numbered.length).toBeLessThanOrEqual(BUTTONS_MAX)
+          if (numbered.length === BUTTONS_MAX) full++
           expect(desk.cards.filter(card => card.state === 'hot').length).toBeLessThanOrEqual(1)
-          expect(desk.tickets.filter(ticket => ticket.hot).length).toBeLessThanOrEqual(1)
-          const choice = keyAt(desk, numbered[(n * 31 + atMs / 500) % KEYS_MAX]?.number ?? 0)
-          if (choice === null || choice.asks.length > 0 || choice.refusal !== null) continue
+          expect(desk.tickets.filter(ticket => ticket.isActive).length).toBeLessThanOrEqual(1)
+          const choice = buttonForShortcut(desk, numbered[(n * 31 + atMs / 500) % BUTTONS_MAX]?.shortcut ?? 0)
+          if (choice === null || choice.openFields.length > 0 || choice.refusal !== null) continue
           const { kind, letter: message, request, ...fields } = choice.action
           expect(
             parseFields(
@@ -142,16 +148,22 @@ describe('buildActionPanel', () => {
   )
 
   test('does not change the active card when a newer message arrives', () => {
-    const before = deskOf(mission, selfWith([{ from: 'B', kind: 'ask-vote', term: 2, atMs: 58_000 }]), 'L2', none, null)
+    const before = buildActionPanel(
+      mission,
+      selfWith([{ from: 'B', kind: 'ask-vote', term: 2, atMs: 58_000 }]),
+      'L2',
+      none,
+      null,
+    )
     expect(activeMessageId(before)).toBe(1)
-    const after = deskOf(
+    const after = buildActionPanel(
       mission,
       selfWith([
         { from: 'B', kind: 'ask-vote', term: 2, atMs: 58_000 },
         { from: 'C', kind: 'ask-vote', term: 3, atMs: 59_500 },
       ]),
       'L2',
-      before.picked,
+      before.selection,
       null,
     )
     expect(activeMessageId(after)).toBe(1)
@@ -159,18 +171,18 @@ describe('buildActionPanel', () => {
   })
 
   test('collapses a repeated message into one card with a count', () => {
-    const desk = deskOf(
+    const desk = buildActionPanel(
       mission,
       selfWith([1, 2, 3].map(n => ({ from: 'B', kind: 'ask-vote' as const, term: 2, atMs: 50_000 + n * 1_000 }))),
       'L2',
       none,
       null,
     )
-    expect(desk.cards.map(card => [card.letter.n, card.times])).toEqual([[3, 3]])
+    expect(desk.cards.map(card => [card.letter.n, card.repeatCount])).toEqual([[3, 3]])
   })
 
   test('makes a message pending again when it is resent after an answer', () => {
-    const desk = deskOf(
+    const desk = buildActionPanel(
       mission,
       selfWith([
         { from: 'B', kind: 'ask-vote', term: 2, atMs: 51_000, handled: true },
@@ -185,82 +197,98 @@ describe('buildActionPanel', () => {
 
   test('deactivates a long-ignored message but lets it be selected', () => {
     const self = selfWith([{ from: 'B', kind: 'ask-vote', term: 2, atMs: 30_000 }])
-    const desk = deskOf(mission, self, 'L2', none, null)
-    expect([activeMessageId(desk), desk.cards[0]?.choices.length]).toEqual([null, 2])
+    const desk = buildActionPanel(mission, self, 'L2', none, null)
+    expect([activeMessageId(desk), desk.cards[0]?.buttons.length]).toEqual([null, 2])
     expect(
-      activeMessageId(deskOf(mission, self, 'L2', { letter: 1, request: null, taken: 1, last: 'letter' }, null)),
+      activeMessageId(
+        buildActionPanel(
+          mission,
+          self,
+          'L2',
+          { letter: 1, request: null, pinnedMessage: 1, lastColumn: 'letter' },
+          null,
+        ),
+      ),
     ).toBe(1)
   })
 
   test('does not activate a stale message, and warns about its old term except at L0', () => {
     const self = selfWith([{ from: 'B', kind: 'ask-vote', term: 2, atMs: 59_000 }], 60_000, 5)
-    expect(deskOf(mission, self, 'L2', none, null).cards[0]?.state).toBe('old')
-    const taken: Picked = { letter: 1, request: null, taken: 1, last: 'letter' }
-    expect(deskOf(mission, self, 'L2', taken, null).cards[0]?.choices[0]?.warning).toContain('Term 2 is over')
-    expect(deskOf(mission, self, 'L0', taken, null).cards[0]?.choices[0]?.warning).toBeNull()
+    expect(buildActionPanel(mission, self, 'L2', none, null).cards[0]?.state).toBe('old')
+    const taken: PanelSelection = { letter: 1, request: null, pinnedMessage: 1, lastColumn: 'letter' }
+    expect(buildActionPanel(mission, self, 'L2', taken, null).cards[0]?.buttons[0]?.warning).toContain('Term 2 is over')
+    expect(buildActionPanel(mission, self, 'L0', taken, null).cards[0]?.buttons[0]?.warning).toBeNull()
   })
 
   test('offers routines only where they are not automated', () => {
     const self = selfWith([{ from: 'B', kind: 'beat', term: 1, atMs: 59_000 }])
     const labels = (level: Level): string[] =>
-      deskOf(mission, self, level, none, null).cards.flatMap(card => card.choices.map(choice => choice.label))
+      buildActionPanel(mission, self, level, none, null).cards.flatMap(card => card.buttons.map(choice => choice.label))
     expect(labels('L0')).toContain('Acknowledge')
     expect(labels('L1')).not.toContain('Acknowledge')
   })
 
   test('offers to adopt the higher term of an automatically acknowledged heartbeat', () => {
     const labels = (term: number): string[] =>
-      deskOf(
+      buildActionPanel(
         mission,
         selfWith([{ from: 'B', kind: 'beat', term: 3, atMs: 59_000, handled: true }], 60_000, term),
         'L1',
         none,
         null,
-      ).cards.flatMap(card => card.choices.map(choice => choice.label))
+      ).cards.flatMap(card => card.buttons.map(choice => choice.label))
     expect([labels(2), labels(3)]).toEqual([['Adopt term'], []])
   })
 
   test('activates only the last touched column when not all buttons fit', () => {
     const candidate = withRequests(selfWith([{ from: 'B', kind: 'ask-vote', term: 3, atMs: 59_000 }]), 2)
     Object.assign(candidate.memory, { role: 'candidate', votes: ['A'] })
-    const left = deskOf(mission, candidate, 'L0', none, null)
-    expect([activeMessageId(left), left.tickets.some(ticket => ticket.hot)]).toEqual([1, false])
-    const right = deskOf(mission, candidate, 'L0', { letter: null, request: 1, taken: null, last: 'request' }, null)
-    expect([activeMessageId(right), right.tickets.find(ticket => ticket.hot)?.request.n]).toEqual([null, 1])
+    const left = buildActionPanel(mission, candidate, 'L0', none, null)
+    expect([activeMessageId(left), left.tickets.some(ticket => ticket.isActive)]).toEqual([1, false])
+    const right = buildActionPanel(
+      mission,
+      candidate,
+      'L0',
+      { letter: null, request: 1, pinnedMessage: null, lastColumn: 'request' },
+      null,
+    )
+    expect([activeMessageId(right), right.tickets.find(ticket => ticket.isActive)?.request.n]).toEqual([null, 1])
   })
 
   test('highlights Lead with enough votes, without renumbering, and warns against a new election', () => {
     const self = selfWith([{ from: 'B', kind: 'vote', term: 1, atMs: 59_000 }])
     Object.assign(self.memory, { role: 'candidate', votes: ['A', 'C', 'D'] })
-    const counting = deskOf(mission, self, 'L1', none, null)
-    const counted = deskOf(mission, { ...self, inbox: [] }, 'L1', counting.picked, null)
-    expect([keyAt(counting, 1)?.action.kind, keyAt(counted, 1)]).toEqual(['count-vote', null])
+    const counting = buildActionPanel(mission, self, 'L1', none, null)
+    const counted = buildActionPanel(mission, { ...self, inbox: [] }, 'L1', counting.selection, null)
+    expect([buttonForShortcut(counting, 1)?.action.kind, buttonForShortcut(counted, 1)]).toEqual(['count-vote', null])
     expect(counted.dock).toEqual(counting.dock)
-    expect(nowLine(counted, 60_000).verbs).toEqual(['lead'])
+    expect(buildStatusLine(counted, 60_000).buttonIds).toEqual(['lead'])
     expect(counted.dock.find(({ id }) => id === 'stand')?.warning).toContain('enough votes')
   })
 
   test('warns a leader without a lease before it serves, and hints at the lease', () => {
     const self = withRequests(selfWith([]), 1)
-    const desk = (): Desk => deskOf(mission, self, 'L2', none, null)
+    const desk = (): ActionPanel => buildActionPanel(mission, self, 'L2', none, null)
     Object.assign(self.memory, { role: 'leader', ledAtMs: 50_000 })
-    expect(desk().tickets[0]?.choices[0]?.warning).toContain('no lease')
-    expect(hintsOf(mission, 'L2', self, desk())).toEqual([expect.stringContaining('under lease')])
+    expect(desk().tickets[0]?.buttons[0]?.warning).toContain('no lease')
+    expect(computeHints(mission, 'L2', self, desk())).toEqual([expect.stringContaining('under lease')])
     Object.assign(self.memory, { acks: { B: 59_000, C: 59_000 } })
-    expect(desk().tickets[0]?.choices[0]?.warning).toBeNull()
+    expect(desk().tickets[0]?.buttons[0]?.warning).toBeNull()
   })
 
   test('orders requests by deadline', () => {
-    const desk = deskOf(mission, withRequests(selfWith([]), 3), 'L2', none, null)
+    const desk = buildActionPanel(mission, withRequests(selfWith([]), 3), 'L2', none, null)
     expect(desk.tickets.map(ticket => ticket.request.n)).toEqual([3, 2, 1])
-    expect(desk.tickets.map(ticket => ticket.hot)).toEqual([true, false, false])
+    expect(desk.tickets.map(ticket => ticket.isActive)).toEqual([true, false, false])
   })
 
   test('redirects to the selected peer or the last heard leader, or asks for a target', () => {
     const self = withRequests(selfWith([]), 1)
-    const redirect = (target: string | null): Choice | undefined =>
-      deskOf(mission, self, 'L2', none, target).tickets[0]?.choices.find(choice => choice.action.kind === 'redirect')
-    expect(redirect(null)?.asks.map(openField => openField.name)).toEqual(['to'])
+    const redirect = (target: string | null): ActionButton | undefined =>
+      buildActionPanel(mission, self, 'L2', none, target).tickets[0]?.buttons.find(
+        choice => choice.action.kind === 'redirect',
+      )
+    expect(redirect(null)?.openFields.map(openField => openField.name)).toEqual(['to'])
     Object.assign(self.memory, {
       heard: { C: { atMs: 58_000, term: 1, says: 'beat' }, D: { atMs: 59_000, term: 1, says: 'vote' } },
     })
@@ -270,21 +298,21 @@ describe('buildActionPanel', () => {
   })
 
   test('shows a countdown in the status line but omits it from the spoken text', () => {
-    const desk = deskOf(
+    const desk = buildActionPanel(
       mission,
       withRequests(selfWith([{ from: 'B', kind: 'ask-vote', term: 2, atMs: 59_000 }]), 1),
       'L2',
       none,
       null,
     )
-    expect(nowLine(desk, 60_000).seen).toEqual([
+    expect(buildStatusLine(desk, 60_000).visible).toEqual([
       'B asks for your vote in term 2.',
       'Stamp parcel 1000 runs out in 9 s.',
     ])
-    expect(nowLine(desk, 60_000).spoken).toBe(nowLine(desk, 63_000).spoken)
-    expect(nowLine(deskOf(mission, selfWith([], 12_000), 'L2', none, null), 12_000).seen[0]).toMatch(
-      /^Nothing waits for you\. In \d+ s, if nothing arrives: election\.$/,
-    )
+    expect(buildStatusLine(desk, 60_000).spoken).toBe(buildStatusLine(desk, 63_000).spoken)
+    expect(
+      buildStatusLine(buildActionPanel(mission, selfWith([], 12_000), 'L2', none, null), 12_000).visible[0],
+    ).toMatch(/^Nothing waits for you\. In \d+ s, if nothing arrives: election\.$/)
   })
 })
 
@@ -293,11 +321,11 @@ describe('InputController', () => {
     const state = { nowMs: 1_000, live }
     const acts: unknown[] = []
     const warnings: string[] = []
-    const answers: ((answer: Answer) => void)[] = []
-    const hands = makeHands({
-      frozen: () => false,
+    const answers: ((answer: RequestResult) => void)[] = []
+    const hands = createInputController({
+      isPaused: () => false,
       now: () => state.nowMs,
-      live: () => state.live,
+      isLive: () => state.live,
       warn: text => {
         warnings.push(text)
       },
@@ -310,21 +338,24 @@ describe('InputController', () => {
     })
     return { hands, state, acts, warnings, answers }
   }
-  const choice = (rest: Partial<Choice> = {}): Choice => ({
+  const choice = (rest: Partial<ActionButton> = {}): ActionButton => ({
     id: 'stand',
     label: 'Stand',
     consequence: null,
     action: { kind: 'stand' },
-    fills: [],
-    asks: [],
-    now: {},
+    autoFilled: [],
+    openFields: [],
+    currentValues: {},
     refusal: null,
     warning: null,
     inRow: false,
-    number: 1,
+    shortcut: 1,
     ...rest,
   })
-  const deskWith = (...dock: Choice[]): Desk => ({ ...deskOf(mission, selfWith([]), 'L2', none, null), dock })
+  const deskWith = (...dock: ActionButton[]): ActionPanel => ({
+    ...buildActionPanel(mission, selfWith([]), 'L2', none, null),
+    dock,
+  })
 
   test('sends one action for repeated presses until the server responds', async () => {
     const { hands, acts, answers } = setUp()
@@ -355,11 +386,11 @@ describe('InputController', () => {
 
   test('ignores a number key whose meaning has just changed', () => {
     const { hands, state, acts, warnings } = setUp()
-    hands.see(deskWith(choice()))
+    hands.observe(deskWith(choice()))
     state.nowMs += 5_000
     const changed = deskWith(choice({ id: 'grant 4', action: { kind: 'grant', letter: 4 } }))
-    hands.see(changed)
-    state.nowMs += STEADY_MS - 1
+    hands.observe(changed)
+    state.nowMs += SHORTCUT_GUARD_MS - 1
     hands.pressNumber(changed, 1)
     expect(acts).toEqual([])
     expect(warnings.length).toBe(1)
@@ -391,21 +422,21 @@ describe('InputController', () => {
     const { hands, answers } = setUp()
     const grant = choice({ id: 'grant 4', action: { kind: 'grant', letter: 4 } })
     const deny = choice({ id: 'deny 5', action: { kind: 'deny', letter: 5 } })
-    const pending = (): string[] => [...hands.underWay.value]
-    const press = (...some: Choice[]): void => some.forEach(one => hands.press(one))
+    const pending = (): string[] => [...hands.queued.value]
+    const press = (...some: ActionButton[]): void => some.forEach(one => hands.press(one))
     press(choice(), grant, deny)
     for (const answer of answers.splice(0)) answer({ ok: true })
     await Promise.resolve()
     await Promise.resolve()
     expect([pending(), hands.sending.value.size]).toEqual([['stand', 'grant 4', 'deny 5'], 0])
-    hands.did({ kind: 'grant', letter: 3 })
+    hands.handleOutcome({ kind: 'grant', letter: 3 })
     expect(pending()).toEqual(['stand', 'grant 4', 'deny 5'])
     // The node works in order, so earlier actions without an outcome were dropped.
-    hands.did({ kind: 'grant', letter: 4 })
+    hands.handleOutcome({ kind: 'grant', letter: 4 })
     expect(pending()).toEqual(['deny 5'])
-    hands.did('refused')
+    hands.handleOutcome('refused')
     press(choice(), grant)
-    hands.did('nothing left')
+    hands.handleOutcome('nothing left')
     expect(pending()).toEqual([])
     press(deny)
     answers.at(-1)?.({ ok: false, reason: 'The round is over.' })
@@ -419,7 +450,7 @@ describe('InputController', () => {
     const asks = choice({
       id: 'set-timeout',
       action: { kind: 'set-timeout' },
-      asks: [
+      openFields: [
         {
           name: 'timeoutMs',
           field: { type: 'integer', min: 1, max: 9, step: 1, unit: 'ms', label: 'Wait', defaultValue: 5 },
@@ -427,22 +458,22 @@ describe('InputController', () => {
       ],
     })
     hands.press(asks)
-    expect([hands.editing.value, acts.length]).toEqual(['set-timeout', 0])
-    hands.fill(asks, { timeoutMs: 7 })
+    expect([hands.editingId.value, acts.length]).toEqual(['set-timeout', 0])
+    hands.submitForm(asks, { timeoutMs: 7 })
     expect(acts).toEqual([{ kind: 'set-timeout', timeoutMs: 7 }])
-    expect(hands.editing.value).toBeNull()
+    expect(hands.editingId.value).toBeNull()
   })
 })
 
 describe('NodeClock', () => {
   test("runs at the round's speed, can stop, and never runs backwards", () => {
-    const clock = nodeClock()
-    clock.pace(2, 0)
+    const clock = createNodeClock()
+    clock.setSpeed(2, 0)
     clock.sync(10_000, 0)
     expect(clock.at(500)).toBe(11_000)
-    clock.pace(0, 500)
+    clock.setSpeed(0, 500)
     expect(clock.at(9_000)).toBe(11_000)
-    clock.pace(1, 9_000)
+    clock.setSpeed(1, 9_000)
     // A delayed step reports an earlier time.
     clock.sync(10_900, 9_050)
     expect(clock.at(9_060)).toBe(11_000)
@@ -456,11 +487,11 @@ describe('NodeClock', () => {
 describe('buildStudentScene', () => {
   const now = {
     clockMs: 60_000,
-    shownMs: 5,
-    flights: [],
+    displayTimeMs: 5,
+    packets: [],
     frozen: false,
     crashed: false,
-    picked: null,
+    selectedPeer: null,
     timers: [],
     isBot: (id: string) => id === 'B',
   }
@@ -472,27 +503,28 @@ describe('buildStudentScene', () => {
       E: { atMs: 20_000, term: 1, says: 'vote' },
     },
   })
-  const scene = (rest: Partial<typeof now> = {}) => sceneOf('A', self.peers, mission.view(self), { ...now, ...rest })
+  const scene = (rest: Partial<typeof now> = {}) =>
+    buildStudentScene('A', self.peers, mission.view(self), { ...now, ...rest })
 
   test("shows the node's belief about each peer and its age", () => {
     const nodes = Object.fromEntries(scene().nodes.map(node => [node.id, node]))
     expect(nodes['B']).toMatchObject({
       state: 'ok',
       shape: 'square',
-      pennant: true,
-      lines: ['alive', 'heard 1.0 s ago', 'leads term 1'],
+      isLeader: true,
+      labelLines: ['alive', 'heard 1.0 s ago', 'leads term 1'],
     })
     expect(nodes['B']?.freshness).toBeGreaterThan(0.9)
-    expect(nodes['C']).toMatchObject({ state: 'suspected', freshness: 0, pennant: false })
+    expect(nodes['C']).toMatchObject({ state: 'suspected', freshness: 0, isLeader: false })
     expect(nodes['E']).toMatchObject({ state: 'ok', freshness: 0 })
-    expect(nodes['E']?.lines[0]).toBe('silent for 40 s')
+    expect(nodes['E']?.labelLines[0]).toBe('silent for 40 s')
     expect(nodes['D']).toMatchObject({ state: 'silent', freshness: 0, ring: null })
   })
 
   test('shows nothing about peers after a crash', () => {
     const dark = scene({ crashed: true })
     expect(dark.dark).toBe(true)
-    expect(dark.nodes.filter(node => !node.own).map(node => [node.state, node.lines])).toEqual(
+    expect(dark.nodes.filter(node => !node.own).map(node => [node.state, node.labelLines])).toEqual(
       self.peers.map(() => ['silent', []]),
     )
   })
@@ -515,7 +547,7 @@ describe('crash prediction question', () => {
 describe('glossary terms', () => {
   const glossary = { term: 'T', vote: 'V', 'split vote': 'S' }
   const found = (text: string): string[] =>
-    glossedParts(text, glossary).flatMap(part => (part.meaning === null ? [] : [`${part.text}=${part.meaning}`]))
+    splitByTerms(text, glossary).flatMap(part => (part.meaning === null ? [] : [`${part.text}=${part.meaning}`]))
 
   test('matches whole words and plurals in any case, longest first', () => {
     expect(found('One vote a term. Terms end; a split vote decides nothing. Determined voters.')).toEqual([
@@ -529,17 +561,17 @@ describe('glossary terms', () => {
   test('matches terms that begin or end with non-ASCII letters', () => {
     const spanish = { réplica: 'R', quórum: 'Q', vector: 'V' }
     expect(
-      glossedParts('Réplicas y vectores: un quórum, y ninguna subréplica.', spanish).flatMap(({ term }) => term ?? []),
+      splitByTerms('Réplicas y vectores: un quórum, y ninguna subréplica.', spanish).flatMap(({ term }) => term ?? []),
     ).toEqual(['réplica', 'vector', 'quórum'])
   })
 
   test('preserves the whole text and does not interpret markup', () => {
     for (const text of ['', 'vote', 'a <b>vote</b> & "term"', 'no such words (+?)'])
       expect(
-        glossedParts(text, glossary)
+        splitByTerms(text, glossary)
           .map(part => part.text)
           .join(''),
       ).toBe(text)
-    expect(glossedParts('a vote', {})).toEqual([{ text: 'a vote', term: null, meaning: null }])
+    expect(splitByTerms('a vote', {})).toEqual([{ text: 'a vote', term: null, meaning: null }])
   })
 })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { sceneOf } from '#client/model/student/scene.ts'
+import { buildStudentScene } from '#client/model/student/scene.ts'
 import { faults } from '#shared/faults/index.ts'
 import { botSettings } from '#shared/recording/play-headless.ts'
 import { scenarios } from '#shared/missions/index.ts'
@@ -18,13 +18,13 @@ test("a partitioned leader's peers fade and its lease ring runs down", () => {
   )
   const seen = (seat: number): StageNode[] => {
     const self = sim.self(seat)
-    return sceneOf(self.id, self.peers, mission.view(self), {
+    return buildStudentScene(self.id, self.peers, mission.view(self), {
       clockMs: self.clockMs,
-      shownMs: 0,
-      flights: [],
+      displayTimeMs: 0,
+      packets: [],
       frozen: false,
       crashed: false,
-      picked: null,
+      selectedPeer: null,
       timers: [],
       isBot: () => false,
     }).nodes
@@ -32,7 +32,7 @@ test("a partitioned leader's peers fade and its lease ring runs down", () => {
   const light = (nodes: StageNode[]): number => nodes.slice(1).reduce((sum, { freshness }) => sum + freshness, 0)
   const ring = ([own]: StageNode[]): number => own?.ring?.fraction ?? 0
   sim.runUntil(100_000)
-  const leader = sim.ids.findIndex((_, seat) => seen(seat)[0]?.pennant === true)
+  const leader = sim.ids.findIndex((_, seat) => seen(seat)[0]?.isLeader === true)
   expect(leader).toBeGreaterThanOrEqual(0)
   expect([light(seen(leader)) > 2, ring(seen(leader)) > 0]).toEqual([true, true])
   const params = { side: [sim.ids[leader] as string] }

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { deskOf, keyAt } from '#client/model/student/actions.ts'
-import type { Action, Choice, Desk } from '#client/model/student/desk.ts'
-import { nowLine } from '#client/model/student/now-line.ts'
-import { STEADY_MS, CONFIRM_MS_MIN, makeHands } from '#client/model/student/selection.ts'
+import { buildActionPanel, buttonForShortcut } from '#client/model/student/actions.ts'
+import type { Action, ActionButton, ActionPanel } from '#client/model/student/desk.ts'
+import { buildStatusLine } from '#client/model/student/now-line.ts'
+import { SHORTCUT_GUARD_MS, CONFIRM_MS_MIN, createInputController } from '#client/model/student/selection.ts'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { scenarios } from '#shared/missions/index.ts'
@@ -25,10 +25,10 @@ function seated(mission: Mission, level: Level, seed: number) {
   const settings = createSettings(mission, seed, 5, ROUND_MS, level, ['student', 'bot', 'bot', 'bot', 'bot'])
   const sim = startSimulation({ mission, faults, sink: () => {} }, seed, settings)
   const sent: Action[] = []
-  const hands = makeHands({
-    frozen: () => sim.world.nodes[0]?.pausedAtMs !== null,
+  const hands = createInputController({
+    isPaused: () => sim.world.nodes[0]?.pausedAtMs !== null,
     now: () => sim.world.nowMs,
-    live: () => true,
+    isLive: () => true,
     warn: () => {},
     async act(action) {
       sent.push(action)
@@ -37,16 +37,16 @@ function seated(mission: Mission, level: Level, seed: number) {
       return { ok: true }
     },
   })
-  const show = (atMs: number, question: string | null = null): Desk => {
+  const show = (atMs: number, question: string | null = null): ActionPanel => {
     sim.runUntil(atMs)
-    const desk = deskOf(mission, sim.self(0), level, hands.picked.value, hands.target.value)
-    hands.see(desk, question)
+    const desk = buildActionPanel(mission, sim.self(0), level, hands.selection.value, hands.target.value)
+    hands.observe(desk, question)
     return desk
   }
   return { sim, hands, sent, show }
 }
 
-const does = (key: Choice, action: Action): boolean =>
+const does = (key: ActionButton, action: Action): boolean =>
   Object.entries(action).every(([name, value]) => key.action[name] === value)
 
 describe.each(Object.entries(engineMissions))('%s', (_, mission) => {
@@ -57,17 +57,17 @@ describe.each(Object.entries(engineMissions))('%s', (_, mission) => {
     for (let seed = 1; presses < PRESSES; seed++) {
       const { hands, sent, show } = seated(mission, (['L0', 'L1', 'L2'] as const)[seed % 3]!, seed)
       /** The buttons of the last half second. The student may have been aiming at any of them. */
-      let screens: (Choice | null)[][] = []
+      let screens: (ActionButton | null)[][] = []
       for (let atMs = 0; atMs < ROUND_MS; atMs += DRAWN_EVERY_MS) {
         const desk = show(atMs)
-        const keys = NUMBERS.map(number => keyAt(desk, number))
+        const keys = NUMBERS.map(number => buttonForShortcut(desk, number))
         for (const old of screens.at(-1) ?? [])
-          if (old !== null && keys.some(key => key?.id === old.id && key.number !== old.number))
+          if (old !== null && keys.some(key => key?.id === old.id && key.shortcut !== old.shortcut))
             wrong.push(`seed ${seed} at ${atMs}: ${old.id} moved`)
-        const hot = [...desk.cards.filter(({ state }) => state === 'hot'), ...desk.tickets.filter(one => one.hot)]
-        for (const key of [...hot.flatMap(({ choices }) => choices), ...desk.dock])
+        const hot = [...desk.cards.filter(({ state }) => state === 'hot'), ...desk.tickets.filter(one => one.isActive)]
+        for (const key of [...hot.flatMap(({ buttons: choices }) => choices), ...desk.dock])
           if (!keys.includes(key)) wrong.push(`seed ${seed} at ${atMs}: ${key.id} has no number of its own`)
-        screens = [...screens.slice(-Math.ceil(STEADY_MS / DRAWN_EVERY_MS)), keys]
+        screens = [...screens.slice(-Math.ceil(SHORTCUT_GUARD_MS / DRAWN_EVERY_MS)), keys]
         const hasChanged = new Set(screens.map(one => JSON.stringify(one.map(key => key?.action)))).size > 1
         const number = drawBetween(seed, 'key', atMs, 0, 1, NUMBERS.length)
         const candidates = screens.flatMap(one => one[number - 1] ?? [])
@@ -89,13 +89,13 @@ describe.each(Object.entries(engineMissions))('%s', (_, mission) => {
 })
 
 const heartbeat = scenarios['heartbeat']!
-const keyOf = (desk: Desk, verb: string): Choice => desk.dock.find(key => key.id === verb)!
+const keyOf = (desk: ActionPanel, verb: string): ActionButton => desk.dock.find(key => key.id === verb)!
 
 test('confirming a warning about B does not apply to C', () => {
   const { hands, sent, show } = seated(heartbeat, 'L2', 1)
-  hands.aim('B')
+  hands.togglePeer('B')
   hands.press(keyOf(show(10_000), 'suspect'))
-  hands.aim('C')
+  hands.togglePeer('C')
   hands.press(keyOf(show(10_000 + CONFIRM_MS_MIN), 'suspect'))
   expect(sent).toEqual([])
   hands.press(keyOf(show(10_000 + 2 * CONFIRM_MS_MIN), 'suspect'))
@@ -104,11 +104,11 @@ test('confirming a warning about B does not apply to C', () => {
 
 test("a number key does not carry over between an action and the instructor's question", () => {
   const { hands, sent, show } = seated(heartbeat, 'L0', 1)
-  const beat = keyOf(show(1_000), 'beat').number!
+  const beat = keyOf(show(1_000), 'beat').shortcut!
   show(2_000, 'question')
-  expect(hands.isSteady(beat)).toBe(false)
-  show(2_000 + STEADY_MS, 'question')
-  expect(hands.isSteady(beat)).toBe(true)
+  expect(hands.isShortcutStable(beat)).toBe(false)
+  show(2_000 + SHORTCUT_GUARD_MS, 'question')
+  expect(hands.isShortcutStable(beat)).toBe(true)
   hands.pressNumber(show(5_000), beat)
   expect(sent).toEqual([])
 })
@@ -116,9 +116,12 @@ test("a number key does not carry over between an action and the instructor's qu
 test('at L0 the status line names a due heartbeat until it is sent', () => {
   const { hands, show } = seated(heartbeat, 'L0', 1)
   const due = show(1_000)
-  expect(nowLine(due, 0)).toMatchObject({ seen: [`It is time: ${keyOf(due, 'beat').label}.`], verbs: ['beat'] })
+  expect(buildStatusLine(due, 0)).toMatchObject({
+    visible: [`It is time: ${keyOf(due, 'beat').label}.`],
+    buttonIds: ['beat'],
+  })
   hands.press(keyOf(due, 'beat'))
-  expect([2_000, 13_000].map(atMs => nowLine(show(atMs), 0).verbs)).toEqual([[], ['beat']])
+  expect([2_000, 13_000].map(atMs => buildStatusLine(show(atMs), 0).buttonIds)).toEqual([[], ['beat']])
 })
 
 test('highlights Suspect only for the named peer, and a double click suspects one peer', async () => {
@@ -128,15 +131,15 @@ test('highlights Suspect only for the named peer, and a double click suspects on
   await Promise.resolve()
   hands.press(keyOf(show(25_100), 'suspect'), true)
   expect(sent).toEqual([{ kind: 'suspect', peer: 'B' }])
-  expect(nowLine(show(26_000), 0).verbs).toEqual(['suspect'])
-  hands.aim('B')
-  expect(nowLine(show(26_000), 0).verbs).toEqual([])
+  expect(buildStatusLine(show(26_000), 0).buttonIds).toEqual(['suspect'])
+  hands.togglePeer('B')
+  expect(buildStatusLine(show(26_000), 0).buttonIds).toEqual([])
 })
 
 test('pressing a key repeatedly during and just after a pause acts once', async () => {
   const { sim, hands, sent, show } = seated(scenarios['election']!, 'L2', 1)
   sim.submit({ kind: 'fault', atMs: 0, id: 'f', type: 'pause', params: { nodes: ['A'] }, durationMs: 3_000 })
-  for (let atMs = 1_000; atMs < 3_000 + STEADY_MS; atMs += 100) {
+  for (let atMs = 1_000; atMs < 3_000 + SHORTCUT_GUARD_MS; atMs += 100) {
     hands.pressNumber(show(atMs), 5)
     await Promise.resolve()
   }

@@ -1,8 +1,8 @@
 import { compare } from 'fast-json-patch'
 import { beforeEach, describe, expect, test } from 'vitest'
 import { ANIMATED_PACKETS_MAX } from '#client/model/student/flights.ts'
-import { OUTCOMES_MAX, makeStudent } from '#client/model/student/student.ts'
-import type { Did, Student } from '#client/model/student/known.ts'
+import { OUTCOMES_MAX, createStudentModel } from '#client/model/student/student.ts'
+import type { ActionOutcome, StudentModel } from '#client/model/student/known.ts'
 import { loadMission } from '#client/localized/missions.ts'
 import { election } from '#shared/missions/election/index.ts'
 import type { Self } from '#shared/sim/model/types.ts'
@@ -28,15 +28,15 @@ const snapshot = (rest: Partial<SelfSnapshot> = {}): SelfSnapshot => ({
 let nowMs: number
 let gaps: number
 let tokens: string[]
-let student: Student
-let did: Did[]
+let student: StudentModel
+let did: ActionOutcome[]
 beforeEach(async () => {
   await loadMission('election')
   nowMs = 1_000
   gaps = 0
   tokens = []
   did = []
-  student = makeStudent(
+  student = createStudentModel(
     () => nowMs,
     () => {
       gaps++
@@ -48,7 +48,7 @@ beforeEach(async () => {
       did.push(what)
     },
   )
-  student.pace(1)
+  student.setSpeed(1)
 })
 
 function step(clockMs: number, seen: VisibleFact[] = [], change: (self: Self) => void = () => {}): void {
@@ -56,12 +56,12 @@ function step(clockMs: number, seen: VisibleFact[] = [], change: (self: Self) =>
   const after = structuredClone(before)
   after.clockMs = clockMs
   change(after)
-  student.hear.step({ patch: compare(before, after), visibleFacts: seen, clockMs })
+  student.handlers.step({ patch: compare(before, after), visibleFacts: seen, clockMs })
 }
 
 describe('StudentModel', () => {
   test('applies a step without mutating the previous state', () => {
-    student.hear.self(snapshot())
+    student.handlers.self(snapshot())
     const drawn = student.seat.value
     step(21_000, [], after => {
       Object.assign(after.disk, { term: 4 })
@@ -72,10 +72,10 @@ describe('StudentModel', () => {
   })
 
   test('requests a resync and changes nothing if a step is premature or does not apply', () => {
-    student.hear.step({ patch: [], visibleFacts: [], clockMs: 5 })
-    student.hear.self(snapshot())
+    student.handlers.step({ patch: [], visibleFacts: [], clockMs: 5 })
+    student.handlers.self(snapshot())
     const before = student.seat.value
-    student.hear.step({
+    student.handlers.step({
       patch: [{ op: 'replace', path: '/inbox/7/handled', value: true }],
       visibleFacts: [],
       clockMs: 30_000,
@@ -86,13 +86,13 @@ describe('StudentModel', () => {
 
   test('freezes recent metrics during a pause but still updates the totals', () => {
     const known = () => [student.metrics.value, student.recentMetrics.value]
-    student.hear.self(snapshot())
-    student.hear.figures({ values: { leaderless: 40 }, recent: { leaderless: 10 } })
-    student.hear.frozen({ frozen: true })
-    student.hear.figures({ values: { leaderless: 45 }, recent: { leaderless: 90 } })
-    student.hear.self(snapshot())
+    student.handlers.self(snapshot())
+    student.handlers.figures({ values: { leaderless: 40 }, recent: { leaderless: 10 } })
+    student.handlers.frozen({ frozen: true })
+    student.handlers.figures({ values: { leaderless: 45 }, recent: { leaderless: 90 } })
+    student.handlers.self(snapshot())
     expect(known()).toEqual([{ leaderless: 45 }, { leaderless: 10 }])
-    student.hear.self(snapshot({ round: 2 }))
+    student.handlers.self(snapshot({ round: 2 }))
     expect(known()).toEqual([null, null])
   })
 
@@ -103,75 +103,75 @@ describe('StudentModel', () => {
       action: { kind: 'grant-vote', letter: 1 },
       rule,
     })
-    student.hear.self(snapshot({ visibleFacts: [act(null), { kind: 'refused', atMs: 20_000, reason: 'Gone.' }] }))
+    student.handlers.self(snapshot({ visibleFacts: [act(null), { kind: 'refused', atMs: 20_000, reason: 'Gone.' }] }))
     expect(did).toEqual(['nothing left'])
     step(21_000, [act('vote'), act(null), { kind: 'refused', atMs: 21_000, reason: 'Gone.' }])
     expect(did.slice(1)).toEqual([{ kind: 'grant-vote', letter: 1 }, 'refused'])
-    student.hear.crashed({ restartInMs: 5_000 })
+    student.handlers.crashed({ restartInMs: 5_000 })
     expect(did.at(-1)).toBe('nothing left')
   })
 
   test('freezes the screen while the node is paused and continues on resume', () => {
-    student.hear.self(snapshot())
+    student.handlers.self(snapshot())
     nowMs += 500
     expect(student.clockMs()).toBe(20_500)
-    student.hear.frozen({ frozen: true })
+    student.handlers.frozen({ frozen: true })
     nowMs += 30_000
-    expect([student.clockMs(), student.shownMs(), student.notice.value]).toEqual([20_500, 1_500, null])
+    expect([student.clockMs(), student.displayTimeMs(), student.notice.value]).toEqual([20_500, 1_500, null])
     step(50_500, [{ kind: 'resumed', atMs: 50_500, pausedMs: 30_000, heldCount: 2 }])
-    expect(student.frozen.value).toBe(false)
+    expect(student.isPaused.value).toBe(false)
     expect(student.notice.value?.text).toBe('A moves again. Only its clock tells: 30\u00a0s are gone.')
     nowMs += 100
     expect(student.clockMs()).toBe(50_600)
   })
 
   test('restores a paused node from a snapshot', () => {
-    student.hear.self(snapshot({ frozen: true }))
+    student.handlers.self(snapshot({ frozen: true }))
     nowMs += 10_000
     expect(student.clockMs()).toBe(20_000)
   })
 
   test('resets the clock from a snapshot, even backwards', () => {
-    student.hear.self(snapshot())
+    student.handlers.self(snapshot())
     nowMs += 40_000
     expect(student.clockMs()).toBe(60_000)
-    student.hear.self(snapshot({ self: self(21_000) }))
+    student.handlers.self(snapshot({ self: self(21_000) }))
     expect(student.clockMs()).toBe(21_000)
   })
 
   test('stops the clock while the round is paused or the node is down', () => {
-    student.hear.self(snapshot())
-    student.pace(0)
+    student.handlers.self(snapshot())
+    student.setSpeed(0)
     nowMs += 1_000
     expect(student.clockMs()).toBe(20_000)
-    student.pace(4)
+    student.setSpeed(4)
     nowMs += 1_000
     expect(student.clockMs()).toBe(24_000)
-    student.hear.crashed({ restartInMs: 9_000 })
+    student.handlers.crashed({ restartInMs: 9_000 })
     nowMs += 5_000
     expect(student.clockMs()).toBe(24_000)
     expect(student.crash.value).toEqual({ backInMs: 9_000, receivedAtMs: 3_000 })
-    student.hear.self(snapshot({ self: self(33_000) }))
+    student.handlers.self(snapshot({ self: self(33_000) }))
     expect(student.crash.value).toBeNull()
     expect(student.notice.value?.text).toContain('You restarted.')
   })
 
   test('animates only the departure of sent messages and the arrival of delivered ones', () => {
-    student.hear.self(snapshot())
+    student.handlers.self(snapshot())
     step(20_100, [
       { kind: 'sent', atMs: 20_100, to: 'B', body: { kind: 'beat' } },
       { kind: 'delivered', atMs: 20_100, letter: 1, from: 'C', body: { kind: 'ask-vote' } },
     ])
-    expect(student.flights().map(one => [one.from, one.to, one.letter, one.fate])).toEqual([
+    expect(student.packets().map(one => [one.from, one.to, one.letter, one.fate])).toEqual([
       ['A', 'B', 'H', 'fades'],
       ['C', 'A', 'R', 'arrives'],
     ])
     nowMs += 10_000
-    expect(student.flights()).toEqual([])
+    expect(student.packets()).toEqual([])
   })
 
   test('bounds its outcomes, packets and answer labels', () => {
-    student.hear.self(snapshot())
+    student.handlers.self(snapshot())
     for (let n = 1; n <= 200; n++) {
       step(20_000 + n, [
         { kind: 'requested', atMs: 20_000 + n, request: n, operation: { kind: 'stamp' } },
@@ -181,9 +181,9 @@ describe('StudentModel', () => {
       ])
     }
     expect(student.outcomes.value.length).toBe(OUTCOMES_MAX)
-    expect(student.flights().length).toBe(ANIMATED_PACKETS_MAX)
-    expect(student.answered.size).toBeLessThanOrEqual(64)
-    expect(student.answered.get(200)).toBe('Deny')
+    expect(student.packets().length).toBe(ANIMATED_PACKETS_MAX)
+    expect(student.answerLabels.size).toBeLessThanOrEqual(64)
+    expect(student.answerLabels.get(200)).toBe('Deny')
   })
 
   test('restores request outcomes from a snapshot', () => {
@@ -192,8 +192,8 @@ describe('StudentModel', () => {
       { kind: 'redirected', atMs: 12_000, request: 1, to: 'C' },
       { kind: 'refused', atMs: 12_500, reason: 'That message is gone.' },
     ]
-    student.hear.self(snapshot({ visibleFacts: seen }))
-    expect(student.outcomes.value.map(one => [one.how, one.command, one.text])).toEqual([
+    student.handlers.self(snapshot({ visibleFacts: seen }))
+    expect(student.outcomes.value.map(one => [one.kind, one.command, one.text])).toEqual([
       ['redirected', 'stamp parcel 1001', 'sent on to C'],
     ])
     // Facts in a snapshot are history and produce no notices.
@@ -201,16 +201,20 @@ describe('StudentModel', () => {
   })
 
   test('resets the clock and the recording for a new round', () => {
-    student.hear.self(snapshot({ self: self(290_000) }))
+    student.handlers.self(snapshot({ self: self(290_000) }))
     expect(student.clockMs()).toBe(290_000)
-    student.hear.recordings({ round: 1, mission: 'election', recordings: [{ cluster: 0, name: 'Heron', id: 'r1' }] })
+    student.handlers.recordings({
+      round: 1,
+      mission: 'election',
+      recordings: [{ cluster: 0, name: 'Heron', id: 'r1' }],
+    })
     expect(student.recording.value?.id).toBe('r1')
-    student.hear.self(snapshot({ round: 2, self: self(9_000) }))
+    student.handlers.self(snapshot({ round: 2, self: self(9_000) }))
     expect([student.clockMs(), student.recording.value]).toEqual([9_000, null])
   })
 
   test('passes on the seat token', () => {
-    student.hear.welcome({ token: 'secret', student: 's1', nextSeq: 1 })
+    student.handlers.welcome({ token: 'secret', student: 's1', nextSeq: 1 })
     expect([tokens, student.studentId.value]).toEqual([['secret'], 's1'])
   })
 })

@@ -1,18 +1,18 @@
 import { describe, expect, test } from 'vitest'
-import { decidedAs, decisionsFrom, faultsFrom, planAt } from '#client/model/what-if/alternatives.ts'
+import { replaceDecision, decisionsFrom, removableFaults, forkPlanAt } from '#client/model/what-if/alternatives.ts'
 import {
-  addedFault,
-  goneIn,
-  joined,
-  otherPlayer,
-  refusalOf,
+  addFaultAlternative,
+  removedFaults,
+  combineAlternatives,
+  botAlternative,
+  validateAlternative,
   withPart,
   withoutFaults,
 } from '#client/model/what-if/composed.ts'
-import { branchSteps } from '#client/model/what-if/fork-view.ts'
-import { refuserAt } from '#client/model/what-if/open-action.ts'
-import { roundSteps } from '#client/model/replay/replay.ts'
-import type { Round } from '#client/model/replay/replay.ts'
+import { buildForkComparison } from '#client/model/what-if/fork-view.ts'
+import { createActionValidator } from '#client/model/what-if/open-action.ts'
+import { buildReplayRound } from '#client/model/replay/replay.ts'
+import type { ReplayRound } from '#client/model/replay/replay.ts'
 import { faults } from '#client/localized/faults.ts'
 import { simulationBeforeInput, forkOriginOf, toSavedFork } from '#shared/fork/run.ts'
 import { encodeRecording, inputsOf } from '#shared/recording/format.ts'
@@ -26,19 +26,19 @@ import { play } from '../../../shared/analysis/decisions.ts'
 
 const election = scenarios['election']!
 const replayed = replay(play(election, { seed: 5, level: 'L1', who: 'good' }).recording)
-const round: Round = runToCompletion(roundSteps(replayed))
+const round: ReplayRound = runToCompletion(buildReplayRound(replayed))
 const cursor = createCursor(replayed)
 const FROM_MS = 100_000
 const selfAt = (ms: number, seat: number) => cursor.at(ms).selves[seat] ?? null
 const pause = (node: string, durationMs: number) =>
-  addedFault(round, { type: 'pause', fault: faults['pause']!, params: { nodes: [node] }, durationMs }, FROM_MS)
+  addFaultAlternative(round, { type: 'pause', fault: faults['pause']!, params: { nodes: [node] }, durationMs }, FROM_MS)
 
 describe('composed what-if', () => {
   test('starts an added fault at the fork time', () => {
     const added = pause('B', 20_000)
     for (const atMs of [FROM_MS, 30_000, 250_000]) {
-      const branch = runToCompletion(branchSteps(round, added, atMs))!
-      expect(planAt(round, added, atMs)?.changes).toMatchObject([{ kind: 'add-fault', fault: { atMs } }])
+      const branch = runToCompletion(buildForkComparison(round, added, atMs))!
+      expect(forkPlanAt(round, added, atMs)?.changes).toMatchObject([{ kind: 'add-fault', fault: { atMs } }])
       expect(
         branch.round.replayed.facts.filter(fact => fact.kind === 'paused' && fact.node === 'B' && fact.atMs === atMs),
       ).toHaveLength(1)
@@ -49,7 +49,7 @@ describe('composed what-if', () => {
   })
 
   test('combines changes, and a later change replaces an earlier one for the same seat', () => {
-    const parts = [pause('C', 10_000), otherPlayer(round, 'D', null), otherPlayer(round, 'D', 'eager')].reduce(
+    const parts = [pause('C', 10_000), botAlternative(round, 'D', null), botAlternative(round, 'D', 'eager')].reduce(
       withPart,
       [],
     )
@@ -57,9 +57,9 @@ describe('composed what-if', () => {
       expect.stringMatching(/^Also: .*C/),
       expect.stringMatching(/^D believes: /),
     ])
-    const both = joined(parts)
+    const both = combineAlternatives(parts)
     expect(both.changes.map(({ kind }) => kind)).toEqual(['add-fault', 'play'])
-    const branch = runToCompletion(branchSteps(round, both, FROM_MS))!
+    const branch = runToCompletion(buildForkComparison(round, both, FROM_MS))!
     expect(
       branch.round.replayed.facts.some(fact => fact.kind === 'paused' && fact.node === 'C' && fact.atMs === FROM_MS),
     ).toBe(true)
@@ -73,10 +73,10 @@ describe('composed what-if', () => {
   })
 
   test('rejects invalid changes with an explanation', () => {
-    expect(refusalOf(round, pause('B', 20_000), FROM_MS)).toBeNull()
-    expect(refusalOf(round, pause('Z', 20_000), FROM_MS)).toMatch(/./)
-    expect(refusalOf(round, otherPlayer(round, 'A', 'flat-earth'), FROM_MS)).toMatch(/flat-earth/)
-    expect(refusalOf(round, pause('B', 20_000), 200_000)).toMatch(/before the fork/)
+    expect(validateAlternative(round, pause('B', 20_000), FROM_MS)).toBeNull()
+    expect(validateAlternative(round, pause('Z', 20_000), FROM_MS)).toMatch(/./)
+    expect(validateAlternative(round, botAlternative(round, 'A', 'flat-earth'), FROM_MS)).toMatch(/flat-earth/)
+    expect(validateAlternative(round, pause('B', 20_000), 200_000)).toMatch(/before the fork/)
   })
 
   test('lists later student decisions in order, each with valid alternatives', () => {
@@ -85,14 +85,14 @@ describe('composed what-if', () => {
     )
     const offered = decisionsFrom(round, FROM_MS, null, selfAt, 40)
     expect(offered.map(({ input }) => input)).toEqual(taken.slice(0, 40))
-    for (const { input, otherwise } of offered) {
+    for (const { input, alternatives: otherwise } of offered) {
       expect(otherwise[0]?.changes).toEqual([{ kind: 'withdraw', input }])
-      for (const one of otherwise) expect(refusalOf(round, one, FROM_MS)).toBeNull()
+      for (const one of otherwise) expect(validateAlternative(round, one, FROM_MS)).toBeNull()
     }
   })
 
   test('a saved fork has a label, replays to its digest and can be forked again', () => {
-    const branch = runToCompletion(branchSteps(round, pause('B', 20_000), FROM_MS))!
+    const branch = runToCompletion(buildForkComparison(round, pause('B', 20_000), FROM_MS))!
     const text = encodeRecording(toSavedFork(branch.round.replayed, FROM_MS, branch.fork?.label ?? ''))
     const read = parseRecording(text)
     if (!read.ok) throw new Error(read.error)
@@ -100,7 +100,7 @@ describe('composed what-if', () => {
     const again = replay(read.recording)
     expect([again.digest, again.digestOk, again.digestsCompared]).toEqual([branch.round.replayed.digest, true, 1])
     const second = runToCompletion(
-      branchSteps(runToCompletion(roundSteps(again)), otherPlayer(round, 'A', null), 150_000),
+      buildForkComparison(runToCompletion(buildReplayRound(again)), botAlternative(round, 'A', null), 150_000),
     )!
     expect(
       second.round.replayed.facts.some(fact => fact.kind === 'paused' && fact.node === 'B' && fact.atMs === FROM_MS),
@@ -124,33 +124,33 @@ describe('composed what-if', () => {
   })
 
   test('removes any subset of the recorded faults and leaves other changes alone', () => {
-    const recorded = faultsFrom(round, FROM_MS)
+    const recorded = removableFaults(round, FROM_MS)
     const inputs = inputsOf(replayed.recording)
-    const seat = otherPlayer(round, 'D', null)
+    const seat = botAlternative(round, 'D', null)
     const [first, second] = recorded
     expect(recorded.length).toBeGreaterThan(2)
     // All faults except those that had already ended.
     const over = new Set(
-      round.above.faults.flatMap(({ id, endedMs }) => (endedMs !== null && endedMs <= FROM_MS ? [id] : [])),
+      round.observer.faults.flatMap(({ id, endedMs }) => (endedMs !== null && endedMs <= FROM_MS ? [id] : [])),
     )
-    expect(recorded.map(({ no }) => no)).toEqual(
+    expect(recorded.map(({ inputNo: no }) => no)).toEqual(
       inputs.flatMap((input, no) => (input.kind === 'fault' && !over.has(input.id) ? [no] : [])),
     )
-    const two = withoutFaults([seat], recorded, new Set([first!.no, second!.no]))
-    const one = withoutFaults(two, recorded, new Set([second!.no]))
-    const all = withoutFaults(one, recorded, new Set(recorded.map(({ no }) => no)))
-    expect([two, one, all].map(parts => [...goneIn(parts)])).toEqual([
-      [first!.no, second!.no],
-      [second!.no],
-      recorded.map(({ no }) => no),
+    const two = withoutFaults([seat], recorded, new Set([first!.inputNo, second!.inputNo]))
+    const one = withoutFaults(two, recorded, new Set([second!.inputNo]))
+    const all = withoutFaults(one, recorded, new Set(recorded.map(({ inputNo: no }) => no)))
+    expect([two, one, all].map(parts => [...removedFaults(parts)])).toEqual([
+      [first!.inputNo, second!.inputNo],
+      [second!.inputNo],
+      recorded.map(({ inputNo: no }) => no),
     ])
     for (const parts of [two, one, all]) expect(parts[0]).toBe(seat)
     expect(all[1]?.label).toBe('No recorded fault from then on')
     expect(withoutFaults(all, recorded, new Set())).toEqual([seat])
-    const begun = (branch: Round): number =>
+    const begun = (branch: ReplayRound): number =>
       branch.replayed.facts.filter(fact => fact.kind === 'fault-started' && fact.atMs >= FROM_MS).length
     expect(begun(round)).toBeGreaterThan(1)
-    expect(begun(runToCompletion(branchSteps(round, joined(all), FROM_MS))!.round)).toBe(0)
+    expect(begun(runToCompletion(buildForkComparison(round, combineAlternatives(all), FROM_MS))!.round)).toBe(0)
   })
 })
 
@@ -162,10 +162,10 @@ function decided(mission: string, action: RecordedAction, level: Level = 'L3') {
     play(scenario, { seed: 5, level, who: 'idle', minutes: 3, more: [{ kind: 'act', atMs, seat: 0, action }] })
       .recording,
   )
-  const own: Round = runToCompletion(roundSteps(played))
+  const own: ReplayRound = runToCompletion(buildReplayRound(played))
   const its = createCursor(played)
   const [decision] = decisionsFrom(own, atMs - 1_000, 0, (ms, seat) => its.at(ms).selves[seat] ?? null, 1)
-  return { own, decision: decision!, open: decision!.open[0]!, atMs }
+  return { own, decision: decision!, open: decision!.openActions[0]!, atMs }
 }
 
 describe("changing a decision's values", () => {
@@ -192,10 +192,10 @@ describe("changing a decision's values", () => {
   ])('%s: %j can be changed to %j, and the node performs it', (mission, action, values, label) => {
     const { own, decision, open, atMs } = decided(mission, action)
     const { kind, ...recorded } = action
-    const other = decidedAs(decision, open, values)
-    expect([open.isSame, open.values, other.label]).toEqual([true, recorded, label])
-    expect(refuserAt(own, decision.input)({ kind, ...values })).toBeNull()
-    const branch = runToCompletion(branchSteps(own, other, atMs - 1_000))!
+    const other = replaceDecision(decision, open, values)
+    expect([open.isRecorded, open.values, other.label]).toEqual([true, recorded, label])
+    expect(createActionValidator(own, decision.input)({ kind, ...values })).toBeNull()
+    const branch = runToCompletion(buildForkComparison(own, other, atMs - 1_000))!
     expect(branch.fork?.dropped).toEqual([])
     expect(
       branch.round.replayed.facts.filter(
@@ -203,13 +203,13 @@ describe("changing a decision's values", () => {
       ),
     ).toMatchObject([{ action: { kind, ...values } }])
     // A what-if has at most one replacement per decision.
-    expect(withPart([other], decidedAs(decision, open, open.values))).toHaveLength(1)
-    expect(decidedAs(decision, open, open.values).key).not.toBe(other.key)
+    expect(withPart([other], replaceDecision(decision, open, open.values))).toHaveLength(1)
+    expect(replaceDecision(decision, open, open.values).key).not.toBe(other.key)
   })
 
   test("refuses invalid values with the student's error text, and refuses the recorded values", () => {
     const { own, decision } = decided('quorum-store', { kind: 'set-quorum', read: 3, write: 3 })
-    const refusalOf = refuserAt(own, decision.input)
+    const refusalOf = createActionValidator(own, decision.input)
     expect(refusalOf({ kind: 'set-quorum', read: 3, write: 3 })).toBe('That is what was done.')
     expect(refusalOf({ kind: 'set-quorum', read: 6, write: 3 })).toBe('There are only 5 copies.')
     expect(refusalOf({ kind: 'set-quorum', read: 0, write: 3 })).toMatch(/^read must be a whole number from 1 to \d/)
@@ -248,14 +248,18 @@ describe("changing a decision's values", () => {
         ],
       }).recording,
     )
-    const own: Round = runToCompletion(roundSteps(played))
+    const own: ReplayRound = runToCompletion(buildReplayRound(played))
     const its = createCursor(played)
     const [decision] = decisionsFrom(own, atMs, 0, (ms, seat) => its.at(ms).selves[seat] ?? null, 1)
     expect(
-      decision!.open.map(({ action, isSame, asks }) => [action.kind, isSame, asks.map(({ name }) => name)]),
+      decision!.openActions.map(({ action, isRecorded: isSame, openFields: asks }) => [
+        action.kind,
+        isSame,
+        asks.map(({ name }) => name),
+      ]),
     ).toEqual([['redirect', false, ['to']]])
-    const other = decidedAs(decision!, decision!.open[0]!, { to: 'C' })
-    const branch = runToCompletion(branchSteps(own, other, atMs))!
+    const other = replaceDecision(decision!, decision!.openActions[0]!, { to: 'C' })
+    const branch = runToCompletion(buildForkComparison(own, other, atMs))!
     expect(
       branch.round.replayed.facts.some(
         fact => fact.kind === 'redirected' && fact.node === 'A' && fact.to === 'C' && fact.atMs === atMs,

@@ -1,21 +1,21 @@
 import { expect, test } from 'vitest'
-import { alternativesAt, planAt } from '#client/model/what-if/alternatives.ts'
-import { Crew } from '#client/model/what-if/worker-pool.ts'
-import type { Hand } from '#client/model/what-if/worker-pool.ts'
-import { branchSteps, firstDifference } from '#client/model/what-if/fork-view.ts'
-import { invariantDifferences, partingMs } from '#client/model/what-if/what-differs.ts'
-import { roundSteps } from '#client/model/replay/replay.ts'
-import type { Round } from '#client/model/replay/replay.ts'
+import { alternativesAt, forkPlanAt } from '#client/model/what-if/alternatives.ts'
+import { WorkerPool } from '#client/model/what-if/worker-pool.ts'
+import type { WorkerHandle } from '#client/model/what-if/worker-pool.ts'
+import { buildForkComparison, firstDifference } from '#client/model/what-if/fork-view.ts'
+import { invariantDifferences, findDivergenceMs } from '#client/model/what-if/what-differs.ts'
+import { buildReplayRound } from '#client/model/replay/replay.ts'
+import type { ReplayRound } from '#client/model/replay/replay.ts'
 import {
-  CURVE_TIMES,
+  CURVE_POINT_COUNT,
   FIRST_FUTURES,
-  FUTURES,
-  WhatIf,
+  FUTURE_COUNT,
+  WhatIfRunner,
   violatedInvariants,
   coarseToFine,
-  percentOf,
+  violationPercent,
 } from '#client/model/what-if/what-if.ts'
-import type { ToWorker } from '#client/workers/futures-worker.ts'
+import type { FuturesRequest } from '#client/workers/futures-worker.ts'
 import { NO_FUTURES, countFuture, createFutureRunner } from '#shared/fork/futures.ts'
 import { forkOriginOf } from '#shared/fork/run.ts'
 import { inputsOf } from '#shared/recording/format.ts'
@@ -30,9 +30,9 @@ const election = scenarios['election']!
 /** The student at A votes twice, which violates `one-vote`. */
 const replayed = replay(play(election, { seed: 1, level: 'L1', who: 'double-voter' }).recording)
 
-const round: Round = runToCompletion(roundSteps(replayed))
+const round: ReplayRound = runToCompletion(buildReplayRound(replayed))
 /** Returns a round in which the student at A only grants one vote request, half a second after it arrives. */
-function grantingOne(): { round: Round; no: number; atMs: number } {
+function grantingOne(): { round: ReplayRound; no: number; atMs: number } {
   const idle = { seed: 5, level: 'L1', who: 'idle' } as const
   const voteRequest = replay(play(election, idle).recording).facts.find(
     fact => fact.kind === 'delivered' && fact.node === 'A' && fact.body.kind === 'ask-vote',
@@ -52,7 +52,7 @@ function grantingOne(): { round: Round; no: number; atMs: number } {
     }).recording,
   )
   return {
-    round: runToCompletion(roundSteps(played)),
+    round: runToCompletion(buildReplayRound(played)),
     no: inputsOf(played.recording).findIndex(input => input.kind === 'act'),
     atMs,
   }
@@ -62,18 +62,18 @@ const at = (ms: number, picked: string | null = null) =>
   alternativesAt(round, ms, picked, (atMs, seat) => cursor.at(atMs).selves[seat] ?? null)
 
 /** A worker that records its requests and responds on demand. */
-class FakeHand implements Hand {
-  readonly requests: Extract<ToWorker, { kind: 'run' }>[] = []
+class FakeHand implements WorkerHandle {
+  readonly requests: Extract<FuturesRequest, { kind: 'run' }>[] = []
   /** The futures that it has simulated. */
   readonly played: number[] = []
   rounds = 0
   ended = false
-  onAnswer: Hand['onAnswer'] = () => undefined
+  onResponse: WorkerHandle['onResponse'] = () => undefined
   readonly #broken: (n: number) => string[]
   constructor(broken: (n: number) => string[] = () => []) {
     this.#broken = broken
   }
-  post(message: ToWorker): void {
+  post(message: FuturesRequest): void {
     if (message.kind === 'round') this.rounds++
     else this.requests.push(message)
   }
@@ -81,14 +81,14 @@ class FakeHand implements Hand {
     const one = this.requests.shift()
     if (one === undefined) return false
     this.played.push(...one.futures)
-    this.onAnswer(
+    this.onResponse(
       error === null
-        ? { id: one.id, broken: one.futures.map(this.#broken), error }
-        : { id: one.id, broken: null, error },
+        ? { id: one.id, violated: one.futures.map(this.#broken), error }
+        : { id: one.id, violated: null, error },
     )
     return true
   }
-  end(): void {
+  terminate(): void {
     this.ended = true
   }
 }
@@ -101,31 +101,31 @@ test('the results at a fork time equal those of running the futures directly', a
   const atMs = 200_000
   const futures = createFutureRunner(forkOriginOf(election, replayed, atMs), { atMs, changes: [] })
   const hands = [new FakeHand(futures), new FakeHand(futures)]
-  const whatIf = new WhatIf(round, new Crew(replayed, hands))
+  const whatIf = new WhatIfRunner(round, new WorkerPool(replayed, hands))
   const [asPlayed] = at(atMs)
   expect(hands.map(({ rounds }) => rounds)).toEqual([1, 1])
-  whatIf.look(atMs, [asPlayed!], asPlayed!.key)
+  whatIf.evaluateAt(atMs, [asPlayed!], asPlayed!.key)
   while (hands.some(hand => hand.answer())) await settle()
-  const numbers = Array.from({ length: FUTURES }, (_, n) => n + 1)
+  const numbers = Array.from({ length: FUTURE_COUNT }, (_, n) => n + 1)
   const expected = numbers.map(futures).reduce(countFuture, NO_FUTURES)
   expect(hands.flatMap(({ played }) => played).toSorted((a, b) => a - b)).toEqual(numbers)
   expect(whatIf.shares.value.get(asPlayed!.key)).toEqual(expected)
   expect(expected.violating).toBeGreaterThan(0)
-  expect(percentOf(expected, 'one-vote')).toBe(expected.byInvariant['one-vote'])
+  expect(violationPercent(expected, 'one-vote')).toBe(expected.byInvariant['one-vote'])
 })
 
 test('runs the chosen estimate, then the curve, then the rest, and drops outdated cursor times', async () => {
   const hand = new FakeHand()
-  const whatIf = new WhatIf(round, new Crew(replayed, [hand]))
+  const whatIf = new WhatIfRunner(round, new WorkerPool(replayed, [hand]))
   const alternatives = at(200_000)
   const [asPlayed, other] = alternatives
-  whatIf.draw(asPlayed!)
-  whatIf.look(200_000, [other!, asPlayed!], asPlayed!.key)
+  whatIf.computeCurve(asPlayed!)
+  whatIf.evaluateAt(200_000, [other!, asPlayed!], asPlayed!.key)
   const seen: string[] = []
   const atOnce = hand.requests[0]?.futures.length ?? 0
-  const own = FUTURES / atOnce
+  const own = FUTURE_COUNT / atOnce
   const first = FIRST_FUTURES / atOnce
-  for (let n = 0; n < 2 * own + CURVE_TIMES; n++) {
+  for (let n = 0; n < 2 * own + CURVE_POINT_COUNT; n++) {
     seen.push(`${hand.requests[0]!.plan.atMs} ${hand.requests[0]!.plan.changes.length}`)
     hand.answer()
     await settle()
@@ -133,14 +133,16 @@ test('runs the chosen estimate, then the curve, then the rest, and drops outdate
   // One batch of the curve was already running before the evaluation.
   expect(seen.slice(1, 1 + first)).toEqual(Array.from({ length: first }, () => '200000 0'))
   expect(seen.slice(1 + first, 5 + first)).toEqual(
-    [32, 16, 48, 8].map(k => `${Math.round((round.endMs * k) / CURVE_TIMES)} 0`),
+    [32, 16, 48, 8].map(k => `${Math.round((round.endMs * k) / CURVE_POINT_COUNT)} 0`),
   )
-  expect(seen.slice(first + CURVE_TIMES, own + CURVE_TIMES)).toEqual(
+  expect(seen.slice(first + CURVE_POINT_COUNT, own + CURVE_POINT_COUNT)).toEqual(
     Array.from({ length: own - first }, () => '200000 0'),
   )
-  expect(seen.slice(own + CURVE_TIMES)).toEqual(Array.from({ length: own }, () => `200000 ${other!.changes.length}`))
-  whatIf.look(100_000, [asPlayed!], asPlayed!.key)
-  whatIf.look(110_000, [asPlayed!], asPlayed!.key)
+  expect(seen.slice(own + CURVE_POINT_COUNT)).toEqual(
+    Array.from({ length: own }, () => `200000 ${other!.changes.length}`),
+  )
+  whatIf.evaluateAt(100_000, [asPlayed!], asPlayed!.key)
+  whatIf.evaluateAt(110_000, [asPlayed!], asPlayed!.key)
   hand.answer()
   await settle()
   expect(hand.requests[0]!.plan.atMs).toBe(110_000)
@@ -149,34 +151,36 @@ test('runs the chosen estimate, then the curve, then the rest, and drops outdate
 
 test('reports progress, can be stopped, reports worker errors and terminates its workers', async () => {
   const hand = new FakeHand(() => ['one-vote'])
-  const whatIf = new WhatIf(round, new Crew(replayed, [hand]))
+  const whatIf = new WhatIfRunner(round, new WorkerPool(replayed, [hand]))
   const [asPlayed] = at(0)
-  whatIf.draw(asPlayed!)
-  expect(whatIf.done.value).toBe(0)
-  for (let n = 0; n < CURVE_TIMES; n++) {
+  whatIf.computeCurve(asPlayed!)
+  expect(whatIf.progress.value).toBe(0)
+  for (let n = 0; n < CURVE_POINT_COUNT; n++) {
     hand.answer()
     await settle()
   }
-  expect(whatIf.done.value).toBeCloseTo(0.05)
-  expect(whatIf.curve.value).toHaveLength(CURVE_TIMES)
+  expect(whatIf.progress.value).toBeCloseTo(0.05)
+  expect(whatIf.curve.value).toHaveLength(CURVE_POINT_COUNT)
   expect(whatIf.curve.value.every(({ atMs }, n, list) => n === 0 || atMs > list[n - 1]!.atMs)).toBe(true)
   expect(whatIf.noReturnMs('one-vote')).toBe(0)
   whatIf.stop()
   hand.answer()
   await settle()
-  expect([whatIf.stopped.value, hand.requests.length, whatIf.curve.value.length]).toEqual([true, 0, CURVE_TIMES])
-  expect(whatIf.done.value).toBeCloseTo(0.05)
-  whatIf.look(0, [asPlayed!], asPlayed!.key)
+  expect([whatIf.stopped.value, hand.requests.length, whatIf.curve.value.length]).toEqual([true, 0, CURVE_POINT_COUNT])
+  expect(whatIf.progress.value).toBeCloseTo(0.05)
+  whatIf.evaluateAt(0, [asPlayed!], asPlayed!.key)
   hand.answer('it stumbled')
   await settle()
   expect(whatIf.error.value).toBe('it stumbled')
-  whatIf.end()
+  whatIf.dispose()
   expect(hand.ended).toBe(true)
 })
 
 test('coarseToFine lists each index once, halving the gaps', () => {
   expect(coarseToFine(8)).toEqual([0, 4, 2, 6, 1, 5, 3, 7])
-  expect(coarseToFine(CURVE_TIMES).toSorted((a, b) => a - b)).toEqual(Array.from({ length: CURVE_TIMES }, (_, n) => n))
+  expect(coarseToFine(CURVE_POINT_COUNT).toSorted((a, b) => a - b)).toEqual(
+    Array.from({ length: CURVE_POINT_COUNT }, (_, n) => n),
+  )
 })
 
 test('suggests valid alternatives for faults, the next decision and correct play', () => {
@@ -202,10 +206,10 @@ test('suggests valid alternatives for faults, the next decision and correct play
   ] as const) {
     expect(list.length).toBeLessThanOrEqual(6)
     expect(new Set(list.map(({ key }) => key)).size).toBe(list.length)
-    for (const each of list) expect(planAt(of, each, ms)).toEqual({ atMs: ms, changes: each.changes })
+    for (const each of list) expect(forkPlanAt(of, each, ms)).toEqual({ atMs: ms, changes: each.changes })
   }
   expect(
-    planAt(
+    forkPlanAt(
       one.round,
       deciding.find(({ key }) => key.startsWith('withdraw'))!,
       one.atMs + 1,
@@ -221,11 +225,11 @@ test('a fork without the second vote has no violation and reports the dropped de
   )
   const atMs = inputsOf(replayed.recording)[no]!.atMs
   const branch = runToCompletion(
-    branchSteps(round, { key: 'x', label: 'x', changes: [{ kind: 'withdraw', input: no }] }, atMs),
+    buildForkComparison(round, { key: 'x', label: 'x', changes: [{ kind: 'withdraw', input: no }] }, atMs),
   )!
   expect(branch.round.violations.some(({ n }) => n === violation.n)).toBe(false)
-  expect(branch.fork?.dropped[0]).toMatchObject({ node: 'A', atMs, did: 'Grant', cause: 'withdrawn' })
-  expect(branch.fork?.taken).toEqual(['A'])
+  expect(branch.fork?.dropped[0]).toMatchObject({ node: 'A', atMs, actionLabel: 'Grant', cause: 'withdrawn' })
+  expect(branch.fork?.takenOverNodes).toEqual(['A'])
   // The first difference is the missing vote, not the change of player.
   expect(replayed.facts[branch.firstDifference!.own!]).toMatchObject({
     kind: 'acted',
@@ -234,17 +238,17 @@ test('a fork without the second vote has no violation and reports the dropped de
     action: { kind: 'grant' },
   })
   expect(branch.firstDifference!.atMs).toBe(atMs)
-  const same = runToCompletion(branchSteps(round, at(0)[0]!, 0))!
+  const same = runToCompletion(buildForkComparison(round, at(0)[0]!, 0))!
   expect([same.firstDifference, same.fork?.dropped, same.round.replayed.digest]).toEqual([null, [], replayed.digest])
   const last = replayed.facts.at(-1)!
   expect(firstDifference(replayed.facts, replayed.facts.slice(0, -1), 0)).toEqual({
     own: last.n,
-    its: null,
+    other: null,
     atMs: last.atMs,
   })
   expect(firstDifference(replayed.facts.slice(0, -1), replayed.facts, 0)).toEqual({
     own: null,
-    its: last.n,
+    other: last.n,
     atMs: last.atMs,
   })
 })
@@ -272,12 +276,12 @@ test('the first difference is the first differing effect, never the change itsel
   let changesFirst = 0
   for (const ms of [fault.atMs - 5_000, fault.atMs + 5_000])
     for (const each of at(ms).slice(1)) {
-      const branch = runToCompletion(branchSteps(round, each, ms))!
+      const branch = runToCompletion(buildForkComparison(round, each, ms))!
       const its = happened(branch.round.replayed.facts)
       const first = branch.firstDifference
       const same = ours.findIndex((one, place) => one.as !== its[place]?.as)
       const place = same < 0 && its.length > ours.length ? ours.length : same
-      expect([each.label, first?.own, first?.its]).toEqual([
+      expect([each.label, first?.own, first?.other]).toEqual([
         each.label,
         ...(place < 0 ? [undefined, undefined] : [ours[place]?.n ?? null, its[place]?.n ?? null]),
       ])
@@ -297,9 +301,9 @@ test('the first difference is the first differing effect, never the change itsel
 test('resumes a stopped curve without repeating or skipping futures, in any worker order', async () => {
   const broken = (n: number): string[] => [...(n % 3 === 0 ? ['one-vote'] : []), ...(n % 7 === 0 ? ['one-leader'] : [])]
   const hands = [new FakeHand(broken), new FakeHand(broken), new FakeHand(broken)]
-  const whatIf = new WhatIf(round, new Crew(replayed, hands))
+  const whatIf = new WhatIfRunner(round, new WorkerPool(replayed, hands))
   const [asPlayed] = at(0)
-  whatIf.draw(asPlayed!)
+  whatIf.computeCurve(asPlayed!)
   const some = async (turns: number): Promise<void> => {
     for (let n = 0; n < turns; n++) {
       hands[(n * n) % 3]!.answer()
@@ -310,23 +314,27 @@ test('resumes a stopped curve without repeating or skipping futures, in any work
     await some(turns)
     whatIf.stop()
     const shares = JSON.stringify(whatIf.curve.value)
-    const done = whatIf.done.value
+    const done = whatIf.progress.value
     await some(6)
     // Running batches are discarded, and requesting the same curve leaves it stopped.
-    whatIf.draw(asPlayed!)
-    expect([JSON.stringify(whatIf.curve.value), whatIf.done.value, whatIf.stopped.value]).toEqual([shares, done, true])
-    whatIf.goOn()
-    expect([whatIf.done.value, whatIf.stopped.value]).toEqual([done, false])
+    whatIf.computeCurve(asPlayed!)
+    expect([JSON.stringify(whatIf.curve.value), whatIf.progress.value, whatIf.stopped.value]).toEqual([
+      shares,
+      done,
+      true,
+    ])
+    whatIf.resume()
+    expect([whatIf.progress.value, whatIf.stopped.value]).toEqual([done, false])
   }
   while (hands.map(hand => hand.answer()).includes(true)) await settle()
-  const all = Array.from({ length: FUTURES }, (_, n) => broken(n + 1)).reduce(countFuture, NO_FUTURES)
-  expect(whatIf.done.value).toBeNull()
-  expect(whatIf.curve.value).toHaveLength(CURVE_TIMES)
+  const all = Array.from({ length: FUTURE_COUNT }, (_, n) => broken(n + 1)).reduce(countFuture, NO_FUTURES)
+  expect(whatIf.progress.value).toBeNull()
+  expect(whatIf.curve.value).toHaveLength(CURVE_POINT_COUNT)
   for (const { shares } of whatIf.curve.value) expect(shares).toEqual(all)
   // Another alternative starts even if the previous curve was stopped.
   whatIf.stop()
-  whatIf.draw({ ...asPlayed!, key: 'another' })
-  expect([whatIf.done.value, whatIf.stopped.value]).toEqual([0, false])
+  whatIf.computeCurve({ ...asPlayed!, key: 'another' })
+  expect([whatIf.progress.value, whatIf.stopped.value]).toEqual([0, false])
 }, 20_000)
 
 test('computes a violation percentage for each violated invariant', () => {
@@ -334,7 +342,7 @@ test('computes a violation percentage for each violated invariant', () => {
   const others = [['parcels-once']].reduce(countFuture, NO_FUTURES)
   expect([...violatedInvariants([shares, others, NO_FUTURES])]).toEqual(['one-vote', 'one-leader', 'parcels-once'])
   expect(
-    [null, 'one-vote', 'one-leader', 'parcels-once'].map(invariant => Math.round(percentOf(shares, invariant)!)),
+    [null, 'one-vote', 'one-leader', 'parcels-once'].map(invariant => Math.round(violationPercent(shares, invariant)!)),
   ).toEqual([67, 67, 33, 0])
 })
 
@@ -347,6 +355,6 @@ test('finds the invariants whose rates differ, and when two alternatives diverge
   const [first] = all
   const good = all.find(({ key }) => key === 'good')
   if (first === undefined || good === undefined) throw new Error('no alternatives')
-  expect(partingMs(round, first, first, atMs)).toBeNull()
-  expect(partingMs(round, first, good, atMs)).toBeGreaterThanOrEqual(atMs)
+  expect(findDivergenceMs(round, first, first, atMs)).toBeNull()
+  expect(findDivergenceMs(round, first, good, atMs)).toBeGreaterThanOrEqual(atMs)
 })

@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
-import { STEADY_MS, CONFIRM_MS_MIN } from '#client/model/student/selection.ts'
+import { SHORTCUT_GUARD_MS, CONFIRM_MS_MIN } from '#client/model/student/selection.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import { needs } from '../../../needs.ts'
 import { site } from '../../browser.ts'
@@ -170,7 +170,7 @@ describe.skipIf(needs('chromium'))('missions played through the UI', () => {
       let coordinator = await playUntilOrderQuery()
       await slow()
       // A button ignores presses just after it appears.
-      await coordinator.waitForTimeout(STEADY_MS)
+      await coordinator.waitForTimeout(SHORTCUT_GUARD_MS)
       expect(await answer(coordinator, true)).toMatch(/is (before|after)|are concurrent/)
       await instructor.waitForTimeout(500)
       expect(await wrongs()).toBe(0)
@@ -179,7 +179,7 @@ describe.skipIf(needs('chromium'))('missions played through the UI', () => {
       await instructor.getByRole('radio', { name: '4x' }).click()
       coordinator = await playUntilOrderQuery()
       await slow()
-      await coordinator.waitForTimeout(STEADY_MS)
+      await coordinator.waitForTimeout(SHORTCUT_GUARD_MS)
       expect(await answer(coordinator, false)).toMatch(/is (before|after)|are concurrent/)
       await instructor.locator('.lamp-broken', { hasText: 'right-answer' }).waitFor()
       expect(await wrongs()).toBe(1)

@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
-import { STEADY_MS } from '#client/model/student/selection.ts'
+import { SHORTCUT_GUARD_MS } from '#client/model/student/selection.ts'
 import type { Reply } from '#shared/missions/cap/types.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
 import { needs } from '../../../needs.ts'
@@ -24,7 +24,7 @@ async function stepUntilRequested(instructor: TestPage, nodes: readonly string[]
 async function press(page: Page, label: RegExp): Promise<void> {
   await page.getByText('The instructor has paused the round.').waitFor({ state: 'hidden' })
   const number = await page.locator('.ticket-hot .key').filter({ hasText: label }).locator('.key-cap').innerText()
-  await page.waitForTimeout(STEADY_MS)
+  await page.waitForTimeout(SHORTCUT_GUARD_MS)
   await page.keyboard.press(number)
 }
 

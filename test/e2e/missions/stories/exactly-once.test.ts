@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
-import { STEADY_MS } from '#client/model/student/selection.ts'
+import { SHORTCUT_GUARD_MS } from '#client/model/student/selection.ts'
 import { needs } from '../../../needs.ts'
 import { done, joinAt, openAt, until } from '../../../server/harness/classroom.ts'
 import { site } from '../../browser.ts'
@@ -31,7 +31,7 @@ describe.skipIf(needs('chromium'))('exactly-once in a class', () => {
       await command({ kind: 'speed', speed: 4 })
       await page.getByText(shown).first().waitFor()
       await command({ kind: 'speed', speed: 0.25 })
-      await page.waitForTimeout(STEADY_MS)
+      await page.waitForTimeout(SHORTCUT_GUARD_MS)
     }
     await command({ kind: 'resume' })
     await runTo(till, /your wait of 12 s is over/)

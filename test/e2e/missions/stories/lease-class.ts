@@ -1,11 +1,11 @@
 import type { Page } from 'playwright-core'
-import { STEADY_MS } from '#client/model/student/selection.ts'
+import { SHORTCUT_GUARD_MS } from '#client/model/student/selection.ts'
 import { done, joinAt, openAt, until } from '../../../server/harness/classroom.ts'
 import type { site } from '../../browser.ts'
 
 /** Presses a key after the delay during which a new button ignores presses. */
 export async function press(page: Page, key: string): Promise<void> {
-  await page.waitForTimeout(STEADY_MS)
+  await page.waitForTimeout(SHORTCUT_GUARD_MS)
   await page.keyboard.press(key)
 }
 

@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core'
 import { describe, test } from 'vitest'
-import { STEADY_MS } from '#client/model/student/selection.ts'
+import { SHORTCUT_GUARD_MS } from '#client/model/student/selection.ts'
 import { needs } from '../../../needs.ts'
 import { done, joinAt, openAt, until } from '../../../server/harness/classroom.ts'
 import { site } from '../../browser.ts'
@@ -29,7 +29,7 @@ describe.skipIf(needs('chromium'))('paxos in a class', () => {
       await command({ kind: 'speed', speed: 4 })
       await page.getByText(shown).first().waitFor()
       await command({ kind: 'speed', speed: 0.25 })
-      await page.waitForTimeout(STEADY_MS)
+      await page.waitForTimeout(SHORTCUT_GUARD_MS)
     }
     await command({ kind: 'resume' })
     await runTo(proposer, /It had accepted south #13/)

@@ -1,6 +1,6 @@
 import type { Locator, Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
-import { STEADY_MS } from '#client/model/student/selection.ts'
+import { SHORTCUT_GUARD_MS } from '#client/model/student/selection.ts'
 import { needs } from '../../../needs.ts'
 import { done, joinAt, openAt, until } from '../../../server/harness/classroom.ts'
 import { fitsAt, low, site } from '../../browser.ts'
@@ -14,7 +14,7 @@ describe.skipIf(needs('chromium'))('sharding in a class', () => {
       if ((await shown.count()) === 0) await page.keyboard.press(number)
       return (await shown.count()) > 0
     }
-    await expect.poll(isShown, { timeout: 60_000, interval: STEADY_MS }).toBe(true)
+    await expect.poll(isShown, { timeout: 60_000, interval: SHORTCUT_GUARD_MS }).toBe(true)
   }
 
   test('moves a shard from B to A, and the debrief shows what replication would have changed', async () => {

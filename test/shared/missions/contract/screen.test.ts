@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, test } from 'vitest'
-import { deskOf } from '#client/model/student/actions.ts'
-import { sceneOf } from '#client/model/student/scene.ts'
+import { buildActionPanel } from '#client/model/student/actions.ts'
+import { buildStudentScene } from '#client/model/student/scene.ts'
 import { texts } from '#client/texts/play.ts'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
@@ -15,13 +15,13 @@ import { thresholds } from '../../../missions.ts'
 const NODES = 5
 const ROUND_MS = 240_000
 const LOOK_MS = 1_000
-const none = { letter: null, request: null, taken: null, last: null }
+const none = { letter: null, request: null, pinnedMessage: null, lastColumn: null }
 
 /** One node at one moment. `boots` identifies the node and how often it has restarted. */
 interface Snapshot {
   self: Self
   boots: string
-  desk: ReturnType<typeof deskOf>
+  desk: ReturnType<typeof buildActionPanel>
   view: ReturnType<Mission['view']>
 }
 
@@ -46,7 +46,7 @@ function playSnapshots(mission: Mission): Snapshot[] {
     for (const [seat, node] of sim.world.nodes.entries()) {
       if (!node.isUp) continue
       const self = cloneJson(sim.self(seat))
-      const desk = deskOf(mission, self, 'L1', none, null)
+      const desk = buildActionPanel(mission, self, 'L1', none, null)
       snapshots.push({ self, boots: `${seat} ${node.restartCount}`, desk, view: mission.view(self) })
     }
   }
@@ -66,7 +66,9 @@ describe.each(Object.entries(scenarios))('%s', (_, mission) => {
     let asked = 0
     for (const { desk } of snapshots) {
       const { tickets, cards, dock } = desk
-      for (const { asks, label, consequence } of [...tickets, ...cards].flatMap(one => one.choices).concat(dock)) {
+      for (const { openFields: asks, label, consequence } of [...tickets, ...cards]
+        .flatMap(one => one.buttons)
+        .concat(dock)) {
         if (!asks.some(({ field }) => field.type === 'peer')) continue
         asked++
         expect(`${label} ${consequence ?? ''}`).not.toMatch(/\b[A-E]\b/)
@@ -78,7 +80,7 @@ describe.each(Object.entries(scenarios))('%s', (_, mission) => {
   test('a card that is held out to the student can be dealt with well: one of its keys warns of nothing', () => {
     let hot = 0
     for (const { desk } of snapshots) {
-      for (const { state, choices } of desk.cards) {
+      for (const { state, buttons: choices } of desk.cards) {
         if (state !== 'hot') continue
         hot++
         expect(choices.some(({ warning, refusal }) => warning === null && refusal === null)).toBe(true)
@@ -90,7 +92,7 @@ describe.each(Object.entries(scenarios))('%s', (_, mission) => {
   test('a card that was dealt with says the same for ever, or that it is over', () => {
     const said = new Map<string, Set<string>>()
     for (const { desk, boots } of snapshots) {
-      for (const { letter: message, description, choices } of desk.cards) {
+      for (const { letter: message, description, buttons: choices } of desk.cards) {
         if (!message.handled || choices.length > 0) continue
         const name = `${boots} ${message.n}`
         said.set(
@@ -115,17 +117,17 @@ describe.each(Object.entries(scenarios))('%s', (_, mission) => {
     const heard = new Map<string, number>()
     let silent = 0
     for (const { self, view, boots } of snapshots) {
-      const { nodes } = sceneOf(self.id, self.peers, view, {
+      const { nodes } = buildStudentScene(self.id, self.peers, view, {
         clockMs: self.clockMs,
-        shownMs: 0,
-        flights: [],
+        displayTimeMs: 0,
+        packets: [],
         frozen: false,
         crashed: false,
-        picked: null,
+        selectedPeer: null,
         timers: [],
         isBot: () => false,
       })
-      for (const { id, lines } of nodes.filter(({ own }) => !own)) {
+      for (const { id, labelLines: lines } of nodes.filter(({ own }) => !own)) {
         const { lastHeardAtMs: heardAtMs, suspectAfterMs: patienceMs, aliveMs = patienceMs } = view.peers[id]!
         const before = heard.get(`${boots} ${id}`) ?? null
         expect(heardAtMs ?? -1).toBeGreaterThanOrEqual(before ?? -1)

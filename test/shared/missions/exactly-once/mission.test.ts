@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { deskOf } from '#client/model/student/actions.ts'
-import { dialsOf } from '#client/model/student/sliders.ts'
+import { buildActionPanel } from '#client/model/student/actions.ts'
+import { buildSliders } from '#client/model/student/sliders.ts'
 import { inRole } from '#shared/missions/said-at.ts'
 import { watchEarned } from '#shared/analysis/earned.ts'
 import { faults } from '#shared/faults/index.ts'
@@ -175,7 +175,7 @@ describe('each role', () => {
         lesson.ruleCard.title,
         'again' in rules,
         'busy' in rules,
-        dialsOf(mission, self, null).map(({ name }) => name),
+        buildSliders(mission, self, null).map(({ name }) => name),
       ]
     })
     expect(shown).toEqual([
@@ -240,8 +240,13 @@ test('the keys go to the customer whose time has come, unless the student has ta
   sim.runUntil(2_000)
   const self = structuredClone([1, 2].map(seat => sim.self(seat)).find(({ requests }) => requests.length === 2)) as Self
   const hot = (takenRequest?: number) =>
-    deskOf(mission, self, 'L2', { letter: null, request: 1, taken: null, takenRequest, last: null }, null).picked
-      .request
+    buildActionPanel(
+      mission,
+      self,
+      'L2',
+      { letter: null, request: 1, pinnedMessage: null, pinnedRequest: takenRequest, lastColumn: null },
+      null,
+    ).selection.request
   expect(hot()).toBe(1)
   self.memory.tries[2]!.booked = 'c2-1'
   expect([hot(), hot(1)]).toEqual([2, 1])

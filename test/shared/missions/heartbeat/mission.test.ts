@@ -7,7 +7,7 @@ import type { Self } from '#shared/missions/heartbeat/types.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/scenario.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
-import { deskOf } from '#client/model/student/actions.ts'
+import { buildActionPanel } from '#client/model/student/actions.ts'
 
 const heartbeat = scenarios['heartbeat'] as Mission
 
@@ -49,9 +49,13 @@ test('the keys aim at whom the silence is longest for, or whom the student picke
   if (known?.heardAtMs === null || known === undefined) throw new Error('C was not heard')
   known.heardAtMs -= 40_000
   const labels = (target: string | null): (string | null)[] =>
-    deskOf(heartbeat, made as never, 'L1', { letter: null, request: null, taken: null, last: null }, target).dock.map(
-      ({ consequence }) => consequence,
-    )
+    buildActionPanel(
+      heartbeat,
+      made as never,
+      'L1',
+      { letter: null, request: null, pinnedMessage: null, lastColumn: null },
+      target,
+    ).dock.map(({ consequence }) => consequence)
   expect(labels(null)[0]).toMatch(/^C, silent for 4\d s$/)
   expect(labels('B')[0]).toMatch(/^B, silent for \d s$/)
   expect(labels('B')[1]).toBe('set it for B')
@@ -59,11 +63,11 @@ test('the keys aim at whom the silence is longest for, or whom the student picke
 
 test('a suspicion within 12 s of a heartbeat is warned of at L1, and can be made all the same', () => {
   const { self } = calm(60_000)
-  const suspect = deskOf(
+  const suspect = buildActionPanel(
     heartbeat,
     self as never,
     'L1',
-    { letter: null, request: null, taken: null, last: null },
+    { letter: null, request: null, pinnedMessage: null, lastColumn: null },
     'B',
   ).dock.find(({ action }) => action.kind === 'suspect')
   expect(suspect).toMatchObject({ refusal: null, action: { kind: 'suspect', peer: 'B' } })
@@ -78,9 +82,15 @@ test('what was heard before a suspicion says nothing against it; the next heartb
   )
   /** What the letters of B offer, and whether they say why. */
   const offers = (): string[] =>
-    deskOf(heartbeat, sim.self(0), 'L1', { letter: null, request: null, taken: null, last: null }, null)
+    buildActionPanel(
+      heartbeat,
+      sim.self(0),
+      'L1',
+      { letter: null, request: null, pinnedMessage: null, lastColumn: null },
+      null,
+    )
       .cards.filter(({ letter: message }) => message.from === 'B')
-      .flatMap(({ choices, description }) => [
+      .flatMap(({ buttons: choices, description }) => [
         ...choices.map(({ action }) => action.kind),
         ...(description.why === null ? [] : ['?']),
       ])

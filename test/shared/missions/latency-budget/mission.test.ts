@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { deskOf } from '#client/model/student/actions.ts'
-import { nowLine } from '#client/model/student/now-line.ts'
+import { buildActionPanel } from '#client/model/student/actions.ts'
+import { buildStatusLine } from '#client/model/student/now-line.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
 import { runToCompletion } from '#shared/recording/run-steps.ts'
 import { debriefSteps } from '#shared/reveal/reveal.ts'
@@ -92,9 +92,15 @@ describe('a desk', () => {
     const { self, does, hears } = nodeAt(50_000)
     for (const from of ['B', 'C', 'D']) does({ kind: 'take', letter: hears(from, 'get', 'text') })
     hears('E', 'get', 'text')
-    const [card] = deskOf(mission, self, level, { letter: null, request: null, taken: null, last: null }, null).cards
+    const [card] = buildActionPanel(
+      mission,
+      self,
+      level,
+      { letter: null, request: null, pinnedMessage: null, lastColumn: null },
+      null,
+    ).cards
     expect([card?.state, card?.letter.from]).toEqual(['hot', 'E'])
-    expect(card?.choices.map(({ action, warning }) => [action.kind, warning !== null])).toEqual([
+    expect(card?.buttons.map(({ action, warning }) => [action.kind, warning !== null])).toEqual([
       ['take', true],
       ['busy', false],
     ])
@@ -160,8 +166,16 @@ describe('a page', () => {
 
 describe('the screen', () => {
   const lineOf = (self: Self): string[] =>
-    nowLine(deskOf(mission, self, 'L2', { letter: null, request: null, taken: null, last: null }, null), self.clockMs)
-      .seen
+    buildStatusLine(
+      buildActionPanel(
+        mission,
+        self,
+        'L2',
+        { letter: null, request: null, pinnedMessage: null, lastColumn: null },
+        null,
+      ),
+      self.clockMs,
+    ).visible
 
   test('counts down the budget, and the deadline only once that is spent', () => {
     const { self, does } = nodeAt(0)

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { dialsOf } from '#client/model/student/sliders.ts'
+import { buildSliders } from '#client/model/student/sliders.ts'
 import { watchEarned } from '#shared/analysis/earned.ts'
 import { meetsObjective } from '#shared/analysis/figures.ts'
 import { watchMetrics } from '#shared/analysis/recent-figures.ts'
@@ -87,7 +87,7 @@ describe('settings', () => {
   test('each slider says what it costs, and moves for the whole cluster', () => {
     const { sim, sets } = cluster()
     sets(3, { kind: 'set-line', places: 2 })
-    expect(dialsOf(mission, sim.self(0), null).map(({ now, note }) => [now, note])).toEqual([
+    expect(buildSliders(mission, sim.self(0), null).map(({ value: now, note }) => [now, note])).toEqual([
       [40_000, 'sooner: more asks'],
       [50_000, 'sooner: more pages in part'],
       [2, 'fewer: more turned away'],

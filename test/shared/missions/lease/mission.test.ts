@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { deskOf } from '#client/model/student/actions.ts'
-import { dialsOf } from '#client/model/student/sliders.ts'
+import { buildActionPanel } from '#client/model/student/actions.ts'
+import { buildSliders } from '#client/model/student/sliders.ts'
 import { watchEarned } from '#shared/analysis/earned.ts'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
@@ -19,7 +19,7 @@ import { draws, seedsTo } from '../../../draws.ts'
 import { sit } from '../../reveal/students.ts'
 
 const mission = scenarios['lease']!
-const none = { letter: null, request: null, taken: null, last: null }
+const none = { letter: null, request: null, pinnedMessage: null, lastColumn: null }
 const IDS = nodeIds(4)
 
 /** A is the lock, C the file, B and D work. Every message takes 1 s, and no clock shows what another does. */
@@ -50,8 +50,8 @@ function office(students: readonly string[]) {
   const self = (id: string) => sim.self(IDS.indexOf(id)) as Self
   const wait = (ms: number): void => sim.runUntil(sim.world.nowMs + ms)
   const keys = (id: string) => {
-    const { dock, cards } = deskOf(scenario, self(id), 'L2', none, null)
-    return [...cards.flatMap(({ state, choices }) => (state === 'hot' ? choices : [])), ...dock]
+    const { dock, cards } = buildActionPanel(scenario, self(id), 'L2', none, null)
+    return [...cards.flatMap(({ state, buttons: choices }) => (state === 'hot' ? choices : [])), ...dock]
   }
   function until(holds: () => boolean): void {
     for (let step = 0; !holds(); step++) {
@@ -289,7 +289,7 @@ test('as the turn goes round each seat has the lock and the file once, and each 
       ).toEqual(['file', 'lock'])
   }
   const at = office([])
-  expect(['A', 'B', 'C'].map(id => dialsOf(mission, at.self(id), null).map(({ name }) => name))).toEqual([
+  expect(['A', 'B', 'C'].map(id => buildSliders(mission, at.self(id), null).map(({ name }) => name))).toEqual([
     ['leaseMs'],
     ['marginMs'],
     ['slack'],

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { refusalOf } from '#client/model/faults/preview.ts'
+import { faultRefusalText } from '#client/model/faults/preview.ts'
 import { faults } from '#shared/faults/index.ts'
 import { playRound, recordRound } from '#shared/recording/play-headless.ts'
 import { parsePlan } from '#shared/chaos/validate-plan.ts'
@@ -33,7 +33,7 @@ test('power cuts make bots that play well break clock-condition, so neither a pe
     })
   expect(broken).toContain('clock-condition')
   expect(validateFaultStart(faults['power-cut'], all, 2_000, all.nodes, mission)).toEqual(refusal)
-  expect(refusalOf(faults['power-cut'], all, all.nodes, mission)).toBe(words)
+  expect(faultRefusalText(faults['power-cut'], all, all.nodes, mission)).toBe(words)
   expect(parsePlan(plan, { mission })).toEqual({
     ok: false,
     error: { code: 'refused', path: 'steps[0].type', refusal },

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { deskOf } from '#client/model/student/actions.ts'
-import { makeHands } from '#client/model/student/selection.ts'
+import { buildActionPanel } from '#client/model/student/actions.ts'
+import { createInputController } from '#client/model/student/selection.ts'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { scenarios } from '#shared/missions/index.ts'
@@ -11,7 +11,7 @@ import { startSimulation } from '#shared/sim/simulation.ts'
 const mission = scenarios['logical-clocks']!
 /** With more customers than L1 has, so that several keys wait at once. */
 const scenario = { ...mission, workload: { ...mission.workload, clientCount: () => 4 } }
-const nothing = { letter: null, request: null, taken: null, last: null }
+const nothing = { letter: null, request: null, pinnedMessage: null, lastColumn: null }
 
 test.each([0, 4_000])(
   'whoever presses all keys at once, at a node that takes %i ms for each, breaks nothing by it',
@@ -42,17 +42,17 @@ test.each([0, 4_000])(
       for (let atMs = 10_000; atMs < 240_000; atMs += 10_000) {
         sim.runUntil(atMs)
         // All of them on one screen, as it was before the first was done.
-        const { cards, tickets } = deskOf(scenario, structuredClone(sim.self(0)), 'L1', nothing, null)
+        const { cards, tickets } = buildActionPanel(scenario, structuredClone(sim.self(0)), 'L1', nothing, null)
         const keys = [...cards, ...tickets]
-          .flatMap(({ choices }) => choices)
+          .flatMap(({ buttons: choices }) => choices)
           .filter(
-            ({ action, asks, refusal, warning }) =>
+            ({ action, openFields: asks, refusal, warning }) =>
               ['stamp', 'apply'].includes(action.kind) && asks.length === 0 && refusal === null && warning === null,
           )
-        const hands = makeHands({
-          frozen: () => false,
+        const hands = createInputController({
+          isPaused: () => false,
           now: () => atMs,
-          live: () => true,
+          isLive: () => true,
           warn: text => {
             throw new Error(text)
           },

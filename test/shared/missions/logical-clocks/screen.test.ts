@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { deskOf } from '#client/model/student/actions.ts'
-import type { Choice } from '#client/model/student/desk.ts'
+import { buildActionPanel } from '#client/model/student/actions.ts'
+import type { ActionButton } from '#client/model/student/desk.ts'
 import { logicalClocks } from '#shared/missions/logical-clocks/index.ts'
 import type { Self } from '#shared/missions/logical-clocks/types.ts'
 import { scenarios } from '#shared/missions/index.ts'
@@ -131,31 +131,35 @@ describe('a request', () => {
 
 describe('the keys', () => {
   const mission = scenarios['logical-clocks'] as Mission
-  const keys = (self: Self, level: Level): Choice[] => {
-    const { cards, tickets, dock } = deskOf(
+  const keys = (self: Self, level: Level): ActionButton[] => {
+    const { cards, tickets, dock } = buildActionPanel(
       mission,
       self as never,
       level,
-      { letter: null, request: null, taken: null, last: null },
+      { letter: null, request: null, pinnedMessage: null, lastColumn: null },
       null,
     )
-    return [...cards.flatMap(({ choices }) => choices), ...tickets.flatMap(({ choices }) => choices), ...dock]
+    return [
+      ...cards.flatMap(({ buttons: choices }) => choices),
+      ...tickets.flatMap(({ buttons: choices }) => choices),
+      ...dock,
+    ]
   }
-  const key = (self: Self, level: Level, kind: string): Choice | undefined =>
+  const key = (self: Self, level: Level, kind: string): ActionButton | undefined =>
     keys(self, level).find(({ action }) => action.kind === kind)
 
   test('ask for every number of a stamp at L0, and fill it in from L1 on', () => {
     const self = node({ stamp: [5, 1, 4, 0], log: [B1], inbox: [op(1, 'C', C1)], requests: [place(2, before)] })
-    expect(['apply', 'stamp'].map(kind => key(self, 'L0', kind)?.asks.map(({ name }) => name))).toEqual([
+    expect(['apply', 'stamp'].map(kind => key(self, 'L0', kind)?.openFields.map(({ name }) => name))).toEqual([
       ['stamp'],
       ['stamp'],
     ])
     expect(key(self, 'L1', 'apply')).toMatchObject({
-      asks: [],
+      openFields: [],
       action: { kind: 'apply', letter: 1, stamp: [8, 2, 4, 3] },
     })
     expect(key(self, 'L1', 'stamp')).toMatchObject({
-      asks: [],
+      openFields: [],
       action: { kind: 'stamp', request: 2, stamp: [6, 2, 4, 0] },
     })
   })

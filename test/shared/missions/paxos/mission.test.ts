@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { deskOf } from '#client/model/student/actions.ts'
+import { buildActionPanel } from '#client/model/student/actions.ts'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { playRound } from '#shared/recording/play-headless.ts'
@@ -57,12 +57,18 @@ test('the screen states the reports, and no key gives the gate away', () => {
   const { self, gets } = proposer()
   gets('A', { kind: 'promise', flight, number: 13, accepted: { number: 11, gate: 'south' } })
   gets('E', { kind: 'promise', flight, number: 13, accepted: null })
-  const { tickets, cards } = deskOf(mission, self, 'L2', { letter: null, request: null, taken: null, last: null }, null)
+  const { tickets, cards } = buildActionPanel(
+    mission,
+    self,
+    'L2',
+    { letter: null, request: null, pinnedMessage: null, lastColumn: null },
+    null,
+  )
   expect(cards.map(({ description }) => description.why)).toEqual([
     'It had accepted nothing.',
     'It had accepted south #11.',
   ])
-  expect(tickets[0]?.choices.map(({ number, label, warning }) => [number, label, warning])).toEqual([
+  expect(tickets[0]?.buttons.map(({ shortcut: number, label, warning }) => [number, label, warning])).toEqual([
     [3, 'Propose north', null],
     [4, 'Propose south', null],
     [5, 'Propose west', null],

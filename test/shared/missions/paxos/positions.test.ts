@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { captionOf, headlineOf } from '#client/localized/reveal-words.ts'
+import { getDebriefCaption, getDebriefHeadline } from '#client/localized/reveal-words.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import { validatePlan } from '#shared/chaos/validate-plan.ts'
 import { describeFact } from '#shared/describe/facts.ts'
@@ -67,8 +67,10 @@ describe('a second gate', () => {
     const debrief = runToCompletion(debriefSteps(mission, recording, 0))
     const worst = debrief.worst!
     expect(worst.atMs).toBe(Math.ceil(violation.atMs / 1_000) * 1_000)
-    expect(headlineOf(worst)).toEqual(['You proposed south.', 'Now flight 1 has two gates.'])
-    expect(captionOf(worst, debrief)).toContain('C, D and E had chosen west #15. Then A, B and C chose south #21.')
+    expect(getDebriefHeadline(worst)).toEqual(['You proposed south.', 'Now flight 1 has two gates.'])
+    expect(getDebriefCaption(worst, debrief)).toContain(
+      'C, D and E had chosen west #15. Then A, B and C chose south #21.',
+    )
     expect(worst.peers.map(({ stateText: held }) => held).slice(0, 2)).toEqual([
       'In one majority: south #21.',
       'In both majorities: west #15, then south #21.',

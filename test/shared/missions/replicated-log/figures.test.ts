@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { dialsOf } from '#client/model/student/sliders.ts'
+import { buildSliders } from '#client/model/student/sliders.ts'
 import type { ClusterInfo } from '#shared/sim/model/claim.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { mission, node } from './node.ts'
@@ -21,7 +21,7 @@ test('recovery counts from the heal, and only while a customer waits', () => {
 })
 
 test('each slider says its own price', () => {
-  expect(dialsOf(mission, node([]).self, null).map(({ note }) => note)).toEqual([
+  expect(buildSliders(mission, node([]).self, null).map(({ note }) => note)).toEqual([
     'shorter: more elections',
     'shorter: more letters',
   ])

@@ -1,4 +1,4 @@
-import { deskOf } from '#client/model/student/actions.ts'
+import { buildActionPanel } from '#client/model/student/actions.ts'
 import { scenarios } from '#shared/missions/index.ts'
 import { replicatedLog } from '#shared/missions/replicated-log/index.ts'
 import type { Action, Append, Entry, Message, ReplicatedLog, Self } from '#shared/missions/replicated-log/types.ts'
@@ -73,6 +73,12 @@ export function node(terms: readonly number[], term = terms.at(-1) ?? 0, nodes =
     allowed: (...actions: Action[]): Action[] =>
       actions.filter(action => replicatedLog.allows(self, { on: 'start', restarted: false }, action)),
     desk: (level: Level = 'L2') =>
-      deskOf(mission, self, level, { letter: null, request: null, taken: null, last: null }, null),
+      buildActionPanel(
+        mission,
+        self,
+        level,
+        { letter: null, request: null, pinnedMessage: null, lastColumn: null },
+        null,
+      ),
   }
 }

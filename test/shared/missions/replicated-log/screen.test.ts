@@ -29,7 +29,7 @@ describe('the desk', () => {
     for (const message of [append(2, [1, 1], 1, 1), append(2, [2, 1], 1)]) {
       const a = node([1, 1, 1, 1])
       a.hears('B', message)
-      expect(a.desk().cards[0]?.choices.map(({ label, consequence }) => [label, consequence])).toEqual([
+      expect(a.desk().cards[0]?.buttons.map(({ label, consequence }) => [label, consequence])).toEqual([
         ['Take', null],
         ['Say no', null],
         ['Cut and take', 'you lose entries 3 to 4'],
@@ -62,11 +62,11 @@ describe('the desk', () => {
     const a = node([1, 1])
     const keyOf = (index: number) => a.desk().dock.find(({ action }) => action['index'] === index)
     a.leads()
-    const { id, number } = keyOf(3)!
+    const { id, shortcut: number } = keyOf(3)!
     a.does({ kind: 'commit', index: 1 })
     a.self.disk.log.push({ written: 4, term: 2, command: null })
-    expect(keyOf(3)).toMatchObject({ id, number })
-    expect(a.desk().dock.map(key => key.number)).toEqual([5, 6, 7])
+    expect(keyOf(3)).toMatchObject({ id, shortcut: number })
+    expect(a.desk().dock.map(key => key.shortcut)).toEqual([5, 6, 7])
   })
 
   test('one no speaks for all letters that do not fit, until entries are taken', () => {

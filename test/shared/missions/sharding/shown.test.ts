@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { deskOf } from '#client/model/student/actions.ts'
-import { hintsOf } from '#client/model/student/hint.ts'
-import { undealtOf } from '#client/solo/solo-game.ts'
+import { buildActionPanel } from '#client/model/student/actions.ts'
+import { computeHints } from '#client/model/student/hint.ts'
+import { createPracticeRound } from '#client/solo/solo-game.ts'
 import { groundTruthOf } from '#shared/reveal/truth.ts'
 import { lineOf, waitingFor } from '#shared/missions/sharding/load.ts'
 import { CANVASES } from '#shared/sim/model/shown/drawing.ts'
@@ -14,11 +14,11 @@ const RANGE_0_HOT_SEED = 21
 /** What the student at a seat reads. */
 function screenOf({ self }: Cluster, seat: number): { now: string | null; drawn: string; hints: string[] } {
   const node = self(seat)
-  const desk = deskOf(sharding, node, 'L2', NOTHING_PICKED, null)
+  const desk = buildActionPanel(sharding, node, 'L2', NOTHING_PICKED, null)
   return {
     now: desk.view.prompt,
     drawn: sharding.drawing!(node, CANVASES[0], null).summary,
-    hints: hintsOf(sharding, 'L2', node, desk),
+    hints: computeHints(sharding, 'L2', node, desk),
   }
 }
 
@@ -110,7 +110,7 @@ test('before and after a move it is said what it does for the line, and why no s
 
 test('who practises alone has most ranges, in a cluster of any size', () => {
   for (let nodes = sharding.nodes.min; nodes <= sharding.nodes.max; nodes++) {
-    const { settings } = undealtOf({
+    const { settings } = createPracticeRound({
       mission: sharding,
       level: 'L2',
       nodes,

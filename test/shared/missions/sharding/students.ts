@@ -1,4 +1,4 @@
-import { deskOf } from '#client/model/student/actions.ts'
+import { buildActionPanel } from '#client/model/student/actions.ts'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { scenarios } from '#shared/missions/index.ts'
@@ -10,7 +10,7 @@ import type { Level, PlayedBy } from '#shared/sim/model/types.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 
 export const sharding = scenarios['sharding']!
-export const NOTHING_PICKED = { letter: null, request: null, taken: null, last: null }
+export const NOTHING_PICKED = { letter: null, request: null, pinnedMessage: null, lastColumn: null }
 export const A = 0
 export const B = 1
 export const E = 4
@@ -35,8 +35,10 @@ export function students(nodes = 5, seed = 3, others: PlayedBy = 'student', leve
     act,
     self: (seat: number) => sim.self(seat) as Self,
     keys(seat: number): string[] {
-      const { dock, cards } = deskOf(sharding, sim.self(seat), level, NOTHING_PICKED, null)
-      return [...dock, ...cards.flatMap(card => card.choices)].map(({ number, label }) => `${number} ${label}`)
+      const { dock, cards } = buildActionPanel(sharding, sim.self(seat), level, NOTHING_PICKED, null)
+      return [...dock, ...cards.flatMap(card => card.buttons)].map(
+        ({ shortcut: number, label }) => `${number} ${label}`,
+      )
     },
     give(range: number, to = 'E'): void {
       act(B, { kind: 'pick', range: String(range) })

@@ -2,23 +2,23 @@ import { formatClock } from '#shared/i18n/format.ts'
 import type { DetectorText } from '#shared/lesson/sheets/detector/en.ts'
 import type { Prefill, StateTimeline } from '#shared/lesson/sheets/detector/shape.ts'
 import { NodeGlyph, PacketGlyph } from '../../../stage/glyphs.tsx'
-import { SeeIt, useOwnNode } from '../../parts/origin.tsx'
+import { ReplayLink, useOwnNode } from '../../parts/origin.tsx'
 
 const TICKS = 5
 
 /** Draws a timeline of the heartbeats that a node received and what it believed about a peer, above the true state. */
-export function BeliefLines({ given, text }: { given: Prefill; text: DetectorText }) {
-  const { node, peer, fromMs, toMs, heartbeatTimesMs: beatsAtMs } = given
-  const own = useOwnNode()
+export function BeliefTimeline({ problem, text }: { problem: Prefill; text: DetectorText }) {
+  const { node, peer, fromMs, toMs, heartbeatTimesMs } = problem
+  const ownNode = useOwnNode()
   const percent = (ms: number): string => `${Math.max(0, Math.min(100, (100 * ms) / Math.max(1, toMs - fromMs)))}%`
-  const doubtMs = given.belief.find(({ state }) => state === 'suspected')?.atMs ?? fromMs
-  const spans = (line: StateTimeline<keyof DetectorText['timelineStates']>) => (
+  const firstSuspectedAtMs = problem.belief.find(({ state }) => state === 'suspected')?.atMs ?? fromMs
+  const renderSpans = (line: StateTimeline<keyof DetectorText['timelineStates']>) => (
     <dd>
-      {line.map(({ atMs, state }, at) => (
+      {line.map(({ atMs, state }, index) => (
         <span
-          key={at}
+          key={index}
           class={`detector-span is-${state}`}
-          style={{ left: percent(atMs - fromMs), width: percent((line[at + 1]?.atMs ?? toMs) - atMs) }}
+          style={{ left: percent(atMs - fromMs), width: percent((line[index + 1]?.atMs ?? toMs) - atMs) }}
           title={`${formatClock(atMs, 'm:ss')} ${text.timelineStates[state]}`}
         >
           <span class="sr-only">{formatClock(atMs, 'm:ss')} </span>
@@ -30,28 +30,28 @@ export function BeliefLines({ given, text }: { given: Prefill; text: DetectorTex
   return (
     <div class="ws-given detector-round">
       <p>
-        <b>{text.about(node, peer)}</b> <small>{text.horizon(node)}</small> <SeeIt atMs={doubtMs} />
+        <b>{text.about(node, peer)}</b> <small>{text.horizon(node)}</small> <ReplayLink atMs={firstSuspectedAtMs} />
       </p>
       <dl class="detector-lines">
         <dt>{text.heartbeatsReceived(node)}</dt>
         <dd>
-          <span class="sr-only">{text.heartbeatCount(beatsAtMs.length)}</span>
-          {beatsAtMs.map((atMs, at) => (
-            <span key={at} class="detector-beat" style={{ left: percent(atMs - fromMs) }}>
+          <span class="sr-only">{text.heartbeatCount(heartbeatTimesMs.length)}</span>
+          {heartbeatTimesMs.map((atMs, index) => (
+            <span key={index} class="detector-beat" style={{ left: percent(atMs - fromMs) }}>
               <PacketGlyph family="beat" letter="H" sizePx={16} />
             </span>
           ))}
         </dd>
         <dt>
-          {text.believed(node)} <NodeGlyph letter={node} own={node === own} sizePx={22} />
+          {text.believed(node)} <NodeGlyph letter={node} isOwn={node === ownNode} sizePx={22} />
         </dt>
-        {spans(given.belief)}
+        {renderSpans(problem.belief)}
         <dt class="detector-horizon">
           {text.truth(peer)} <NodeGlyph letter={peer} sizePx={22} />
         </dt>
-        {spans(given.truth)}
+        {renderSpans(problem.truth)}
         <dt>{text.link(peer, node)}</dt>
-        {spans(given.link)}
+        {renderSpans(problem.link)}
       </dl>
       <div class="detector-times mono" aria-hidden="true">
         {Array.from({ length: TICKS + 1 }, (_, tick) => (

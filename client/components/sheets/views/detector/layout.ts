@@ -13,7 +13,7 @@ export const STATE_HEIGHT = 32
 export const LINE_HEIGHT = 16
 /** Distance of the lanes from the centre. Labels start beyond them. */
 const LANES_X = { min: STATE_WIDTH / 2 + 22, max: STATE_WIDTH / 2 + 64 } as const
-const LANES_APART_MAX = 16
+const LANE_GAP_MAX = 16
 export const LABEL_X = LANES_X.max + 12
 export const HALF_WIDTH = LABEL_X + 150
 /** Characters of average width that fit between `LABEL_X` and the edge. */
@@ -38,11 +38,11 @@ export interface Layout {
   arrows: PlacedArrow[]
 }
 
-const LINE = new RegExp(`[^ ].{0,${LINE_CHARS_MAX - 1}}(?= |$)|[^ ]{${LINE_CHARS_MAX}}`, 'gu')
+const LINE_PATTERN = new RegExp(`[^ ].{0,${LINE_CHARS_MAX - 1}}(?= |$)|[^ ]{${LINE_CHARS_MAX}}`, 'gu')
 
 /** Wraps text into lines. Keeps a number with the next word, and breaks words that are longer than a line. */
-const linesOf = (text: string): string[] =>
-  text.trim().replaceAll(/\s+/g, ' ').replaceAll(/(\d) /g, '$1\u00a0').match(LINE) ?? []
+const wrapText = (text: string): string[] =>
+  text.trim().replaceAll(/\s+/g, ' ').replaceAll(/(\d) /g, '$1\u00a0').match(LINE_PATTERN) ?? []
 
 /** Assigns each arrow on one side the innermost lane that is free along its whole length, shortest arrows first. */
 function chooseLanes(arrows: readonly PlacedArrow[]): void {
@@ -55,9 +55,9 @@ function chooseLanes(arrows: readonly PlacedArrow[]): void {
     if (free === undefined) lanes.push([arrow])
     else free.push(arrow)
   }
-  const apart = Math.min(LANES_APART_MAX, (LANES_X.max - LANES_X.min) / Math.max(1, lanes.length - 1))
-  for (const [place, lane] of lanes.entries())
-    for (const arrow of lane) arrow.laneX = LANES_X.max - (lanes.length - 1 - place) * apart
+  const gap = Math.min(LANE_GAP_MAX, (LANES_X.max - LANES_X.min) / Math.max(1, lanes.length - 1))
+  for (const [index, lane] of lanes.entries())
+    for (const arrow of lane) arrow.laneX = LANES_X.max - (lanes.length - 1 - index) * gap
 }
 
 const heightOf = (arrows: readonly PlacedArrow[]): number =>
@@ -68,11 +68,12 @@ const heightOf = (arrows: readonly PlacedArrow[]): number =>
  * 1, and so on. An arrow's label goes in the emptiest gap that it passes, and a loop's label beside its state. Each
  * band is as tall as its labels need.
  */
-export function layOut(machine: Answers): Layout {
-  const named = namedStates(machine)
-  const bands = Array.from({ length: Math.max(0, 2 * named.length - 1) }, (): PlacedArrow[] => [])
-  const onSide = (band: number, side: number): PlacedArrow[] => bands[band]?.filter(one => one.side === side) ?? []
-  const bandOf = (state: number): number => 2 * named.indexOf(state)
+export function layOutStateMachine(machine: Answers): Layout {
+  const labelledStates = namedStates(machine)
+  const bands = Array.from({ length: Math.max(0, 2 * labelledStates.length - 1) }, (): PlacedArrow[] => [])
+  const onSide = (band: number, side: number): PlacedArrow[] =>
+    bands[band]?.filter(candidate => candidate.side === side) ?? []
+  const bandOf = (state: number): number => 2 * labelledStates.indexOf(state)
   const lengthOf = ({ from, to }: CompleteArrow): number => Math.abs(bandOf(from) - bandOf(to))
   for (const arrow of completeArrows(machine).toSorted((a, b) => lengthOf(a) - lengthOf(b))) {
     const side = arrow.to < arrow.from ? -1 : 1
@@ -81,7 +82,7 @@ export function layOut(machine: Answers): Layout {
     const [band = top] = Array.from({ length: lengthOf(arrow) / 2 }, (_, gap) => top + 1 + 2 * gap).toSorted(
       (a, b) => onSide(a, side).length - onSide(b, side).length || Math.abs(a - middle) - Math.abs(b - middle),
     )
-    bands[band]?.push({ ...arrow, side, lines: linesOf(arrow.when), fromY: 0, toY: 0, laneX: 0, labelY: 0 })
+    bands[band]?.push({ ...arrow, side, lines: wrapText(arrow.when), fromY: 0, toY: 0, laneX: 0, labelY: 0 })
   }
   const middles: number[] = []
   let height = 0
@@ -89,9 +90,9 @@ export function layOut(machine: Answers): Layout {
     const sides = [onSide(band, -1), onSide(band, 1)]
     const bandHeight = Math.max(band % 2 === 0 ? STATE_HEIGHT : STATE_GAP_MIN, ...sides.map(heightOf))
     const middle = height + bandHeight / 2
-    for (const pile of sides)
-      for (const [place, arrow] of pile.entries())
-        arrow.labelY = middle - heightOf(pile) / 2 + heightOf(pile.slice(0, place)) + heightOf([arrow]) / 2
+    for (const stack of sides)
+      for (const [index, arrow] of stack.entries())
+        arrow.labelY = middle - heightOf(stack) / 2 + heightOf(stack.slice(0, index)) + heightOf([arrow]) / 2
     middles.push(middle)
     height += bandHeight
   }
@@ -102,6 +103,6 @@ export function layOut(machine: Answers): Layout {
     arrow.fromY = yOf(arrow.from) + (arrow.side * STATE_HEIGHT) / 4
     arrow.toY = yOf(arrow.to) - (arrow.side * STATE_HEIGHT) / 4
   }
-  for (const side of [-1, 1]) chooseLanes(arrows.filter(one => one.side === side))
-  return { height, states: named.map(state => ({ state, y: yOf(state) })), arrows }
+  for (const side of [-1, 1]) chooseLanes(arrows.filter(candidate => candidate.side === side))
+  return { height, states: labelledStates.map(state => ({ state, y: yOf(state) })), arrows }
 }

@@ -6,24 +6,24 @@ import type { Answers, Arrow, Prefill } from '#shared/lesson/sheets/detector/sha
 import { detector } from '#shared/lesson/sheets/detector/sheet.ts'
 import { hasContent } from '#shared/lesson/sheets/prose.ts'
 import { Button } from '../../../controls.tsx'
-import { Lines, TextField } from '../../parts/fields.tsx'
+import { RuledLines, TextField } from '../../parts/fields.tsx'
 import { ChoiceField } from '../../parts/short-fields.tsx'
-import { viewOf } from '../../parts/view.ts'
+import { defineSheetView } from '../../parts/view.ts'
 import type { FormProps, PaperProps } from '../../parts/view.ts'
-import { BeliefLines } from './belief-lines.tsx'
-import { MachineDrawing } from './machine-drawing.tsx'
+import { BeliefTimeline } from './belief-lines.tsx'
+import { StateMachineDiagram } from './machine-drawing.tsx'
 
-function Form({ given, answers, text, onChange }: FormProps<Prefill, Answers, DetectorText>) {
+function Form({ problem, answers, text, onChange }: FormProps<Prefill, Answers, DetectorText>) {
   const { states, arrows } = answers
   const options = namedStates(answers).map(state => [state, states[state] ?? ''] as const)
-  const arrowFields = (arrow: Arrow, place: number) => {
-    const change = (part: Partial<Arrow>) => onChange({ states, arrows: arrows.with(place, { ...arrow, ...part }) })
+  const arrowFields = (arrow: Arrow, index: number) => {
+    const change = (part: Partial<Arrow>) => onChange({ states, arrows: arrows.with(index, { ...arrow, ...part }) })
     return (
-      <div key={place} class="detector-arrow">
+      <div key={index} class="detector-arrow">
         {(['from', 'to'] as const).map(end => (
           <ChoiceField
             key={end}
-            label={text.ofArrow(text[end], place + 1)}
+            label={text.ofArrow(text[end], index + 1)}
             hint={text[end]}
             options={options}
             value={arrow[end]}
@@ -31,7 +31,7 @@ function Form({ given, answers, text, onChange }: FormProps<Prefill, Answers, De
           />
         ))}
         <TextField
-          label={text.ofArrow(text.when, place + 1)}
+          label={text.ofArrow(text.when, index + 1)}
           isLabelHidden
           hint={text.whenHint}
           value={arrow.when}
@@ -41,8 +41,8 @@ function Form({ given, answers, text, onChange }: FormProps<Prefill, Answers, De
         <Button
           kind="quiet"
           icon="cross"
-          label={text.ofArrow(text.removeArrow, place + 1)}
-          onClick={() => onChange({ states, arrows: arrows.toSpliced(place, 1) })}
+          label={text.ofArrow(text.removeArrow, index + 1)}
+          onClick={() => onChange({ states, arrows: arrows.toSpliced(index, 1) })}
         >
           {null}
         </Button>
@@ -51,20 +51,20 @@ function Form({ given, answers, text, onChange }: FormProps<Prefill, Answers, De
   }
   return (
     <>
-      <BeliefLines given={given} text={text} />
+      <BeliefTimeline problem={problem} text={text} />
       <div class="detector-work">
         <div class="detector-fields">
           <b>{text.states}</b>
           <div class="detector-states">
-            {states.map((name, place) => (
+            {states.map((name, index) => (
               <TextField
-                key={place}
-                label={text.state(place + 1)}
+                key={index}
+                label={text.state(index + 1)}
                 isLabelHidden
-                hint={text.stateHints[place] ?? text.state(place + 1)}
+                hint={text.stateHints[index] ?? text.state(index + 1)}
                 value={name}
                 charsMax={STATE_CHARS_MAX}
-                onInput={text => onChange({ states: states.with(place, text), arrows })}
+                onInput={text => onChange({ states: states.with(index, text), arrows })}
               />
             ))}
           </div>
@@ -72,27 +72,29 @@ function Form({ given, answers, text, onChange }: FormProps<Prefill, Answers, De
           {arrows.map(arrowFields)}
           <Button
             icon="plus"
-            refusal={arrows.length < ARROWS_MAX ? null : text.arrowsFull(ARROWS_MAX)}
+            disabledReason={arrows.length < ARROWS_MAX ? null : text.arrowsFull(ARROWS_MAX)}
             onClick={() => onChange({ states, arrows: [...arrows, EMPTY_ARROW] })}
           >
             {text.addArrow}
           </Button>
         </div>
-        <MachineDrawing machine={answers} text={text} hint={text.drawnHere} />
+        <StateMachineDiagram machine={answers} text={text} hint={text.drawnHere} />
       </div>
     </>
   )
 }
 
-function Paper({ given, answers, text }: PaperProps<Prefill, Answers, DetectorText>) {
+function Paper({ problem, answers, text }: PaperProps<Prefill, Answers, DetectorText>) {
   const unfinished = answers.arrows.filter(arrow => !isCompleteArrow(answers, arrow) && hasContent(arrow.when))
   return (
     <>
-      <BeliefLines given={given} text={text} />
-      <MachineDrawing machine={answers} text={text} hint={text.drawHere} />
-      {unfinished.length > 0 && <Lines label={text.unfinished} text={unfinished.map(({ when }) => when).join(' / ')} />}
+      <BeliefTimeline problem={problem} text={text} />
+      <StateMachineDiagram machine={answers} text={text} hint={text.drawHere} />
+      {unfinished.length > 0 && (
+        <RuledLines label={text.unfinished} text={unfinished.map(({ when }) => when).join(' / ')} />
+      )}
     </>
   )
 }
 
-export const detectorView = viewOf(detector, { Form, Paper })
+export const detectorView = defineSheetView(detector, { Form, Paper })

@@ -4,22 +4,27 @@ import type { LeaderMapText } from '#shared/lesson/sheets/leader-map/en.ts'
 import { OTHER_CHARS_MAX, SYMPTOM_CHARS_MAX, OBSERVERS, FAILURE_MODES } from '#shared/lesson/sheets/leader-map/shape.ts'
 import type { Answers, Prefill, Row } from '#shared/lesson/sheets/leader-map/shape.ts'
 import { leaderMap } from '#shared/lesson/sheets/leader-map/sheet.ts'
-import { Lines, TextField, Tick } from '../../parts/fields.tsx'
+import { RuledLines, TextField, PaperCheckbox } from '../../parts/fields.tsx'
 import { ChoiceField } from '../../parts/short-fields.tsx'
-import { viewOf } from '../../parts/view.ts'
+import { defineSheetView } from '../../parts/view.ts'
 import type { FormProps, PaperProps } from '../../parts/view.ts'
-import { MomentShown } from './moment.tsx'
+import { MomentSummary } from './moment.tsx'
 
 type Props = PaperProps<Prefill, Answers, LeaderMapText>
 
-function Rows({ given, answers, text, work }: Props & { work: (row: Row, place: number) => ComponentChildren }) {
+function Rows({
+  problem,
+  answers,
+  text,
+  renderAnswer,
+}: Props & { renderAnswer: (row: Row, index: number) => ComponentChildren }) {
   return (
     <>
-      {answers.rows.map((row, place) => (
-        <div key={place} class="leaders-row">
-          <b class="leaders-number">{place + 1}</b>
-          <MomentShown moment={given.moments[place]} t={text} />
-          <div class="leaders-work">{work(row, place)}</div>
+      {answers.rows.map((row, index) => (
+        <div key={index} class="leaders-row">
+          <b class="leaders-number">{index + 1}</b>
+          <MomentSummary moment={problem.moments[index]} t={text} />
+          <div class="leaders-work">{renderAnswer(row, index)}</div>
         </div>
       ))}
     </>
@@ -28,21 +33,21 @@ function Rows({ given, answers, text, work }: Props & { work: (row: Row, place: 
 
 function Form(props: FormProps<Prefill, Answers, LeaderMapText>) {
   const { answers, text, onChange } = props
-  const fields = (row: Row, place: number) => {
-    const change = (part: Partial<Row>) => onChange({ rows: answers.rows.with(place, { ...row, ...part }) })
+  const renderFields = (row: Row, index: number) => {
+    const change = (part: Partial<Row>) => onChange({ rows: answers.rows.with(index, { ...row, ...part }) })
     return (
       <>
         <div class="leaders-what">
           <ChoiceField
-            label={text.ofRow(text.what, place + 1)}
+            label={text.ofRow(text.what, index + 1)}
             hint={text.what}
-            options={FAILURE_MODES.map(way => [way, text.ways[way]] as const)}
+            options={FAILURE_MODES.map(failureMode => [failureMode, text.ways[failureMode]] as const)}
             value={row.failureMode}
-            onInput={what => change({ failureMode: what })}
+            onInput={failureMode => change({ failureMode })}
           />
           {row.failureMode === 'other' && (
             <TextField
-              label={text.ofRow(text.other, place + 1)}
+              label={text.ofRow(text.other, index + 1)}
               isLabelHidden
               hint={text.other}
               value={row.other}
@@ -52,55 +57,55 @@ function Form(props: FormProps<Prefill, Answers, LeaderMapText>) {
           )}
         </div>
         <TextField
-          label={text.ofRow(text.sign, place + 1)}
+          label={text.ofRow(text.sign, index + 1)}
           isLabelHidden
           hint={text.signHint}
           value={row.symptom}
           charsMax={SYMPTOM_CHARS_MAX}
           rows={3}
-          onInput={sign => change({ symptom: sign })}
+          onInput={symptom => change({ symptom })}
         />
         <ChoiceField
-          label={text.ofRow(text.seenBy, place + 1)}
+          label={text.ofRow(text.seenBy, index + 1)}
           hint={text.seenBy}
           options={OBSERVERS.map(watcher => [watcher, text.watchers[watcher]] as const)}
           value={row.observer}
-          onInput={seenBy => change({ observer: seenBy })}
+          onInput={observer => change({ observer })}
         />
       </>
     )
   }
-  return <Rows {...props} work={fields} />
+  return <Rows {...props} renderAnswer={renderFields} />
 }
 
 function Paper(props: Props) {
   const { text } = props
-  const written = ({ failureMode: what, other, symptom: sign, observer: seenBy }: Row) => (
+  const renderAnswer = ({ failureMode: what, other, symptom, observer }: Row) => (
     <>
       <div class="leaders-ticks">
-        {FAILURE_MODES.map(way => (
-          <Tick key={way} isTicked={way === what}>
-            {text.ways[way]}
-            {way === 'other' && (
+        {FAILURE_MODES.map(failureMode => (
+          <PaperCheckbox key={failureMode} isTicked={failureMode === what}>
+            {text.ways[failureMode]}
+            {failureMode === 'other' && (
               <>
                 : <bdi class="leaders-other">{what === 'other' && other}</bdi>
               </>
             )}
-          </Tick>
+          </PaperCheckbox>
         ))}
       </div>
-      <Lines label={`${text.sign}:`} text={sign} lines={2} />
+      <RuledLines label={`${text.sign}:`} text={symptom} lines={2} />
       <div class="leaders-ticks">
         <small>{text.seenBy}</small>
         {OBSERVERS.map(watcher => (
-          <Tick key={watcher} isTicked={watcher === seenBy}>
+          <PaperCheckbox key={watcher} isTicked={watcher === observer}>
             {text.watchers[watcher]}
-          </Tick>
+          </PaperCheckbox>
         ))}
       </div>
     </>
   )
-  return <Rows {...props} work={written} />
+  return <Rows {...props} renderAnswer={renderAnswer} />
 }
 
-export const leaderMapView = viewOf(leaderMap, { Form, Paper })
+export const leaderMapView = defineSheetView(leaderMap, { Form, Paper })

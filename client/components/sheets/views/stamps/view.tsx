@@ -14,25 +14,25 @@ import { COUNTER_MAX, NOTE_CHARS_MAX } from '#shared/lesson/sheets/stamps/shape.
 import type { Answers, Prefill } from '#shared/lesson/sheets/stamps/shape.ts'
 import { timestamps } from '#shared/lesson/sheets/stamps/sheet.ts'
 import { Icon } from '../../../icon.tsx'
-import { Halves, Lines, TextField, Tick } from '../../parts/fields.tsx'
+import { TwoColumns, RuledLines, TextField, PaperCheckbox } from '../../parts/fields.tsx'
 import { NumberField } from '../../parts/short-fields.tsx'
-import { viewOf } from '../../parts/view.ts'
+import { defineSheetView } from '../../parts/view.ts'
 import type { FormProps, PaperProps } from '../../parts/view.ts'
-import { Diagram, namesOf } from './diagram.tsx'
+import { Diagram, getRequestNames } from './diagram.tsx'
 
 type Props = PaperProps<Prefill, Answers, TimestampsText>
 /** Renders the four cells of a request's timestamp. */
-type Cells = (stamp: EnteredTimestamp, request: number, name: string) => ComponentChildren
+type CellRenderer = (timestamp: EnteredTimestamp, request: number, name: string) => ComponentChildren
 
-function Table({ given, answers, text, cells }: Props & { cells: Cells }) {
-  const names = namesOf(given, text)
+function Table({ problem, answers, text, renderCells }: Props & { renderCells: CellRenderer }) {
+  const names = getRequestNames(problem, text)
   return (
     <table class="ws-table stamps-table">
       <thead>
         <tr>
           <th class="is-words">{text.request}</th>
           <th>{text.clock}</th>
-          {given.nodes.map((node, lane) => (
+          {problem.nodes.map((node, lane) => (
             <th key={lane}>
               {text.vector}: <b>{node}</b>
             </th>
@@ -40,12 +40,12 @@ function Table({ given, answers, text, cells }: Props & { cells: Cells }) {
         </tr>
       </thead>
       <tbody>
-        {answers.timestamps.map((stamp, request) => (
+        {answers.timestamps.map((timestamp, request) => (
           <tr key={request}>
             <th scope="row" class="is-words">
               <b>{names[request]}</b>
             </th>
-            {cells(stamp, request, names[request] ?? '')}
+            {renderCells(timestamp, request, names[request] ?? '')}
           </tr>
         ))}
       </tbody>
@@ -53,46 +53,52 @@ function Table({ given, answers, text, cells }: Props & { cells: Cells }) {
   )
 }
 
-function Pairs({ given, text, box }: Props & { box: (pair: number, name: string) => ComponentChildren }) {
-  const names = namesOf(given, text)
+function Pairs({
+  problem,
+  text,
+  renderCheckbox,
+}: Props & { renderCheckbox: (pair: number, name: string) => ComponentChildren }) {
+  const names = getRequestNames(problem, text)
   return (
     <fieldset class="stamps-pairs">
       <legend>{text.concurrent}</legend>
-      <div>{PAIRS.map(([first, second], pair) => box(pair, text.pair(names[first] ?? '', names[second] ?? '')))}</div>
+      <div>
+        {PAIRS.map(([first, second], pair) => renderCheckbox(pair, text.pair(names[first] ?? '', names[second] ?? '')))}
+      </div>
     </fieldset>
   )
 }
 
 function Form(props: FormProps<Prefill, Answers, TimestampsText>) {
-  const { given, answers, text, onChange } = props
-  const cells: Cells = (stamp, request, name) => {
+  const { problem, answers, text, onChange } = props
+  const renderCells: CellRenderer = (timestamp, request, name) => {
     const change = (part: Partial<EnteredTimestamp>) =>
-      onChange({ ...answers, timestamps: answers.timestamps.with(request, { ...stamp, ...part }) })
+      onChange({ ...answers, timestamps: answers.timestamps.with(request, { ...timestamp, ...part }) })
     return (
       <>
         <td>
           <NumberField
             label={text.clockOf(name)}
-            value={stamp.clock}
+            value={timestamp.clock}
             max={COUNTER_MAX}
             onInput={clock => change({ clock })}
           />
         </td>
-        {stamp.vector.map((count, lane) => (
+        {timestamp.vector.map((count, lane) => (
           <td key={lane}>
             <NumberField
-              label={text.vectorOf(name, given.nodes[lane] ?? '')}
-              hint={hasVector(stamp) ? '0' : ''}
+              label={text.vectorOf(name, problem.nodes[lane] ?? '')}
+              hint={hasVector(timestamp) ? '0' : ''}
               value={count}
               max={COUNTER_MAX}
-              onInput={value => change({ vector: stamp.vector.with(lane, value) })}
+              onInput={value => change({ vector: timestamp.vector.with(lane, value) })}
             />
           </td>
         ))}
       </>
     )
   }
-  const box = (pair: number, name: string) => (
+  const renderCheckbox = (pair: number, name: string) => (
     <label key={pair}>
       <input
         type="checkbox"
@@ -107,9 +113,9 @@ function Form(props: FormProps<Prefill, Answers, TimestampsText>) {
   )
   return (
     <div class="stamps">
-      <Halves given={<Diagram given={given} t={text} />}>
-        <Table {...props} cells={cells} />
-        <Pairs {...props} box={box} />
+      <TwoColumns problem={<Diagram problem={problem} t={text} />}>
+        <Table {...props} renderCells={renderCells} />
+        <Pairs {...props} renderCheckbox={renderCheckbox} />
         <TextField
           label={text.note}
           hint={text.noteHint}
@@ -118,58 +124,60 @@ function Form(props: FormProps<Prefill, Answers, TimestampsText>) {
           rows={2}
           onInput={note => onChange({ ...answers, note })}
         />
-      </Halves>
+      </TwoColumns>
     </div>
   )
 }
 
 /** Shows the correct value beside a wrong answer, and whether the answer still gets its point. */
-function Correction({ hasPoint, right, t }: { hasPoint: boolean; right: string | number; t: TimestampsText }) {
+function Correction({ hasPoint, correct, t }: { hasPoint: boolean; correct: string | number; t: TimestampsText }) {
   return (
     <small class={hasPoint ? 'stamps-correction' : 'stamps-correction is-wrong'}>
       <Icon name={hasPoint ? 'right' : 'cross'} />
       <span class="sr-only">{hasPoint ? t.carried : t.wrong} </span>
-      {right}
+      {correct}
     </small>
   )
 }
 
-function Paper(props: Props & { isMarking: boolean }) {
-  const { given, answers, text, isMarking } = props
-  const right = computeTimestamps(given)
-  const truly = concurrentPairs(right)
-  const judged = checkTimestamps(given, answers.timestamps, answers.concurrent)
-  const { earned, of } = pointsOf(judged)
-  const cell = (written: number | null, expected: number | undefined, hasPoint: boolean | undefined) => (
+function Paper(props: Props & { isGrading: boolean }) {
+  const { problem, answers, text, isGrading } = props
+  const correct = computeTimestamps(problem)
+  const isConcurrent = concurrentPairs(correct)
+  const result = checkTimestamps(problem, answers.timestamps, answers.concurrent)
+  const { earned, of } = pointsOf(result)
+  const cell = (answer: number | null, expected: number | undefined, hasPoint: boolean | undefined) => (
     <td>
-      <span class="mono">{written}</span>
-      {isMarking && written !== expected && <Correction hasPoint={hasPoint === true} right={expected ?? 0} t={text} />}
+      <span class="mono">{answer}</span>
+      {isGrading && answer !== expected && <Correction hasPoint={hasPoint === true} correct={expected ?? 0} t={text} />}
     </td>
   )
-  const cells: Cells = (stamp, request) => (
+  const renderCells: CellRenderer = (timestamp, request) => (
     <>
-      {cell(stamp.clock, right[request]?.clock, judged.clocks[request])}
-      {withZeros(stamp).vector.map((count, lane) => cell(count, right[request]?.vector[lane], judged.vectors[request]))}
+      {cell(timestamp.clock, correct[request]?.clock, result.clocks[request])}
+      {withZeros(timestamp).vector.map((count, lane) =>
+        cell(count, correct[request]?.vector[lane], result.vectors[request]),
+      )}
     </>
   )
-  const box = (pair: number, name: string) => (
-    <Tick key={pair} isTicked={answers.concurrent[pair] === true}>
+  const renderCheckbox = (pair: number, name: string) => (
+    <PaperCheckbox key={pair} isTicked={answers.concurrent[pair] === true}>
       {name}
-      {isMarking && answers.concurrent[pair] !== truly[pair] && (
+      {isGrading && answers.concurrent[pair] !== isConcurrent[pair] && (
         <Correction
-          hasPoint={judged.pairs[pair] === true}
-          right={text.relations[truly[pair] === true ? 'concurrent' : 'ordered']}
+          hasPoint={result.pairs[pair] === true}
+          correct={text.relations[isConcurrent[pair] === true ? 'concurrent' : 'ordered']}
           t={text}
         />
       )}
-    </Tick>
+    </PaperCheckbox>
   )
   return (
     <div class="stamps">
-      <Halves given={<Diagram given={given} t={text} />}>
-        <Table {...props} cells={cells} />
-        <Pairs {...props} box={box} />
-        {isMarking && earned < of && (
+      <TwoColumns problem={<Diagram problem={problem} t={text} />}>
+        <Table {...props} renderCells={renderCells} />
+        <Pairs {...props} renderCheckbox={renderCheckbox} />
+        {isGrading && earned < of && (
           <p>
             <small class="stamps-correction is-wrong">
               <Icon name="cross" /> {text.wrong} ...
@@ -179,10 +187,10 @@ function Paper(props: Props & { isMarking: boolean }) {
             </small>
           </p>
         )}
-        <Lines label={text.noteHint} text={answers.note} lines={3} />
-      </Halves>
+        <RuledLines label={text.noteHint} text={answers.note} lines={3} />
+      </TwoColumns>
     </div>
   )
 }
 
-export const stampsView = viewOf(timestamps, { Form, Paper })
+export const timestampsView = defineSheetView(timestamps, { Form, Paper })

@@ -14,13 +14,13 @@ import {
 import type { Answers, BudgetStep, Prefill } from '#shared/lesson/sheets/time-budget/shape.ts'
 import { timeBudget } from '#shared/lesson/sheets/time-budget/sheet.ts'
 import { Button } from '../../../controls.tsx'
-import { Halves, Lines, TextField, Tick } from '../../parts/fields.tsx'
+import { TwoColumns, RuledLines, TextField, PaperCheckbox } from '../../parts/fields.tsx'
 import { NumberField } from '../../parts/short-fields.tsx'
-import { viewOf } from '../../parts/view.ts'
+import { defineSheetView } from '../../parts/view.ts'
 import type { FormProps, PaperProps } from '../../parts/view.ts'
 import { BudgetBar, RequestBar } from './bars.tsx'
 
-const NUMBERS = ['limitMs', 'lateOneIn', 'calls'] as const
+const NUMERIC_COLUMNS = ['limitMs', 'lateOneIn', 'calls'] as const
 /** Rows in a blank table that is filled in by hand. */
 const BLANK_ROWS = 5
 
@@ -31,7 +31,7 @@ function Steps({ t: { columns }, children }: { t: TimeBudgetText; children: Comp
         <tr>
           <td />
           <th class="is-words">{columns.name}</th>
-          {NUMBERS.map(column => (
+          {NUMERIC_COLUMNS.map(column => (
             <th key={column}>{columns[column]}</th>
           ))}
           <th>{columns.worst}</th>
@@ -42,32 +42,32 @@ function Steps({ t: { columns }, children }: { t: TimeBudgetText; children: Comp
   )
 }
 
-function Form({ given, answers, text, onChange }: FormProps<Prefill, Answers, TimeBudgetText>) {
+function Form({ problem, answers, text, onChange }: FormProps<Prefill, Answers, TimeBudgetText>) {
   const group = useId()
   const { steps } = answers
   const oneIn = requiredLateOneIn(steps)
-  const row = (step: BudgetStep, place: number) => {
+  const row = (step: BudgetStep, index: number) => {
     const change = (part: Partial<BudgetStep>) =>
-      onChange({ ...answers, steps: steps.with(place, { ...step, ...part }) })
-    const labelOf = (column: keyof typeof text.columns) => text.ofStep(text.columns[column], place + 1)
+      onChange({ ...answers, steps: steps.with(index, { ...step, ...part }) })
+    const labelOf = (column: keyof typeof text.columns) => text.ofStep(text.columns[column], index + 1)
     return (
-      <tr key={place}>
-        <th scope="row">{place + 1}</th>
+      <tr key={index}>
+        <th scope="row">{index + 1}</th>
         <td>
           <TextField
             label={labelOf('name')}
             isLabelHidden
-            hint={place === 0 ? text.nameHint : ''}
+            hint={index === 0 ? text.nameHint : ''}
             value={step.name}
             charsMax={NAME_CHARS_MAX}
             onInput={name => change({ name })}
           />
         </td>
-        {NUMBERS.map(column => (
+        {NUMERIC_COLUMNS.map(column => (
           <td key={column}>
             <NumberField
               label={labelOf(column)}
-              hint={column === 'calls' ? '1' : place === 0 ? text.numberHints[column] : ''}
+              hint={column === 'calls' ? '1' : index === 0 ? text.numberHints[column] : ''}
               value={step[column]}
               min={1}
               max={column === 'calls' ? CALLS_MAX : NUMBER_MAX}
@@ -81,18 +81,18 @@ function Form({ given, answers, text, onChange }: FormProps<Prefill, Answers, Ti
             class="ws-check"
             name={group}
             aria-label={labelOf('worst')}
-            checked={answers.worst === place}
-            onChange={() => onChange({ ...answers, worst: place })}
+            checked={answers.worst === index}
+            onChange={() => onChange({ ...answers, worst: index })}
           />
         </td>
       </tr>
     )
   }
   return (
-    <Halves
-      given={
+    <TwoColumns
+      problem={
         <>
-          <RequestBar given={given} t={text} />
+          <RequestBar problem={problem} t={text} />
           <p class="budget-why">{text.why}</p>
         </>
       }
@@ -114,7 +114,7 @@ function Form({ given, answers, text, onChange }: FormProps<Prefill, Answers, Ti
         <BudgetBar answers={answers} t={text} />
         <Button
           icon="plus"
-          refusal={steps.length < STEP_COUNT.max ? null : text.stepsFull(STEP_COUNT.max)}
+          disabledReason={steps.length < STEP_COUNT.max ? null : text.stepsFull(STEP_COUNT.max)}
           onClick={() => onChange({ ...answers, steps: [...steps, EMPTY_STEP] })}
         >
           {text.addStep}
@@ -129,40 +129,40 @@ function Form({ given, answers, text, onChange }: FormProps<Prefill, Answers, Ti
         rows={2}
         onInput={change => onChange({ ...answers, change })}
       />
-    </Halves>
+    </TwoColumns>
   )
 }
 
-function Paper({ given, answers, text }: PaperProps<Prefill, Answers, TimeBudgetText>) {
+function Paper({ problem, answers, text }: PaperProps<Prefill, Answers, TimeBudgetText>) {
   const steps = answers.steps.some(isStepUsed) ? answers.steps : Array.from({ length: BLANK_ROWS }, () => EMPTY_STEP)
   return (
-    <Halves given={<RequestBar given={given} t={text} />}>
+    <TwoColumns problem={<RequestBar problem={problem} t={text} />}>
       <p>
         {text.objective} <b class="budget-blank mono">{answers.objectiveMs}</b> ms
       </p>
       <Steps t={text}>
-        {steps.map((step, place) => (
-          <tr key={place}>
-            <th scope="row">{place + 1}</th>
+        {steps.map((step, index) => (
+          <tr key={index}>
+            <th scope="row">{index + 1}</th>
             <td class="is-words">
               <bdi>{step.name}</bdi>
             </td>
-            {NUMBERS.map(column => (
+            {NUMERIC_COLUMNS.map(column => (
               <td key={column} class="mono">
                 {step[column] ?? (column === 'calls' && isStepUsed(step) && 1)}
               </td>
             ))}
             <td>
-              <Tick isTicked={answers.worst === place}>{null}</Tick>
+              <PaperCheckbox isTicked={answers.worst === index}>{null}</PaperCheckbox>
             </td>
           </tr>
         ))}
       </Steps>
       <small>{text.why}</small>
       <BudgetBar answers={answers} t={text} />
-      <Lines label={`${text.change}:`} text={answers.change} lines={2} />
-    </Halves>
+      <RuledLines label={`${text.change}:`} text={answers.change} lines={2} />
+    </TwoColumns>
   )
 }
 
-export const timeBudgetView = viewOf(timeBudget, { Form, Paper })
+export const timeBudgetView = defineSheetView(timeBudget, { Form, Paper })

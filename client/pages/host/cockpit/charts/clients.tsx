@@ -8,57 +8,64 @@ import { theme } from '../../state/theme.ts'
 
 const texts = all.metrics
 /** Dash pattern of each latency percentile's line. */
-const dashes = { '50': undefined, '95': [2, 2], '99': undefined, '99.9': [5, 3] } as const
-export const percents = ['99.9', '99', '95', '50'] as const
+const DASH_PATTERNS = { '50': undefined, '95': [2, 2], '99': undefined, '99.9': [5, 3] } as const
+export const PERCENTILES = ['99.9', '99', '95', '50'] as const
 /** Height of the error chart, in SVG user units. */
-const barsHeight = 40
-const barsWidth = 120
+const BARS_HEIGHT = 40
+const BARS_WIDTH = 120
 
-const seconds = (ms: number | null | undefined): string =>
+const formatLatency = (ms: number | null | undefined): string =>
   ms === null || ms === undefined ? all.none : formatSeconds(ms, 'tenths')
 
 /** Draws a sample of a percentile's line for the legend. */
-export function Line({ percent }: { percent: keyof typeof dashes }) {
+export function LegendLine({ percentile }: { percentile: keyof typeof DASH_PATTERNS }) {
   return (
     <svg width="14" height="6" aria-hidden="true">
       <path
         d="M0 3H14"
         stroke="currentColor"
-        stroke-width={percent === '99' ? 2.4 : 1.4}
-        stroke-dasharray={dashes[percent]?.join(' ')}
+        stroke-width={percentile === '99' ? 2.4 : 1.4}
+        stroke-dasharray={DASH_PATTERNS[percentile]?.join(' ')}
       />
     </svg>
   )
 }
 
 /** Charts the percentiles of client latency over time. */
-export function Latency({ metrics: { latencyMs, timesMs }, marks }: { metrics: Metrics; marks: readonly number[] }) {
-  const last = (percent: string): number | null => latencyMs[percent]?.findLast(ms => ms !== null) ?? null
-  const answered = last('99') !== null
+export function LatencyChart({
+  metrics: { latencyMs, timesMs },
+  faultTimesMs,
+}: {
+  metrics: Metrics
+  faultTimesMs: readonly number[]
+}) {
+  const latestMs = (percentile: string): number | null => latencyMs[percentile]?.findLast(ms => ms !== null) ?? null
+  const hasResponses = latestMs('99') !== null
   return (
     <div class="chart-cell chart-wide">
       <h3>
         <span>{texts.latency}</span>
-        {answered && <b>p99 {seconds(last('99'))}</b>}
+        {hasResponses && <b>p99 {formatLatency(latestMs('99'))}</b>}
       </h3>
-      {answered ? (
+      {hasResponses ? (
         <div class="chart-row">
           <Chart
             theme={theme.value}
-            label={texts.latencySpoken(seconds(last('50')), seconds(last('99')))}
+            label={texts.latencySpoken(formatLatency(latestMs('50')), formatLatency(latestMs('99')))}
             times={timesMs}
-            marks={marks}
-            series={Object.entries(dashes).map(([percent, dash]) => ({
-              label: `p${percent}`,
-              values: latencyMs[percent] ?? [],
-              bold: percent === '99',
+            violationTimes={faultTimesMs}
+            series={Object.entries(DASH_PATTERNS).map(([percentile, dash]) => ({
+              label: `p${percentile}`,
+              values: latencyMs[percentile] ?? [],
+              bold: percentile === '99',
               ...(dash === undefined ? {} : { dash }),
             }))}
           />
           <ul aria-hidden="true">
-            {percents.map(percent => (
-              <li key={percent} class={percent === '99' ? 'is-bold' : ''}>
-                <Line percent={percent} />p{percent.replace('.', '')} {seconds(last(percent))}
+            {PERCENTILES.map(percentile => (
+              <li key={percentile} class={percentile === '99' ? 'is-bold' : ''}>
+                <LegendLine percentile={percentile} />p{percentile.replace('.', '')}{' '}
+                {formatLatency(latestMs(percentile))}
               </li>
             ))}
           </ul>
@@ -71,16 +78,16 @@ export function Latency({ metrics: { latencyMs, timesMs }, marks }: { metrics: M
 }
 
 /** Charts failed requests as stacked bars, one per time bucket. The fill shows the cause. */
-export function Errors({ metrics: { errors, timesMs } }: { metrics: Metrics }) {
+export function ErrorsChart({ metrics: { errors, timesMs } }: { metrics: Metrics }) {
   const totals = Object.fromEntries(
     ERROR_CAUSES.map(cause => [cause, errors[cause].reduce((sum, count) => sum + count, 0)]),
   ) as { [C in ErrorCause]: number }
   const total = ERROR_CAUSES.reduce((sum, cause) => sum + totals[cause], 0)
   const maxCount = Math.max(
     3,
-    ...timesMs.map((_, at) => ERROR_CAUSES.reduce((sum, cause) => sum + (errors[cause][at] ?? 0), 0)),
+    ...timesMs.map((_, bucket) => ERROR_CAUSES.reduce((sum, cause) => sum + (errors[cause][bucket] ?? 0), 0)),
   )
-  const width = barsWidth / Math.max(1, timesMs.length)
+  const width = BARS_WIDTH / Math.max(1, timesMs.length)
   return (
     <div class="chart-cell chart-errors">
       <h3>
@@ -93,7 +100,7 @@ export function Errors({ metrics: { errors, timesMs } }: { metrics: Metrics }) {
         <>
           <svg
             class="chart-bars"
-            viewBox={`0 0 ${barsWidth} ${barsHeight}`}
+            viewBox={`0 0 ${BARS_WIDTH} ${BARS_HEIGHT}`}
             preserveAspectRatio="none"
             role="img"
             aria-label={texts.errorsSpoken(totals)}
@@ -101,16 +108,16 @@ export function Errors({ metrics: { errors, timesMs } }: { metrics: Metrics }) {
             <pattern id="wrong-hatch" width="3" height="3" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
               <path d="M0 0V3" />
             </pattern>
-            {timesMs.map((_, at) => {
-              let top = barsHeight
+            {timesMs.map((_, bucket) => {
+              let top = BARS_HEIGHT
               return ERROR_CAUSES.map(cause => {
-                const height = ((errors[cause][at] ?? 0) / maxCount) * (barsHeight - 2)
+                const height = ((errors[cause][bucket] ?? 0) / maxCount) * (BARS_HEIGHT - 2)
                 top -= height
                 return height === 0 ? null : (
                   <rect
                     key={cause}
                     class={`bar-${cause}`}
-                    x={at * width}
+                    x={bucket * width}
                     y={top}
                     width={Math.max(1, width - 0.6)}
                     height={height}

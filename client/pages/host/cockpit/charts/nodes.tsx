@@ -8,22 +8,22 @@ const texts = all.metrics
 const MISSED_BOXES_MAX = 4
 
 /** Returns the first node with the highest value. */
-const worstOf = (nodes: readonly string[], values: { readonly [node: string]: number }): string =>
+const findWorstNode = (nodes: readonly string[], values: { readonly [node: string]: number }): string =>
   nodes.reduce((worst, node) => ((values[node] ?? 0) > (values[worst] ?? 0) ? node : worst), nodes[0] ?? '')
-const listed = (nodes: readonly string[], values: { readonly [node: string]: number }): string =>
+const formatPerNode = (nodes: readonly string[], values: { readonly [node: string]: number }): string =>
   nodes.map(node => `${node} ${values[node] ?? 0}`).join(', ')
 
 /** Charts the queue length of the node whose queue is currently the longest. */
-export function Queue({
+export function QueueChart({
   metrics: { queue, queueNow, timesMs },
   nodes,
-  marks,
+  faultTimesMs,
 }: {
   metrics: Metrics
   nodes: readonly string[]
-  marks: readonly number[]
+  faultTimesMs: readonly number[]
 }) {
-  const worst = worstOf(nodes, queueNow)
+  const worst = findWorstNode(nodes, queueNow)
   return (
     <div class="chart-cell">
       <h3>
@@ -32,9 +32,9 @@ export function Queue({
       </h3>
       <Chart
         theme={theme.value}
-        label={texts.perNode(texts.queue, listed(nodes, queueNow))}
+        label={texts.perNode(texts.queue, formatPerNode(nodes, queueNow))}
         times={timesMs}
-        marks={marks}
+        violationTimes={faultTimesMs}
         series={[{ label: worst, values: queue[worst] ?? [], bold: true }]}
       />
     </div>
@@ -42,7 +42,7 @@ export function Queue({
 }
 
 /** Charts each node's replication lag as a bar. */
-export function Behind({
+export function LagChart({
   title,
   nodes,
   values,
@@ -56,7 +56,7 @@ export function Behind({
     <div class="chart-cell">
       <h3>
         <span>{title}</span>
-        <b>{values[worstOf(nodes, values)] ?? 0}</b>
+        <b>{values[findWorstNode(nodes, values)] ?? 0}</b>
       </h3>
       <ul class="chart-nodes" aria-label={title}>
         {nodes.map(node => (
@@ -74,18 +74,28 @@ export function Behind({
 }
 
 /** Charts how many recent heartbeats each node has missed. */
-export function Missed({ nodes, values }: { nodes: readonly string[]; values: { readonly [node: string]: number } }) {
+export function MissedHeartbeatsChart({
+  nodes,
+  values,
+}: {
+  nodes: readonly string[]
+  values: { readonly [node: string]: number }
+}) {
   return (
     <div class="chart-cell">
       <h3>
         <span>{texts.missed}</span>
-        <b>{values[worstOf(nodes, values)] ?? 0}</b>
+        <b>{values[findWorstNode(nodes, values)] ?? 0}</b>
       </h3>
       <ul class="chart-missed" aria-label={texts.missed}>
         {nodes.map(node => (
           <li key={node}>
-            {Array.from({ length: MISSED_BOXES_MAX }, (_, at) => (
-              <i key={at} aria-hidden="true" class={MISSED_BOXES_MAX - at <= (values[node] ?? 0) ? 'is-full' : ''} />
+            {Array.from({ length: MISSED_BOXES_MAX }, (_, index) => (
+              <i
+                key={index}
+                aria-hidden="true"
+                class={MISSED_BOXES_MAX - index <= (values[node] ?? 0) ? 'is-full' : ''}
+              />
             ))}
             <b>{node}</b>
             <span class="sr-only">{values[node] ?? 0}</span>

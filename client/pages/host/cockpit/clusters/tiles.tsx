@@ -1,32 +1,32 @@
 import { meetsObjective } from '#shared/analysis/figures.ts'
 import { MiniTopology, Verdict } from '../../../../components/index.ts'
 import type { LobbyView } from '../../../../link/room/connection.ts'
-import type { ClusterSeen, MetricReading } from '../../../../model/cluster/cockpit.ts'
-import { formatMetric, objectiveText } from '../../../../model/cluster/figure-words.ts'
+import type { ObservedCluster, MetricReading } from '../../../../model/cluster/cockpit.ts'
+import { formatMetric, formatObjective } from '../../../../model/cluster/figure-words.ts'
 import { texts } from '../../../../texts/cockpit.ts'
-import { needsNow } from './attention.tsx'
-import { followTime } from '../../state/session.ts'
-import type { Session } from '../../state/session.ts'
+import { currentAlerts } from './attention.tsx'
+import { subscribeToTicks } from '../../state/session.ts'
+import type { InstructorSession } from '../../state/session.ts'
 
 /** Maximum number of clusters in a single row. More are laid out in two rows. */
 const SINGLE_ROW_MAX = 6
 
 /** Shows a summary tile per cluster, updated twice a second. A click, or the tile's digit key, selects the cluster. */
-export function Tiles({
+export function ClusterTiles({
   session,
   lobby,
   onSelect,
 }: {
-  session: Session
+  session: InstructorSession
   lobby: LobbyView
   onSelect: (index: number) => void
 }) {
-  const seen = session.classView.value
-  followTime(session)
+  const classView = session.classView.value
+  subscribeToTicks(session)
   const nowMs = performance.now()
-  const clusters = seen?.clusters ?? []
+  const clusters = classView?.clusters ?? []
   const idleSeats = new Set(session.idle.value.map(({ cluster, seat }) => `${cluster} ${seat}`))
-  const needs = new Set(needsNow({ session, lobby }).map(({ cluster }) => cluster))
+  const alertedClusters = new Set(currentAlerts({ session, lobby }).map(({ cluster }) => cluster))
   return (
     <div
       class={clusters.length > SINGLE_ROW_MAX ? 'tiles tiles-two' : 'tiles'}
@@ -39,27 +39,27 @@ export function Tiles({
       {clusters.map((cluster, index) => {
         const seats = lobby.clusters[cluster.cluster]?.seats ?? []
         const atMs = cluster.clock.at(nowMs)
-        const nodes = cluster.above.nodesAt(atMs, cluster.badges, {
+        const nodes = cluster.observer.nodesAt(atMs, cluster.badges, {
           students: seat => seats[seat]?.playedBy === 'student',
-          idle: seat => (idleSeats.has(`${cluster.cluster} ${seat}`) ? '' : null),
+          idleText: seat => (idleSeats.has(`${cluster.cluster} ${seat}`) ? '' : null),
         })
-        const idle = session.idle.value.filter(one => one.cluster === cluster.cluster)
-        const state = stateOf(cluster, atMs, idle.length)
+        const idle = session.idle.value.filter(item => item.cluster === cluster.cluster)
+        const state = summarizeCluster(cluster, atMs, idle.length)
         return (
           <button
             type="button"
-            class={needs.has(cluster.cluster) ? 'tile' : 'tile is-calm'}
+            class={alertedClusters.has(cluster.cluster) ? 'tile' : 'tile is-calm'}
             key={cluster.name}
             aria-pressed={index === session.selected.value}
             onClick={() => onSelect(index)}
           >
             <span class="tile-head">
               <b>{cluster.name}</b>
-              <Missed metrics={cluster.missionMetrics(atMs)} />
+              <MissedObjectiveIcon metrics={cluster.missionMetrics(atMs)} />
               <small>{texts.tiles.earned(cluster.earned(atMs).total)}</small>
             </span>
-            <MiniTopology nodes={nodes} cutAfter={cutAfter(cluster, atMs)} />
-            <small class={state.bad ? 'is-bad' : ''}>{state.text}</small>
+            <MiniTopology nodes={nodes} partitionIndex={partitionIndex(cluster, atMs)} />
+            <small class={state.isBad ? 'is-bad' : ''}>{state.text}</small>
           </button>
         )
       })}
@@ -68,31 +68,36 @@ export function Tiles({
 }
 
 /** Shows a cross if the cluster misses an objective. The tooltip names the objective. */
-function Missed({ metrics }: { metrics: readonly MetricReading[] }) {
+function MissedObjectiveIcon({ metrics }: { metrics: readonly MetricReading[] }) {
   const missed = metrics.find(metric => meetsObjective(metric, metric.value) === false)
   return missed === undefined ? null : (
-    <span class="tile-missed" title={`${missed.title}: ${formatMetric(missed, '')}, ${objectiveText(missed)}`}>
+    <span class="tile-missed" title={`${missed.title}: ${formatMetric(missed, '')}, ${formatObjective(missed)}`}>
       <Verdict objective={missed.objective} value={missed.value} />
     </span>
   )
 }
 
 /** Returns the most important one-line status of a cluster. */
-function stateOf(cluster: ClusterSeen, nowMs: number, idle: number): { text: string; bad: boolean } {
+function summarizeCluster(
+  cluster: ObservedCluster,
+  nowMs: number,
+  idleCount: number,
+): { text: string; isBad: boolean } {
   const { violations } = cluster.score()
-  if (violations > 0) return { text: texts.tiles.violations(violations), bad: true }
-  if (idle > 0 && cluster.leaders().length < 2) return { text: texts.tiles.idle(idle), bad: false }
+  if (violations > 0) return { text: texts.tiles.violations(violations), isBad: true }
+  if (idleCount > 0 && cluster.leaders().length < 2) return { text: texts.tiles.idle(idleCount), isBad: false }
   // The leader of a start position was elected before the first fact.
-  const isUntold = cluster.leadersSinceMs === 0 && cluster.leaders().length === 0
-  const leads = (isUntold ? cluster.nodes.filter((_, seat) => cluster.badges[seat]?.isLeader) : cluster.leaders()).map(
-    node => texts.tiles.leads(node, cluster.badges[cluster.nodes.indexOf(node)]?.tab ?? ''),
-  )
-  const active = cluster.above.faultsAt(nowMs).length
-  if (!cluster.led) return { text: active === 0 ? texts.tiles.calm : texts.tiles.faults(active), bad: false }
-  const calm = active === 0 ? '' : `, ${texts.tiles.faults(active)}`
+  const hasNoLeaderFact = cluster.leadersSinceMs === 0 && cluster.leaders().length === 0
+  const leaderLabels = (
+    hasNoLeaderFact ? cluster.nodes.filter((_, seat) => cluster.badges[seat]?.isLeader) : cluster.leaders()
+  ).map(node => texts.tiles.leads(node, cluster.badges[cluster.nodes.indexOf(node)]?.tab ?? ''))
+  const faultCount = cluster.observer.faultsAt(nowMs).length
+  if (!cluster.hasLeaderRole)
+    return { text: faultCount === 0 ? texts.tiles.calm : texts.tiles.faults(faultCount), isBad: false }
+  const faultSuffix = faultCount === 0 ? '' : `, ${texts.tiles.faults(faultCount)}`
   return {
-    text: `${leads.length === 0 ? texts.tiles.nobody : leads.length === 1 ? (leads[0] ?? '') : texts.tiles.lead(leads.length)}${calm}`,
-    bad: false,
+    text: `${leaderLabels.length === 0 ? texts.tiles.nobody : leaderLabels.length === 1 ? (leaderLabels[0] ?? '') : texts.tiles.lead(leaderLabels.length)}${faultSuffix}`,
+    isBad: false,
   }
 }
 
@@ -100,12 +105,14 @@ function stateOf(cluster: ClusterSeen, nowMs: number, idle: number): { text: str
  * Returns the index of the first node after a full two-way partition, or null unless both sides are contiguous in the
  * row.
  */
-function cutAfter(cluster: ClusterSeen, nowMs: number): number | null {
-  const cut = cluster.above
+function partitionIndex(cluster: ObservedCluster, nowMs: number): number | null {
+  const partition = cluster.observer
     .sceneAt(nowMs, cluster.badges, {})
-    .cuts.find(one => !one.oneWay && one.sides.flat().length === cluster.nodes.length)
-  if (cut === undefined) return null
-  const side = cluster.nodes.map(id => cut.sides[0].includes(id))
-  const changes = side.flatMap((here, index) => (index > 0 && here !== side[index - 1] ? [index] : []))
-  return changes.length === 1 ? (changes[0] ?? null) : null
+    .partitions.find(item => !item.oneWay && item.sides.flat().length === cluster.nodes.length)
+  if (partition === undefined) return null
+  const isOnFirstSide = cluster.nodes.map(id => partition.sides[0].includes(id))
+  const boundaries = isOnFirstSide.flatMap((isFirst, index) =>
+    index > 0 && isFirst !== isOnFirstSide[index - 1] ? [index] : [],
+  )
+  return boundaries.length === 1 ? (boundaries[0] ?? null) : null
 }

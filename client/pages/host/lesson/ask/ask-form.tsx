@@ -4,36 +4,47 @@ import type { PreparedQuestion } from '#shared/lesson/asking/mission-questions.t
 import { OPTION_LENGTH_MAX, OPTIONS_MAX, QUESTION_LENGTH_MAX } from '#shared/wire/question.ts'
 import { Button, Segmented } from '../../../../components/index.ts'
 import { texts } from '../../../../texts/direct.ts'
-import type { Session } from '../../state/session.ts'
+import type { InstructorSession } from '../../state/session.ts'
 import { selectedCluster } from '../../state/session.ts'
 import { missionAnswers } from './mission-answers.ts'
-import { RightField } from './right-field.tsx'
-import type { Marked } from './right-field.tsx'
+import { CorrectAnswerField } from './right-field.tsx'
+import type { CorrectAnswer } from './right-field.tsx'
 
 const t = texts.poll
-type Sort = 'nodes' | 'yes-no' | 'free'
+type OptionSource = 'nodes' | 'yes-no' | 'free'
 
-const unmarked: Marked = { option: null, why: '' }
+const NO_CORRECT_ANSWER: CorrectAnswer = { option: null, why: '' }
 
 /**
  * Form for polling the class with one of the mission's questions or a custom one. `initialText` selects the question to
  * start with.
  */
-export function PollForm({ session, ready, inRound }: { session: Session; ready: string; inRound: boolean }) {
+export function PollForm({
+  session,
+  initialText,
+  inRound,
+}: {
+  session: InstructorSession
+  initialText: string
+  inRound: boolean
+}) {
   const mission = session.mission()
-  const atHand = mission === null ? [] : missionQuestions(mission, missionAnswers)
-  const named = (questionText: string): PreparedQuestion | undefined => atHand.find(one => one.text === questionText)
-  const [text, setText] = useState(ready === '' ? (atHand[0]?.text ?? '') : ready)
-  const [sort, setSort] = useState<Sort>('free')
-  const [free, setFree] = useState(named(text)?.options ?? ['', ''])
-  const [marked, setMarked] = useState<Marked>(named(text)?.correctAnswer ?? unmarked)
-  const nodes = selectedCluster(session)?.nodes ?? []
-  const typed = (sort === 'nodes' ? nodes : sort === 'yes-no' ? [t.yes, t.no, t.cannotKnow] : free).map(one =>
-    one.trim(),
+  const presets = mission === null ? [] : missionQuestions(mission, missionAnswers)
+  const findPreset = (questionText: string): PreparedQuestion | undefined =>
+    presets.find(item => item.text === questionText)
+  const [text, setText] = useState(initialText === '' ? (presets[0]?.text ?? '') : initialText)
+  const [optionSource, setOptionSource] = useState<OptionSource>('free')
+  const [customOptions, setCustomOptions] = useState(findPreset(text)?.options ?? ['', ''])
+  const [correctAnswer, setCorrectAnswer] = useState<CorrectAnswer>(
+    findPreset(text)?.correctAnswer ?? NO_CORRECT_ANSWER,
   )
-  const options = typed.filter(one => one !== '')
+  const nodes = selectedCluster(session)?.nodes ?? []
+  const rawOptions = (
+    optionSource === 'nodes' ? nodes : optionSource === 'yes-no' ? [t.yes, t.no, t.cannotKnow] : customOptions
+  ).map(item => item.trim())
+  const options = rawOptions.filter(item => item !== '')
   // Empty options are dropped, which can shift the index of the correct one.
-  const option = options.indexOf(typed[marked.option ?? -1] ?? '')
+  const correctIndex = options.indexOf(rawOptions[correctAnswer.option ?? -1] ?? '')
   const refusal = text.trim() === '' || options.length < 2 || new Set(options).size < options.length ? t.needs : null
   return (
     <form
@@ -45,29 +56,29 @@ export function PollForm({ session, ready, inRound }: { session: Session; ready:
             kind: 'ask',
             text: text.trim(),
             options,
-            ...(option < 0 ? {} : { right: { option, why: marked.why } }),
+            ...(correctIndex < 0 ? {} : { right: { option: correctIndex, why: correctAnswer.why } }),
           })
       }}
     >
       <p class="quiet">{inRound ? t.description : t.descriptionOutsideRound}</p>
-      {atHand.length > 0 && (
+      {presets.length > 0 && (
         <label>
           <span>{t.ready}</span>
           <select
             class="field"
-            value={named(text)?.text ?? ''}
+            value={findPreset(text)?.text ?? ''}
             onChange={event => {
-              const one = named(event.currentTarget.value)
-              setText(one?.text ?? '')
-              setFree(one?.options ?? ['', ''])
-              setMarked(one?.correctAnswer ?? unmarked)
-              setSort('free')
+              const item = findPreset(event.currentTarget.value)
+              setText(item?.text ?? '')
+              setCustomOptions(item?.options ?? ['', ''])
+              setCorrectAnswer(item?.correctAnswer ?? NO_CORRECT_ANSWER)
+              setOptionSource('free')
             }}
           >
             <option value="">{t.own}</option>
-            {atHand.map(one => (
-              <option key={one.text} value={one.text}>
-                {one.text}
+            {presets.map(item => (
+              <option key={item.text} value={item.text}>
+                {item.text}
               </option>
             ))}
           </select>
@@ -85,10 +96,10 @@ export function PollForm({ session, ready, inRound }: { session: Session; ready:
       </label>
       <Segmented
         label={t.answers}
-        value={sort}
+        value={optionSource}
         onChange={next => {
-          setSort(next)
-          setMarked(unmarked)
+          setOptionSource(next)
+          setCorrectAnswer(NO_CORRECT_ANSWER)
         }}
         options={[
           { value: 'free', label: t.free },
@@ -96,37 +107,45 @@ export function PollForm({ session, ready, inRound }: { session: Session; ready:
           ...(nodes.length >= 2 && nodes.length <= OPTIONS_MAX ? [{ value: 'nodes' as const, label: t.nodes }] : []),
         ]}
       />
-      {sort === 'free' ? (
+      {optionSource === 'free' ? (
         <div class="ask-options-free">
-          {free.map((one, at) => (
-            <label key={at}>
-              <span class="sr-only">{t.option(at + 1)}</span>
+          {customOptions.map((item, optionIndex) => (
+            <label key={optionIndex}>
+              <span class="sr-only">{t.option(optionIndex + 1)}</span>
               <input
                 class="field"
-                value={one}
-                placeholder={t.option(at + 1)}
+                value={item}
+                placeholder={t.option(optionIndex + 1)}
                 maxLength={OPTION_LENGTH_MAX}
-                onInput={event => setFree(free.map((old, index) => (index === at ? event.currentTarget.value : old)))}
+                onInput={event =>
+                  setCustomOptions(
+                    customOptions.map((old, index) => (index === optionIndex ? event.currentTarget.value : old)),
+                  )
+                }
               />
             </label>
           ))}
-          {free.length < OPTIONS_MAX && (
-            <Button kind="quiet" onClick={() => setFree([...free, ''])}>
+          {customOptions.length < OPTIONS_MAX && (
+            <Button kind="quiet" onClick={() => setCustomOptions([...customOptions, ''])}>
               {t.more}
             </Button>
           )}
         </div>
       ) : (
         <p class="ask-options-set">
-          {options.map((one, at) => (
-            <span key={one}>
-              <b class="mono">{at + 1}</b> {one}
+          {options.map((item, optionIndex) => (
+            <span key={item}>
+              <b class="mono">{optionIndex + 1}</b> {item}
             </span>
           ))}
         </p>
       )}
-      <RightField options={typed} marked={option < 0 ? { ...marked, option: null } : marked} onChange={setMarked} />
-      <Button kind="primary" type="submit" icon={inRound ? 'pause' : 'people'} refusal={refusal}>
+      <CorrectAnswerField
+        options={rawOptions}
+        answer={correctIndex < 0 ? { ...correctAnswer, option: null } : correctAnswer}
+        onChange={setCorrectAnswer}
+      />
+      <Button kind="primary" type="submit" icon={inRound ? 'pause' : 'people'} disabledReason={refusal}>
         {inRound ? t.send : t.sendAfter}
       </Button>
     </form>

@@ -1,9 +1,9 @@
 import { useState } from 'preact/hooks'
 import { useLoaded } from '../../../../components/hooks/use-loaded.ts'
-import { Segmented, Sheet } from '../../../../components/index.ts'
+import { Segmented, Dialog } from '../../../../components/index.ts'
 import { texts } from '../../../../texts/direct.ts'
 import { texts as voteTexts } from '../../../../texts/vote.ts'
-import type { Session } from '../../state/session.ts'
+import type { InstructorSession } from '../../state/session.ts'
 import { PollForm } from './ask-form.tsx'
 import { VotePanel } from './vote-panel.tsx'
 import './ask.css'
@@ -15,14 +15,22 @@ const { kinds } = voteTexts
  * Modal sheet for polling the class: first the form, then the vote. Between rounds it also offers the pre- and
  * post-course surveys.
  */
-export function PollSheet({ session, ready, inRound }: { session: Session; ready: string; inRound: boolean }) {
+export function PollSheet({
+  session,
+  initialText,
+  inRound,
+}: {
+  session: InstructorSession
+  initialText: string
+  inRound: boolean
+}) {
   const question = session.question.value
   const [kind, setKind] = useState<'one' | 'survey'>('one')
   const isSurvey = kind === 'survey' && !inRound
   const survey = useLoaded(() => (isSurvey ? import('./survey-panel.tsx') : undefined), [isSurvey])
   return (
     <div class="ask">
-      <Sheet
+      <Dialog
         title={question === null ? (inRound ? t.title : t.sendAfter) : question.open ? t.open : t.closed}
         closeLabel={texts.close}
         onClose={() => {
@@ -49,11 +57,11 @@ export function PollSheet({ session, ready, inRound }: { session: Session; ready
             {isSurvey ? (
               survey !== null && <survey.SurveyPanel session={session} />
             ) : (
-              <PollForm session={session} ready={ready} inRound={inRound} />
+              <PollForm session={session} initialText={initialText} inRound={inRound} />
             )}
           </>
         )}
-      </Sheet>
+      </Dialog>
     </div>
   )
 }

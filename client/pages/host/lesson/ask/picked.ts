@@ -1,4 +1,4 @@
 import { signal } from '@preact/signals'
 
 /** Text of the question that the poll form opens with, or '' for the first preset. */
-export const picked = signal('')
+export const initialQuestion = signal('')

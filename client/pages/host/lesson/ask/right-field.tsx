@@ -2,30 +2,30 @@ import { EXPLANATION_LENGTH_MAX } from '#shared/wire/question.ts'
 import { texts } from '../../../../texts/vote.ts'
 
 /** The index of the correct option (null if there is none) and its explanation. */
-export interface Marked {
+export interface CorrectAnswer {
   option: number | null
   why: string
 }
 
-interface RightFieldProps {
+interface CorrectAnswerFieldProps {
   /** Empty options cannot be selected. */
   options: readonly string[]
-  marked: Marked
+  answer: CorrectAnswer
   /** `isCommitted` is false while the explanation is still being typed. */
-  onChange: (marked: Marked, isDone: boolean) => void
+  onChange: (answer: CorrectAnswer, isCommitted: boolean) => void
 }
 
 /** Edits which option is correct, and why. */
-export function RightField({ options, marked, onChange }: RightFieldProps) {
+export function CorrectAnswerField({ options, answer, onChange }: CorrectAnswerFieldProps) {
   return (
     <div class="ask-right">
       <label>
         <span>{texts.right}</span>
         <select
           class="field"
-          value={marked.option ?? ''}
+          value={answer.option ?? ''}
           onChange={({ currentTarget: { value } }) =>
-            onChange({ ...marked, option: value === '' ? null : Number(value) }, true)
+            onChange({ ...answer, option: value === '' ? null : Number(value) }, true)
           }
         >
           <option value="">{texts.none}</option>
@@ -39,16 +39,16 @@ export function RightField({ options, marked, onChange }: RightFieldProps) {
           )}
         </select>
       </label>
-      {marked.option !== null && (
+      {answer.option !== null && (
         <label>
           <span>{texts.why}</span>
           <textarea
             class="field"
             rows={2}
-            value={marked.why}
+            value={answer.why}
             maxLength={EXPLANATION_LENGTH_MAX}
-            onInput={event => onChange({ ...marked, why: event.currentTarget.value }, false)}
-            onChange={event => onChange({ ...marked, why: event.currentTarget.value }, true)}
+            onInput={event => onChange({ ...answer, why: event.currentTarget.value }, false)}
+            onChange={event => onChange({ ...answer, why: event.currentTarget.value }, true)}
           />
         </label>
       )}

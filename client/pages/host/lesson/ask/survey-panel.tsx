@@ -5,17 +5,17 @@ import { Button } from '../../../../components/index.ts'
 import { describeSurveyStatus } from '../../../../localized/sitting-words.ts'
 import { pathTo } from '../../../../link/page/paths.ts'
 import { texts as all } from '../../../../texts/survey.ts'
-import type { Session } from '../../state/session.ts'
+import type { InstructorSession } from '../../state/session.ts'
 
 const texts = all.instructor
 
 /** Opens and closes the pre- and post-course surveys, and shows how many students have answered. */
-export function SurveyPanel({ session }: { session: Session }) {
+export function SurveyPanel({ session }: { session: InstructorSession }) {
   return (
     <div class="ask-sheet">
       <p class="quiet">{texts.description}</p>
       {SURVEY_TIMES.map(time => (
-        <Sitting key={time} session={session} time={time} />
+        <SurveyRow key={time} session={session} time={time} />
       ))}
       <a
         class="link"
@@ -29,31 +29,31 @@ export function SurveyPanel({ session }: { session: Session }) {
   )
 }
 
-function Sitting({ session, time }: { session: Session; time: SurveyTime }) {
-  const { before, after } = session.sittings.value
-  const sitting = session.sittings.value[time]
+function SurveyRow({ session, time }: { session: InstructorSession; time: SurveyTime }) {
+  const { before, after } = session.surveys.value
+  const survey = session.surveys.value[time]
   const [isClosing, setIsClosing] = useState(false)
   const setOpen = (open: boolean): void => {
     setIsClosing(false)
     void session.command({ kind: 'survey', time, open })
   }
-  const isOpen = sitting?.open === true
-  const asksFirst = isOpen && isClosing
-  const mayOpen = after === null && before?.open !== true && (sitting?.counts ?? null) === null
+  const isOpen = survey?.open === true
+  const isConfirming = isOpen && isClosing
+  const mayOpen = after === null && before?.open !== true && (survey?.counts ?? null) === null
   return (
     <section class="ask-sitting" aria-label={all.times[time]}>
       <div>
         <h3>{all.times[time]}</h3>
-        <p role="status">{asksFirst ? texts.sure[time] : describeSurveyStatus(sitting)}</p>
+        <p role="status">{isConfirming ? texts.sure[time] : describeSurveyStatus(survey)}</p>
       </div>
-      {asksFirst && (
+      {isConfirming && (
         <Button kind="primary" onClick={() => setOpen(false)}>
           {texts.yes}
         </Button>
       )}
       {(isOpen || mayOpen) && (
         <Button key="open" onClick={() => (isOpen ? setIsClosing(!isClosing) : setOpen(true))}>
-          {asksFirst ? texts.no : isOpen ? texts.end : sitting === null ? texts.start : texts.reopen}
+          {isConfirming ? texts.no : isOpen ? texts.end : survey === null ? texts.start : texts.reopen}
         </Button>
       )}
     </section>

@@ -4,69 +4,69 @@ import type { QuestionView } from '#shared/wire/question.ts'
 import { Button } from '../../../../components/index.ts'
 import { texts as direct } from '../../../../texts/direct.ts'
 import { texts } from '../../../../texts/vote.ts'
-import type { Session } from '../../state/session.ts'
-import { RightField } from './right-field.tsx'
-import type { Marked } from './right-field.tsx'
-import { adviceNow, VoteState } from './vote-state.tsx'
+import type { InstructorSession } from '../../state/session.ts'
+import { CorrectAnswerField } from './right-field.tsx'
+import type { CorrectAnswer } from './right-field.tsx'
+import { currentAdvice, VoteStatus } from './vote-state.tsx'
 
 const t = direct.poll
 
 interface VotePanelProps {
-  session: Session
+  session: InstructorSession
   question: QuestionView
   inRound: boolean
 }
 
 /** Shows a running poll: incoming votes, advice on the next step, and the controls. */
 export function VotePanel({ session, question, inRound }: VotePanelProps) {
-  const { open, disclosure: shows, correctAnswer: right, firstVote: first } = question
-  const advice = adviceNow(question)
-  const isOver = shows === (right === null ? 'votes' : 'answer')
+  const { open, disclosure, correctAnswer, firstVote } = question
+  const advice = currentAdvice(question)
+  const isFullyRevealed = disclosure === (correctAnswer === null ? 'votes' : 'answer')
   const send = (command: InstructorCommand) => (): void => void session.command(command)
-  const leave = (command: InstructorCommand) => (): void => {
+  const closeAndSend = (command: InstructorCommand) => (): void => {
     session.sheet.value = null
     void session.command(command)
   }
-  const kind = (isNext: boolean): 'primary' | 'plain' => (isNext ? 'primary' : 'plain')
+  const buttonKind = (isNext: boolean): 'primary' | 'plain' => (isNext ? 'primary' : 'plain')
   return (
     <div class="ask-sheet">
       <p class="ask-text">{question.text}</p>
-      <VoteState question={question} />
-      <MarkedOnServer session={session} question={question} />
+      <VoteStatus question={question} />
+      <SyncedCorrectAnswer session={session} question={question} />
       <div class="host-row ask-keys">
         {open && (
           <Button
-            kind={kind(advice?.next === 'explain')}
+            kind={buttonKind(advice?.next === 'explain')}
             onClick={send({ kind: 'close-question', disclosure: 'nothing' })}
           >
             {texts.stop}
           </Button>
         )}
-        {first === null && shows !== 'answer' && (
-          <Button kind={kind(advice?.next === 'talk')} onClick={send({ kind: 'vote-again' })}>
+        {firstVote === null && disclosure !== 'answer' && (
+          <Button kind={buttonKind(advice?.next === 'talk')} onClick={send({ kind: 'vote-again' })}>
             {texts.again}
           </Button>
         )}
-        {shows === 'nothing' && (
-          <Button kind={kind(right === null)} onClick={send({ kind: 'close-question' })}>
+        {disclosure === 'nothing' && (
+          <Button kind={buttonKind(correctAnswer === null)} onClick={send({ kind: 'close-question' })}>
             {t.show}
           </Button>
         )}
-        {shows !== 'answer' && (
+        {disclosure !== 'answer' && (
           <Button
-            kind={kind(advice?.next === 'show')}
-            refusal={right === null ? texts.unmarked : null}
+            kind={buttonKind(advice?.next === 'show')}
+            disabledReason={correctAnswer === null ? texts.unmarked : null}
             onClick={send({ kind: 'close-question', disclosure: 'answer' })}
           >
             {texts.debrief}
           </Button>
         )}
         {inRound && (
-          <Button kind={kind(isOver)} icon="play" onClick={leave({ kind: 'resume' })}>
+          <Button kind={buttonKind(isFullyRevealed)} icon="play" onClick={closeAndSend({ kind: 'resume' })}>
             {t.goOn}
           </Button>
         )}
-        <Button kind={isOver && !inRound ? 'primary' : 'quiet'} onClick={leave({ kind: 'dismiss' })}>
+        <Button kind={isFullyRevealed && !inRound ? 'primary' : 'quiet'} onClick={closeAndSend({ kind: 'dismiss' })}>
           {inRound ? t.closeAndStayPaused : t.takeOff}
         </Button>
       </div>
@@ -75,18 +75,18 @@ export function VotePanel({ session, question, inRound }: VotePanelProps) {
 }
 
 /** Edits the correct answer stored on the server, keeping a local draft while the explanation is typed. */
-function MarkedOnServer({ session, question: { options, correctAnswer: right } }: Omit<VotePanelProps, 'inRound'>) {
-  const saved: Marked = right ?? { option: null, why: '' }
-  const [marked, setMarked] = useState(saved)
-  useEffect(() => setMarked(before => ({ ...before, option: saved.option })), [saved.option])
-  useEffect(() => setMarked(before => ({ ...before, why: saved.why })), [saved.why])
+function SyncedCorrectAnswer({ session, question: { options, correctAnswer } }: Omit<VotePanelProps, 'inRound'>) {
+  const saved: CorrectAnswer = correctAnswer ?? { option: null, why: '' }
+  const [draft, setDraft] = useState(saved)
+  useEffect(() => setDraft(previous => ({ ...previous, option: saved.option })), [saved.option])
+  useEffect(() => setDraft(previous => ({ ...previous, why: saved.why })), [saved.why])
   return (
-    <RightField
+    <CorrectAnswerField
       options={options}
-      marked={marked}
-      onChange={({ option, why }, isDone) => {
-        setMarked({ option, why })
-        if (isDone) void session.command({ kind: 'mark-answer', right: option === null ? null : { option, why } })
+      answer={draft}
+      onChange={({ option, why }, isCommitted) => {
+        setDraft({ option, why })
+        if (isCommitted) void session.command({ kind: 'mark-answer', right: option === null ? null : { option, why } })
       }}
     />
   )

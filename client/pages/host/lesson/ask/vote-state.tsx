@@ -7,19 +7,19 @@ import { texts } from '../../../../texts/vote.ts'
 import './ask.css'
 
 /** Advice waits until voting closes or more than half have answered. Before that it would change with every vote. */
-const isAdviceDue = ({ open, disclosure: shows, answerCount: answered, participantCount }: QuestionView): boolean =>
-  shows !== 'answer' && (!open || 2 * answered > participantCount)
+const isAdviceDue = ({ open, disclosure, answerCount, participantCount }: QuestionView): boolean =>
+  disclosure !== 'answer' && (!open || 2 * answerCount > participantCount)
 
 /** Returns the advice on the next step, or null if there is none yet. */
-export const adviceNow = (question: QuestionView): VoteAdvice | null =>
+export const currentAdvice = (question: QuestionView): VoteAdvice | null =>
   isAdviceDue(question) ? adviseAfterVote(question) : null
 
 /** Shows the instructor the incoming votes, what the class can see of them, and advice on the next step. */
-export function VoteState({ question }: { question: QuestionView }) {
-  const advice = adviceNow(question)
+export function VoteStatus({ question }: { question: QuestionView }) {
+  const advice = currentAdvice(question)
   return (
     <>
-      <VoteResult question={question} withConfidence withoutWhy />
+      <VoteResult question={question} withConfidence withoutExplanation />
       <p role="status">
         <span>{direct.poll.answered(question.answerCount, question.participantCount)}</span>.{' '}
         <span class="quiet">{texts.sees[question.disclosure]}</span>

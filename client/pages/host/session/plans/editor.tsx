@@ -7,74 +7,76 @@ import { cuePositionsOf } from '#shared/lesson/sessions/cues.ts'
 import { encodeSession, parseSession } from '#shared/lesson/sessions/read-plan.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import { Button, CopyLink, Notice } from '../../../../components/index.ts'
-import { ownAddress } from '../../../../link/api/origins.ts'
+import { getPublicUrl } from '../../../../link/api/origins.ts'
 import { saveFile } from '../../../../link/storage/save-file.ts'
-import { saveSessionPlan, sessionFragment } from '../../../../link/storage/session-plans.ts'
+import { saveSessionPlan, encodeSessionFragment } from '../../../../link/storage/session-plans.ts'
 import { courseStops } from '../../../../localized/course.ts'
-import { fileName } from '../../../../model/faults/plan-script.ts'
+import { planFileName } from '../../../../model/faults/plan-script.ts'
 import { texts as common } from '../../../../texts/common.ts'
 import { texts } from '../../../../texts/session.ts'
 import { missionName, planName, stepName } from '../names.ts'
-import { begunAt, newCue, replaced } from './edits.ts'
+import { withStartPosition, newCue, replaceItem } from './edits.ts'
 import { formatSessionError } from './error-words.ts'
-import { Line, Order, Pick } from './fields.tsx'
+import { TextField, OrderControls, SelectField } from './fields.tsx'
 import { StepFields } from './step-fields.tsx'
 
 const t = texts.edit
 
 interface PlanEditorProps {
-  first: SessionPlan
+  initialPlan: SessionPlan
   onStart(plan: SessionPlan): void
   onBack(): void
 }
 
 /** The plan being edited and the JSON of its original. Outlives the sheet, so that Escape loses nothing. */
-let unfinished: { first: string; plan: SessionPlan } | null = null
+let unsavedDraft: { initialPlan: string; plan: SessionPlan } | null = null
 
 /**
  * Edits a session plan. Before it is saved, shared or started, the plan passes the same validation as an imported file.
  */
-export function PlanEditor({ first, onStart, onBack }: PlanEditorProps) {
+export function PlanEditor({ initialPlan, onStart, onBack }: PlanEditorProps) {
   const [plan, setPlan] = useState(() =>
-    unfinished?.first === JSON.stringify(first) ? unfinished.plan : { ...first, title: planName(first) },
+    unsavedDraft?.initialPlan === JSON.stringify(initialPlan)
+      ? unsavedDraft.plan
+      : { ...initialPlan, title: planName(initialPlan) },
   )
   const [index, setIndex] = useState(0)
   const [feedback, setFeedback] = useState<{ text: string } | { link: string } | null>(null)
   /** State before the latest change, if that change removed something. Used for undo. */
-  const [removedFrom, setRemovedFrom] = useState<{ plan: SessionPlan; index: number } | null>(null)
+  const [beforeRemoval, setBeforeRemoval] = useState<{ plan: SessionPlan; index: number } | null>(null)
   const feedbackRef = useRef<HTMLDivElement>(null)
   const { steps } = plan
   const step = steps[index]
-  const read = parseSession(JSON.stringify(plan))
-  const refusal = read.ok ? null : formatSessionError(read.error)
+  const parsed = parseSession(JSON.stringify(plan))
+  const refusal = parsed.ok ? null : formatSessionError(parsed.error)
   useLayoutEffect(() => {
     if (feedback !== null) feedbackRef.current?.scrollIntoView({ block: 'nearest' })
   }, [feedback])
-  const change = (part: Partial<SessionPlan>): void => {
-    unfinished = { first: JSON.stringify(first), plan: { ...plan, ...part } }
-    setPlan(unfinished.plan)
+  const change = (patch: Partial<SessionPlan>): void => {
+    unsavedDraft = { initialPlan: JSON.stringify(initialPlan), plan: { ...plan, ...patch } }
+    setPlan(unsavedDraft.plan)
     setFeedback(null)
-    setRemovedFrom(cuePositionsOf(unfinished.plan).length < cuePositionsOf(plan).length ? { plan, index } : null)
+    setBeforeRemoval(cuePositionsOf(unsavedDraft.plan).length < cuePositionsOf(plan).length ? { plan, index } : null)
   }
-  const reorder = (next: SessionPlan['steps'], at: number): void => {
+  const reorder = (next: SessionPlan['steps'], stepIndex: number): void => {
     change({ steps: next })
-    setIndex(at)
+    setIndex(stepIndex)
   }
   const withPlan = (act: (valid: SessionPlan) => unknown) => (): void => {
-    if (read.ok) act(read.plan)
+    if (parsed.ok) act(parsed.plan)
   }
   const save = (valid: SessionPlan): void => {
     const isStored = saveSessionPlan(valid)
-    if (isStored) unfinished = null
+    if (isStored) unsavedDraft = null
     setFeedback({ text: isStored ? t.saved : t.notSaved })
   }
   const share = async (valid: SessionPlan): Promise<void> => {
-    const fragment = await sessionFragment(valid)
-    setFeedback(fragment === null ? { text: t.tooLong } : { link: `${ownAddress()}/host${fragment}` })
+    const fragment = await encodeSessionFragment(valid)
+    setFeedback(fragment === null ? { text: t.tooLong } : { link: `${getPublicUrl()}/host${fragment}` })
   }
   return (
     <div class="plan-editor">
-      <Line label={t.name} value={plan.title ?? ''} max={TITLE_LENGTH_MAX} onChange={title => change({ title })} />
+      <TextField label={t.name} value={plan.title ?? ''} max={TITLE_LENGTH_MAX} onChange={title => change({ title })} />
       <MissionFields
         mission={plan.mission}
         onChange={mission =>
@@ -84,14 +86,14 @@ export function PlanEditor({ first, onStart, onBack }: PlanEditorProps) {
             steps:
               mission.scenario === plan.mission.scenario
                 ? steps
-                : steps.map(one => ({ ...one, cues: one.cues.map(cue => begunAt(cue, undefined)) })),
+                : steps.map(item => ({ ...item, cues: item.cues.map(cue => withStartPosition(cue, undefined)) })),
           })
         }
       />
       <div class="plan-steps" role="group" aria-label={t.total(plannedMinutes(plan))}>
-        {steps.map(({ minutes }, at) => (
-          <Button key={at} pressed={at === index} onClick={() => setIndex(at)}>
-            {texts.step(stepName(plan, at), minutes)}
+        {steps.map(({ minutes }, stepIndex) => (
+          <Button key={stepIndex} pressed={stepIndex === index} onClick={() => setIndex(stepIndex)}>
+            {texts.step(stepName(plan, stepIndex), minutes)}
           </Button>
         ))}
         {steps.length < STEPS_MAX && (
@@ -107,34 +109,34 @@ export function PlanEditor({ first, onStart, onBack }: PlanEditorProps) {
       <div class="plan-row">
         <h3>{t.step(index + 1)}</h3>
         <span class="quiet">{t.total(plannedMinutes(plan))}</span>
-        {removedFrom !== null && (
-          <Button icon="undo" onClick={() => reorder(removedFrom.plan.steps, removedFrom.index)}>
+        {beforeRemoval !== null && (
+          <Button icon="undo" onClick={() => reorder(beforeRemoval.plan.steps, beforeRemoval.index)}>
             {t.undo}
           </Button>
         )}
-        <Order name={t.step(index + 1)} list={steps} index={index} onChange={reorder} />
+        <OrderControls name={t.step(index + 1)} list={steps} index={index} onChange={reorder} />
       </div>
       {step !== undefined && (
-        <StepFields plan={plan} step={step} onChange={next => change({ steps: replaced(steps, index, next) })} />
+        <StepFields plan={plan} step={step} onChange={next => change({ steps: replaceItem(steps, index, next) })} />
       )}
       {refusal !== null && <Notice kind="error">{refusal}</Notice>}
       <div class="host-row">
-        <Button kind="primary" icon="play" refusal={refusal} onClick={withPlan(onStart)}>
+        <Button kind="primary" icon="play" disabledReason={refusal} onClick={withPlan(onStart)}>
           {texts.choose.begin}
         </Button>
-        <Button refusal={refusal} onClick={withPlan(save)}>
+        <Button disabledReason={refusal} onClick={withPlan(save)}>
           {t.save}
         </Button>
         <Button
           icon="save"
-          refusal={refusal}
+          disabledReason={refusal}
           onClick={withPlan(valid =>
-            saveFile(fileName(planName(valid), 'session'), [encodeSession(valid)], 'application/json'),
+            saveFile(planFileName(planName(valid), 'session'), [encodeSession(valid)], 'application/json'),
           )}
         >
           {t.file}
         </Button>
-        <Button icon="share" refusal={refusal} onClick={withPlan(share)}>
+        <Button icon="share" disabledReason={refusal} onClick={withPlan(share)}>
           {t.link}
         </Button>
         <Button kind="quiet" icon="left" onClick={onBack}>
@@ -150,24 +152,24 @@ export function PlanEditor({ first, onStart, onBack }: PlanEditorProps) {
 }
 
 function MissionFields({ mission, onChange }: { mission: SessionMission; onChange(mission: SessionMission): void }) {
-  const change = (part: Partial<SessionMission>): void => onChange({ ...mission, ...part })
+  const change = (patch: Partial<SessionMission>): void => onChange({ ...mission, ...patch })
   return (
     <div class="plan-row">
-      <Pick
+      <SelectField
         label={t.mission}
         value={mission.scenario}
         options={courseStops.map(({ id }) => id)}
         nameOf={missionName}
         onChange={missionId => change({ scenario: missionId, faults: 'mission' })}
       />
-      <Pick
+      <SelectField
         label={t.level}
         value={mission.level}
         options={LEVELS}
         nameOf={level => common.levels[level]}
         onChange={level => change({ level })}
       />
-      <Pick
+      <SelectField
         label={t.faults}
         value={mission.faults}
         options={SESSION_FAULTS}

@@ -6,16 +6,16 @@ import type { Cue } from '#shared/classroom/session/plan.ts'
 export const SHEET_MINUTES_DEFAULT = 7
 
 /** Returns the list with one entry swapped with its predecessor (-1) or successor (1). */
-export function moved<T>(list: readonly T[], index: number, by: 1 | -1): readonly T[] {
-  const [one, other] = [list[index], list[index + by]]
-  if (one === undefined || other === undefined) return list
-  return list.map((entry, at) => (at === index ? other : at === index + by ? one : entry))
+export function moveItem<T>(list: readonly T[], index: number, direction: 1 | -1): readonly T[] {
+  const [item, neighbour] = [list[index], list[index + direction]]
+  if (item === undefined || neighbour === undefined) return list
+  return list.map((entry, i) => (i === index ? neighbour : i === index + direction ? item : entry))
 }
 
-export const replaced = <T>(list: readonly T[], index: number, entry: T): readonly T[] =>
-  list.map((old, at) => (at === index ? entry : old))
+export const replaceItem = <T>(list: readonly T[], index: number, entry: T): readonly T[] =>
+  list.map((old, i) => (i === index ? entry : old))
 
-export const without = <T>(list: readonly T[], index: number): readonly T[] => list.filter((_, at) => at !== index)
+export const removeItem = <T>(list: readonly T[], index: number): readonly T[] => list.filter((_, i) => i !== index)
 
 /** Returns a cue of this kind with default values. */
 export function newCue(kind: Cue['kind']): Cue {
@@ -36,7 +36,7 @@ export function newCue(kind: Cue['kind']): Cue {
 }
 
 /** Sets a round cue's start position, or clears it if undefined. Returns other cues unchanged. */
-export function begunAt(cue: Cue, position: string | undefined): Cue {
+export function withStartPosition(cue: Cue, position: string | undefined): Cue {
   if (cue.kind !== 'round') return cue
   const { position: _before, ...round } = cue
   return position === undefined ? round : { ...round, position }

@@ -1,10 +1,10 @@
 import { Button } from '../../../../components/index.ts'
 import { texts } from '../../../../texts/session.ts'
-import { moved, without } from './edits.ts'
+import { moveItem, removeItem } from './edits.ts'
 
 /** Form fields of the session plan editor. */
 
-interface PickProps<T extends string> {
+interface SelectFieldProps<T extends string> {
   label: string
   value: string
   options: readonly T[]
@@ -12,7 +12,7 @@ interface PickProps<T extends string> {
   onChange(option: T): void
 }
 
-export function Pick<T extends string>({ label, value, options, nameOf, onChange }: PickProps<T>) {
+export function SelectField<T extends string>({ label, value, options, nameOf, onChange }: SelectFieldProps<T>) {
   const pick = (index: number): void => {
     const option = options[index]
     if (option !== undefined) onChange(option)
@@ -32,7 +32,15 @@ export function Pick<T extends string>({ label, value, options, nameOf, onChange
 }
 
 /** Number input that passes its value on unchecked. Plan validation reports any error. */
-export function Minutes({ value, max, onChange }: { value: number; max: number; onChange(minutes: number): void }) {
+export function MinutesField({
+  value,
+  max,
+  onChange,
+}: {
+  value: number
+  max: number
+  onChange(minutes: number): void
+}) {
   return (
     <label class="plan-minutes">
       <span>{texts.edit.minutes}</span>
@@ -48,7 +56,7 @@ export function Minutes({ value, max, onChange }: { value: number; max: number; 
   )
 }
 
-export function Line(props: { label: string; value: string; max: number; onChange(text: string): void }) {
+export function TextField(props: { label: string; value: string; max: number; onChange(text: string): void }) {
   return (
     <label class="plan-line">
       <span>{props.label}</span>
@@ -62,7 +70,7 @@ export function Line(props: { label: string; value: string; max: number; onChang
   )
 }
 
-interface OrderProps<T> {
+interface OrderControlsProps<T> {
   name: string
   list: readonly T[]
   index: number
@@ -71,9 +79,9 @@ interface OrderProps<T> {
 }
 
 /** Buttons that move or remove a list entry. The only remaining entry cannot be removed. */
-export function Order<T>({ name, list, index, onChange }: OrderProps<T>) {
-  const move = (by: 1 | -1): void => {
-    if (list[index + by] !== undefined) onChange(moved(list, index, by), index + by)
+export function OrderControls<T>({ name, list, index, onChange }: OrderControlsProps<T>) {
+  const move = (direction: 1 | -1): void => {
+    if (list[index + direction] !== undefined) onChange(moveItem(list, index, direction), index + direction)
   }
   return (
     <span class="plan-order">
@@ -87,7 +95,7 @@ export function Order<T>({ name, list, index, onChange }: OrderProps<T>) {
         <Button
           kind="quiet"
           label={texts.edit.remove(name)}
-          onClick={() => onChange(without(list, index), Math.max(0, index - 1))}
+          onClick={() => onChange(removeItem(list, index), Math.max(0, index - 1))}
         >
           {texts.edit.removeKey}
         </Button>

@@ -5,11 +5,16 @@ import { CARD_IDS } from '#shared/lesson/cards/ids.ts'
 import type { SessionParseResult } from '#shared/lesson/sessions/read-plan.ts'
 import { coursePlans, presetPlans } from '#shared/lesson/sessions/ready.ts'
 import { SHEET_IDS } from '#shared/lesson/sheets/ids.ts'
-import { Button, FilePick, Notice, Sheet } from '../../../../components/index.ts'
-import { dropPlan, loadSessionPlans, sessionInFile, sessionInFragment } from '../../../../link/storage/session-plans.ts'
+import { Button, FilePicker, Notice, Dialog } from '../../../../components/index.ts'
+import {
+  deleteSessionPlan,
+  loadSessionPlans,
+  readSessionFile,
+  decodeSessionFragment,
+} from '../../../../link/storage/session-plans.ts'
 import { texts as directTexts } from '../../../../texts/direct.ts'
 import { texts } from '../../../../texts/session.ts'
-import type { InRound } from '../../state/session.ts'
+import type { SessionProps } from '../../state/session.ts'
 import { forgetSessionLink, linkedSession } from '../from-link.ts'
 import { cardName, cueName, planName, planNameAndLength, sheetName } from '../names.ts'
 import { PlanEditor } from './editor.tsx'
@@ -20,53 +25,56 @@ import './plans.css'
 const t = texts.choose
 
 /** Modal sheet for choosing, importing and editing session plans. It can also project any card or worksheet. */
-export function PlansSheet({ session, lobby }: InRound) {
+export function PlansSheet({ session, lobby }: SessionProps) {
   const [edited, setEdited] = useState<SessionPlan | null>(null)
-  const [brought, setBrought] = useState<SessionPlan | null>(null)
+  const [imported, setImported] = useState<SessionPlan | null>(null)
   const [error, setError] = useState<string | null>(null)
-  const [own, setOwn] = useState(loadSessionPlans)
-  const running = session.running.value
+  const [savedPlans, setSavedPlans] = useState(loadSessionPlans)
+  const running = session.runningPlan.value
   const close = (): void => {
     session.sheet.value = null
   }
-  const command = async (...given: Parameters<typeof session.command>): Promise<void> => {
-    await session.command(...given)
+  const command = async (...args: Parameters<typeof session.command>): Promise<void> => {
+    await session.command(...args)
     // Close even on failure: the sheet would cover the error notice.
     close()
   }
   const start = (plan: SessionPlan | null): void => void command({ kind: 'session', plan })
-  const take = (read: SessionParseResult | null, source: string, unreadable: string): void => {
-    setBrought(read?.ok === true ? read.plan : null)
-    setError(read?.ok === true ? null : `${source}: ${read === null ? unreadable : formatSessionError(read.error)}`)
+  const handleImport = (result: SessionParseResult | null, source: string, unreadableText: string): void => {
+    setImported(result?.ok === true ? result.plan : null)
+    setError(
+      result?.ok === true ? null : `${source}: ${result === null ? unreadableText : formatSessionError(result.error)}`,
+    )
   }
   useEffect(() => {
     const hash = linkedSession.peek()
     forgetSessionLink()
-    if (hash !== null) void sessionInFragment(hash).then(read => take(read, t.fromLink, texts.wrong.brokenLink))
+    if (hash !== null)
+      void decodeSessionFragment(hash).then(result => handleImport(result, t.fromLink, texts.wrong.brokenLink))
   }, [])
-  const row = (plan: SessionPlan, onRemove?: () => void) => (
+  const renderRow = (plan: SessionPlan, onRemove?: () => void) => (
     <PlanRow key={planName(plan)} plan={plan} onStart={start} onChange={setEdited} onRemove={onRemove} />
   )
   const leaveEditor = (): void => {
     setEdited(null)
-    setOwn(loadSessionPlans())
+    setSavedPlans(loadSessionPlans())
   }
   return (
-    <Sheet
+    <Dialog
       key={edited === null}
       title={edited === null ? texts.label : texts.edit.title}
       closeLabel={directTexts.close}
       onClose={close}
     >
       {edited !== null ? (
-        <PlanEditor first={edited} onStart={start} onBack={leaveEditor} />
+        <PlanEditor initialPlan={edited} onStart={start} onBack={leaveEditor} />
       ) : (
         <div class="session-plans">
           {error !== null && <Notice kind="error">{error}</Notice>}
-          {brought !== null && (
+          {imported !== null && (
             <>
               <h3>{t.brought}</h3>
-              <ul>{row(brought)}</ul>
+              <ul>{renderRow(imported)}</ul>
             </>
           )}
           {running !== null && (
@@ -81,29 +89,31 @@ export function PlansSheet({ session, lobby }: InRound) {
               </Button>
             </div>
           )}
-          <ul>{Object.values(presetPlans).map(plan => row(plan))}</ul>
-          {lobby.phase !== 'round' && <AnySlide onShow={slide => void command({ kind: 'show', slide })} />}
+          <ul>{Object.values(presetPlans).map(plan => renderRow(plan))}</ul>
+          {lobby.phase !== 'round' && <SlidePicker onShow={slide => void command({ kind: 'show', slide })} />}
           <h3>{t.own}</h3>
           <ul>
-            {own.map(plan =>
-              row(plan, () => {
-                dropPlan(plan)
-                setOwn(loadSessionPlans())
+            {savedPlans.map(plan =>
+              renderRow(plan, () => {
+                deleteSessionPlan(plan)
+                setSavedPlans(loadSessionPlans())
               }),
             )}
           </ul>
-          <FilePick
+          <FilePicker
             label={t.open}
             kind="button button-plain"
             icon="open"
             accept=".json,application/json"
-            onFile={file => void sessionInFile(file).then(read => take(read, file.name, texts.wrong.unreadable))}
+            onFile={file =>
+              void readSessionFile(file).then(result => handleImport(result, file.name, texts.wrong.unreadable))
+            }
           />
           <h3>{t.course}</h3>
-          <ul>{coursePlans.map(plan => row(plan))}</ul>
+          <ul>{coursePlans.map(plan => renderRow(plan))}</ul>
         </div>
       )}
-    </Sheet>
+    </Dialog>
   )
 }
 
@@ -116,12 +126,14 @@ interface PlanRowProps {
 
 function PlanRow({ plan, onStart, onChange, onRemove }: PlanRowProps) {
   const name = planNameAndLength(plan)
-  const shown = plan.steps.flatMap(({ cues }) => cues).filter(({ kind }) => ['round', 'card', 'sheet'].includes(kind))
+  const mainCues = plan.steps
+    .flatMap(({ cues }) => cues)
+    .filter(({ kind }) => ['round', 'card', 'sheet'].includes(kind))
   return (
     <li>
       <div>
         <b>{name}</b>
-        <p class="quiet">{[...new Set(shown.map(cue => cueName(plan, cue)))].join(' · ')}</p>
+        <p class="quiet">{[...new Set(mainCues.map(cue => cueName(plan, cue)))].join(' · ')}</p>
       </div>
       {onRemove !== undefined && (
         <Button kind="quiet" label={t.removeOne(name)} onClick={onRemove}>
@@ -142,7 +154,7 @@ function PlanRow({ plan, onStart, onChange, onRemove }: PlanRowProps) {
  * Projects a card or worksheet only when its button is pressed. Otherwise arrow keys in the list would project every
  * entry.
  */
-function AnySlide({ onShow }: { onShow(slide: Slide): void }) {
+function SlidePicker({ onShow }: { onShow(slide: Slide): void }) {
   const [card, setCard] = useState<string>(CARD_IDS[0])
   const [sheet, setSheet] = useState<string>(SHEET_IDS[0] ?? '')
   return (

@@ -14,12 +14,12 @@ import { SHEET_IDS } from '#shared/lesson/sheets/ids.ts'
 import { Button } from '../../../../components/index.ts'
 import { PositionField } from '../../../../components/position/position-field.tsx'
 import { deck } from '../../../../localized/cards.ts'
-import { missionNow } from '../../../../localized/missions.ts'
+import { getMissionIfLoaded } from '../../../../localized/missions.ts'
 import { texts as instructorTexts } from '../../../../texts/host.ts'
 import { texts } from '../../../../texts/session.ts'
 import { cardName, cueName, sheetName, stepGuidance } from '../names.ts'
-import { begunAt, newCue, replaced } from './edits.ts'
-import { Line, Minutes, Order, Pick } from './fields.tsx'
+import { withStartPosition, newCue, replaceItem } from './edits.ts'
+import { TextField, MinutesField, OrderControls, SelectField } from './fields.tsx'
 
 const t = texts.edit
 
@@ -33,26 +33,26 @@ interface StepProps {
 export function StepFields({ plan, step, onChange }: StepProps) {
   const { cues } = step
   const guidance = stepGuidance(step)
-  const change = (part: Partial<SessionStep>): void => onChange({ ...step, ...part })
+  const change = (patch: Partial<SessionStep>): void => onChange({ ...step, ...patch })
   return (
     <div class="plan-step">
       <div class="plan-row">
-        <Pick
+        <SelectField
           label={t.kind}
           value={step.kind}
           options={STEP_KINDS}
           nameOf={kind => texts.steps[kind]}
           onChange={kind => change({ kind })}
         />
-        <Minutes value={step.minutes} max={STEP_MINUTES_MAX} onChange={minutes => change({ minutes })} />
+        <MinutesField value={step.minutes} max={STEP_MINUTES_MAX} onChange={minutes => change({ minutes })} />
       </div>
-      <Line
+      <TextField
         label={texts.guide.students}
         value={guidance.students}
         max={STEP_TEXT_LENGTH_MAX}
         onChange={students => change({ students })}
       />
-      <Line
+      <TextField
         label={texts.guide.talkingPoint}
         value={guidance.say}
         max={STEP_TEXT_LENGTH_MAX}
@@ -61,16 +61,21 @@ export function StepFields({ plan, step, onChange }: StepProps) {
       <ol>
         {cues.map((cue, index) => (
           <li key={index} class="plan-row">
-            <CueFields cue={cue} onChange={next => change({ cues: replaced(cues, index, next) })} />
+            <CueFields cue={cue} onChange={next => change({ cues: replaceItem(cues, index, next) })} />
             {cue.kind === 'round' && (
               <PositionField
-                mission={missionNow(plan.mission.scenario) ?? {}}
+                mission={getMissionIfLoaded(plan.mission.scenario) ?? {}}
                 value={cue.position}
                 labels={instructorTexts.setup.position}
-                onChange={id => change({ cues: replaced(cues, index, begunAt(cue, id)) })}
+                onChange={id => change({ cues: replaceItem(cues, index, withStartPosition(cue, id)) })}
               />
             )}
-            <Order name={cueName(plan, cue)} list={cues} index={index} onChange={next => change({ cues: next })} />
+            <OrderControls
+              name={cueName(plan, cue)}
+              list={cues}
+              index={index}
+              onChange={next => change({ cues: next })}
+            />
           </li>
         ))}
       </ol>
@@ -84,10 +89,10 @@ export function StepFields({ plan, step, onChange }: StepProps) {
 }
 
 function CueFields({ cue, onChange }: { cue: Cue; onChange(cue: Cue): void }) {
-  const { late = 'keep', ...always } = cue
+  const { late = 'keep', ...baseCue } = cue
   return (
     <>
-      <Pick
+      <SelectField
         label={t.shows}
         value={cue.kind}
         options={CUE_KINDS}
@@ -95,7 +100,7 @@ function CueFields({ cue, onChange }: { cue: Cue; onChange(cue: Cue): void }) {
         onChange={kind => onChange(newCue(kind))}
       />
       {cue.kind === 'card' && (
-        <Pick
+        <SelectField
           label={t.card}
           value={cue.card}
           options={CARD_IDS}
@@ -114,7 +119,7 @@ function CueFields({ cue, onChange }: { cue: Cue; onChange(cue: Cue): void }) {
         </label>
       )}
       {cue.kind === 'sheet' && (
-        <Pick
+        <SelectField
           label={t.sheet}
           value={cue.sheet}
           options={SHEET_IDS}
@@ -126,7 +131,7 @@ function CueFields({ cue, onChange }: { cue: Cue; onChange(cue: Cue): void }) {
         />
       )}
       {cue.kind === 'result' && (
-        <Pick
+        <SelectField
           label={t.part}
           value={cue.part}
           options={RESULT_PARTS}
@@ -135,21 +140,23 @@ function CueFields({ cue, onChange }: { cue: Cue; onChange(cue: Cue): void }) {
         />
       )}
       {'minutes' in cue && (
-        <Minutes value={cue.minutes} max={ROUND_MINUTES_MAX} onChange={minutes => onChange({ ...cue, minutes })} />
+        <MinutesField value={cue.minutes} max={ROUND_MINUTES_MAX} onChange={minutes => onChange({ ...cue, minutes })} />
       )}
-      <Pick
+      <SelectField
         label={texts.late.when}
         value={late}
         options={hasShortForm(cue) ? (['keep', 'skip', 'short'] as const) : (['keep', 'skip'] as const)}
-        nameOf={how => t.late[how]}
-        onChange={how => onChange(how === 'keep' ? always : { ...always, late: how })}
+        nameOf={lateMode => t.late[lateMode]}
+        onChange={lateMode => onChange(lateMode === 'keep' ? baseCue : { ...baseCue, late: lateMode })}
       />
-      {cue.kind === 'home' && <HomeSheets sheets={cue.sheets} onChange={sheets => onChange({ ...cue, sheets })} />}
+      {cue.kind === 'home' && (
+        <HomeworkSheetsField sheets={cue.sheets} onChange={sheets => onChange({ ...cue, sheets })} />
+      )}
     </>
   )
 }
 
-function HomeSheets({ sheets, onChange }: { sheets: readonly string[]; onChange(sheets: string[]): void }) {
+function HomeworkSheetsField({ sheets, onChange }: { sheets: readonly string[]; onChange(sheets: string[]): void }) {
   return (
     <div class="plan-home" role="group" aria-label={texts.cues.home}>
       {SHEET_IDS.map(id => (
@@ -158,7 +165,7 @@ function HomeSheets({ sheets, onChange }: { sheets: readonly string[]; onChange(
             type="checkbox"
             checked={sheets.includes(id)}
             onChange={({ currentTarget }) =>
-              onChange(currentTarget.checked ? [...sheets, id] : sheets.filter(one => one !== id))
+              onChange(currentTarget.checked ? [...sheets, id] : sheets.filter(other => other !== id))
             }
           />
           {sheetName(id)}

@@ -1,24 +1,24 @@
 import type { PlacedLine } from '../../../../model/diagram/chart.ts'
-import { fadeShare } from '../../../../stage/flight.ts'
+import { FADE_FRACTION } from '../../../../stage/flight.ts'
 import { paintPacket } from '../../../../stage/paint-packet.ts'
 import type { Palette } from '../../../../stage/palette.ts'
-import type { Geometry } from '../geometry.ts'
-import { isClear, isLineClear } from '../picture.ts'
-import type { Picture } from '../picture.ts'
+import type { DiagramGeometry } from '../geometry.ts'
+import { isEventHighlighted, isLineHighlighted } from '../picture.ts'
+import type { DiagramScene } from '../picture.ts'
 
 /** With more lines than this, glyphs are omitted. Above `ARROWHEADS_MAX`, lines are thin and have no arrowheads. */
 const GLYPHS_MAX = 110
-const headsMax = 400
+const ARROWHEADS_MAX = 400
 /** Glyph size. The small size is used above `LARGE_GLYPHS_MAX` lines. */
-const glyphPx = 15
-const smallGlyphPx = 12
-const roomyMax = 60
-const glyphLinePxMin = 54
-const waitPx = 6
+const GLYPH_PX = 15
+const SMALL_GLYPH_PX = 12
+const LARGE_GLYPHS_MAX = 60
+const GLYPH_LINE_PX_MIN = 54
+const WAIT_OFFSET_PX = 6
 /** Shown at the end of a duplicate, as in the legend. */
-const twice = '×2'
+const DUPLICATE_LABEL = '×2'
 
-interface Ends {
+interface Segment {
   x1: number
   y1: number
   x2: number
@@ -26,62 +26,63 @@ interface Ends {
 }
 
 /** Returns a line's coordinates. A lost message ends partway, and a waiting one runs beside the lane where it waits. */
-export function endsOf(
+export function lineSegment(
   { line: { packet, fate }, from, to, fromSeat, toSeat }: PlacedLine,
-  { x, y }: Geometry,
-  logical: boolean,
-): Ends {
+  { x, y }: DiagramGeometry,
+  isLogical: boolean,
+): Segment {
   const x1 = x(from)
   const y1 = y(fromSeat)
   const x2 = x(to)
   const y2 = y(toSeat)
-  if (packet.waits !== undefined && !logical) {
-    const seat = packet.waits === 'near' ? fromSeat : toSeat
-    const beside = (packet.waits === 'near' ? Math.sign(y2 - y1) : Math.sign(y1 - y2)) * waitPx
-    return { x1, y1: y(seat) + beside, x2, y2: y(seat) + beside }
+  if (packet.heldAt !== undefined && !isLogical) {
+    const seat = packet.heldAt === 'near' ? fromSeat : toSeat
+    const offset = (packet.heldAt === 'near' ? Math.sign(y2 - y1) : Math.sign(y1 - y2)) * WAIT_OFFSET_PX
+    return { x1, y1: y(seat) + offset, x2, y2: y(seat) + offset }
   }
-  const share = fate === 'lost' ? (packet.endShare ?? fadeShare) : 1
+  const share = fate === 'lost' ? (packet.endFraction ?? FADE_FRACTION) : 1
   return { x1, y1, x2: x1 + (x2 - x1) * share, y2: y1 + (y2 - y1) * share }
 }
 
 /** Paints the messages. Lines of one style share a path, because there can be thousands. */
 export function paintMessages(
   context: CanvasRenderingContext2D,
-  picture: Picture,
-  geometry: Geometry,
+  picture: DiagramScene,
+  geometry: DiagramGeometry,
   palette: Palette,
 ): void {
   const lines = picture.lines ?? []
-  const logical = picture.chart.axis.kind === 'logical'
-  const many = lines.length > headsMax
+  const isLogical = picture.chart.axis.kind === 'logical'
+  const isCrowded = lines.length > ARROWHEADS_MAX
   const strokes = new Map<string, { colour: string; width: number; dash: number[]; path: Path2D }>()
   const fills = new Map<string, Path2D>()
   const crosses = new Path2D()
-  const labelledLines: { one: PlacedLine; ends: Ends; clear: boolean }[] = []
-  for (const one of lines) {
-    const { line } = one
-    const ends = endsOf(one, geometry, logical)
-    const clear = isLineClear(picture, one)
-    const witness = picture.witness.has(line.message)
-    const colour = !clear
+  const labelledLines: { placedLine: PlacedLine; segment: Segment; isHighlighted: boolean }[] = []
+  for (const placedLine of lines) {
+    const { line } = placedLine
+    const segment = lineSegment(placedLine, geometry, isLogical)
+    const isHighlighted = isLineHighlighted(picture, placedLine)
+    const isWitness = picture.witness.has(line.message)
+    const colour = !isHighlighted
       ? palette['ink-3']
       : line.packet.family === 'ask'
         ? palette['ask-line']
         : palette[line.packet.family]
-    const dash = line.again || line.packet.waits !== undefined ? [2, 4] : line.fate === 'late' ? [8, 5] : []
-    const width = many ? 1 : witness ? 3.5 : clear ? 2 : 1.2
+    const dash = line.again || line.packet.heldAt !== undefined ? [2, 4] : line.fate === 'late' ? [8, 5] : []
+    const width = isCrowded ? 1 : isWitness ? 3.5 : isHighlighted ? 2 : 1.2
     const key = `${colour} ${dash.length === 0 ? '' : dash[0]} ${width}`
     const stroke = strokes.get(key) ?? { colour, width, dash, path: new Path2D() }
     strokes.set(key, stroke)
-    stroke.path.moveTo(ends.x1, ends.y1)
-    stroke.path.lineTo(ends.x2, ends.y2)
-    if (line.fate === 'lost') cross(crosses, ends.x2, ends.y2, many ? 2.5 : 4.5)
-    else if (!many && line.fate !== 'open') {
+    stroke.path.moveTo(segment.x1, segment.y1)
+    stroke.path.lineTo(segment.x2, segment.y2)
+    if (line.fate === 'lost') addCross(crosses, segment.x2, segment.y2, isCrowded ? 2.5 : 4.5)
+    else if (!isCrowded && line.fate !== 'open') {
       const fill = fills.get(colour) ?? new Path2D()
       fills.set(colour, fill)
-      head(fill, ends)
+      addArrowhead(fill, segment)
     }
-    if (lines.length <= GLYPHS_MAX && line.packet.waits === undefined) labelledLines.push({ one, ends, clear })
+    if (lines.length <= GLYPHS_MAX && line.packet.heldAt === undefined)
+      labelledLines.push({ placedLine, segment, isHighlighted })
   }
   for (const { colour, width, dash, path } of strokes.values()) {
     context.strokeStyle = colour
@@ -97,38 +98,42 @@ export function paintMessages(
   context.strokeStyle = palette.fault
   context.lineWidth = 2
   context.stroke(crosses)
-  for (const each of labelledLines) paintMessageGlyph(context, each, picture, palette)
+  for (const labelled of labelledLines) paintMessageGlyph(context, labelled, picture, palette)
 }
 
 function paintMessageGlyph(
   context: CanvasRenderingContext2D,
-  { one: { line }, ends, clear }: { one: PlacedLine; ends: Ends; clear: boolean },
-  { lines }: Picture,
+  {
+    placedLine: { line },
+    segment,
+    isHighlighted,
+  }: { placedLine: PlacedLine; segment: Segment; isHighlighted: boolean },
+  { lines }: DiagramScene,
   palette: Palette,
 ): void {
-  const dx = ends.x2 - ends.x1
-  const dy = ends.y2 - ends.y1
-  const long = Math.hypot(dx, dy)
-  const put = (share: number, paint: () => void): void => {
+  const dx = segment.x2 - segment.x1
+  const dy = segment.y2 - segment.y1
+  const length = Math.hypot(dx, dy)
+  const paintAlong = (share: number, paint: () => void): void => {
     context.save()
-    context.translate(ends.x1 + dx * share, ends.y1 + dy * share)
+    context.translate(segment.x1 + dx * share, segment.y1 + dy * share)
     paint()
     context.restore()
   }
   if (line.again)
-    put(1, () => {
-      context.fillStyle = clear ? palette.ink : palette['ink-2']
+    paintAlong(1, () => {
+      context.fillStyle = isHighlighted ? palette.ink : palette['ink-2']
       context.font = `640 12px ${palette.font}`
       context.textAlign = 'left'
-      context.fillText(twice, 6, dy > 0 ? 16 : -8)
+      context.fillText(DUPLICATE_LABEL, 6, dy > 0 ? 16 : -8)
     })
-  if (long < glyphLinePxMin || !clear) return
+  if (length < GLYPH_LINE_PX_MIN || !isHighlighted) return
   // Glyphs are not rotated with their lines, which are too steep for legible text.
-  put(0.45, () =>
-    paintPacket(context, line.packet, 0, (lines?.length ?? 0) > roomyMax ? smallGlyphPx : glyphPx, palette),
+  paintAlong(0.45, () =>
+    paintPacket(context, line.packet, 0, (lines?.length ?? 0) > LARGE_GLYPHS_MAX ? SMALL_GLYPH_PX : GLYPH_PX, palette),
   )
-  if (line.fate === 'late' && long > glyphLinePxMin * 1.6)
-    put(0.72, () => {
+  if (line.fate === 'late' && length > GLYPH_LINE_PX_MIN * 1.6)
+    paintAlong(0.72, () => {
       context.beginPath()
       context.arc(0, 0, 6, 0, Math.PI * 2)
       context.fillStyle = palette.stage
@@ -144,7 +149,7 @@ function paintMessageGlyph(
     })
 }
 
-function cross(path: Path2D, x: number, y: number, r: number): void {
+function addCross(path: Path2D, x: number, y: number, r: number): void {
   path.moveTo(x - r, y - r)
   path.lineTo(x + r, y + r)
   path.moveTo(x + r, y - r)
@@ -152,13 +157,13 @@ function cross(path: Path2D, x: number, y: number, r: number): void {
 }
 
 /** Adds an arrowhead just short of the line's end, where the receiver's dot is. */
-function head(path: Path2D, { x1, y1, x2, y2 }: Ends): void {
-  const long = Math.hypot(x2 - x1, y2 - y1)
-  if (long < 12) return
-  const ux = (x2 - x1) / long
-  const uy = (y2 - y1) / long
-  const tip = long - 3
-  const neck = long - 11
+function addArrowhead(path: Path2D, { x1, y1, x2, y2 }: Segment): void {
+  const length = Math.hypot(x2 - x1, y2 - y1)
+  if (length < 12) return
+  const ux = (x2 - x1) / length
+  const uy = (y2 - y1) / length
+  const tip = length - 3
+  const neck = length - 11
   path.moveTo(x1 + ux * tip, y1 + uy * tip)
   path.lineTo(x1 + ux * neck - uy * 3.6, y1 + uy * neck + ux * 3.6)
   path.lineTo(x1 + ux * neck + uy * 3.6, y1 + uy * neck - ux * 3.6)
@@ -168,24 +173,24 @@ function head(path: Path2D, { x1, y1, x2, y2 }: Ends): void {
 /** Paints a dot for each node event: large for sends and deliveries, small for the rest. */
 export function paintEvents(
   context: CanvasRenderingContext2D,
-  picture: Picture,
-  { x, y }: Geometry,
+  picture: DiagramScene,
+  { x, y }: DiagramGeometry,
   palette: Palette,
 ): void {
   const { facts } = picture.round.replayed
   const events = picture.events ?? []
-  const many = events.length > headsMax
-  const clear = new Path2D()
-  const quiet = new Path2D()
+  const isCrowded = events.length > ARROWHEADS_MAX
+  const highlightedPath = new Path2D()
+  const dimmedPath = new Path2D()
   for (const { fact, at, seat } of events) {
     const kind = facts[fact]?.kind
-    const r = many ? 1.8 : kind === 'sent' || kind === 'delivered' ? 4 : 2.6
-    const path = isClear(picture, seat, fact) ? clear : quiet
+    const r = isCrowded ? 1.8 : kind === 'sent' || kind === 'delivered' ? 4 : 2.6
+    const path = isEventHighlighted(picture, seat, fact) ? highlightedPath : dimmedPath
     path.moveTo(x(at) + r, y(seat))
     path.arc(x(at), y(seat), r, 0, Math.PI * 2)
   }
   context.fillStyle = palette['ink-3']
-  context.fill(quiet)
+  context.fill(dimmedPath)
   context.fillStyle = palette.ink
-  context.fill(clear)
+  context.fill(highlightedPath)
 }

@@ -1,20 +1,20 @@
 import type { Hop } from '../../../../model/diagram/way.ts'
 import type { Palette } from '../../../../stage/palette.ts'
-import type { Geometry } from '../geometry.ts'
-import { endsOf } from './paint-messages.ts'
-import type { Picture } from '../picture.ts'
+import type { DiagramGeometry } from '../geometry.ts'
+import { lineSegment } from './paint-messages.ts'
+import type { DiagramScene } from '../picture.ts'
 
-const bandPx = 11
-const edgePx = 2
+const PATH_WIDTH_PX = 11
+const PATH_OUTLINE_PX = 2
 /** Translucent, so that what lies beneath stays legible. */
-const lightAlpha = 0.4
+const PATH_ALPHA = 0.4
 
 /** Highlights a causal path as a band. It has an outline so that it does not rely on colour alone. */
-export function paintWay(
+export function paintCausalPath(
   context: CanvasRenderingContext2D,
   hops: readonly Hop[],
-  { lines, chart }: Pick<Picture, 'lines' | 'chart'>,
-  geometry: Geometry,
+  { lines, chart }: Pick<DiagramScene, 'lines' | 'chart'>,
+  geometry: DiagramGeometry,
   palette: Palette,
 ): void {
   if (hops.length === 0) return
@@ -27,7 +27,7 @@ export function paintWay(
         ? []
         : (lines ?? [])
             .filter(({ line }) => line.sent === from.fact && line.ended === to.fact)
-            .map(one => endsOf(one, geometry, chart.axis.kind === 'logical'))
+            .map(placedLine => lineSegment(placedLine, geometry, chart.axis.kind === 'logical'))
     for (const { x1, y1, x2, y2 } of legs.length > 0
       ? legs
       : [{ x1: x(from.at), y1: y(from.seat), x2: x(to.at), y2: y(to.seat) }]) {
@@ -41,14 +41,14 @@ export function paintWay(
   context.clip()
   context.lineCap = 'round'
   context.strokeStyle = palette['lamp-ink']
-  context.lineWidth = bandPx
+  context.lineWidth = PATH_WIDTH_PX
   context.stroke(path)
   // Erase the inside of the band, leaving its outline.
   context.globalCompositeOperation = 'destination-out'
-  context.lineWidth = bandPx - 2 * edgePx
+  context.lineWidth = PATH_WIDTH_PX - 2 * PATH_OUTLINE_PX
   context.stroke(path)
   context.globalCompositeOperation = 'source-over'
-  context.globalAlpha = lightAlpha
+  context.globalAlpha = PATH_ALPHA
   context.strokeStyle = palette.lamp
   context.stroke(path)
   context.restore()

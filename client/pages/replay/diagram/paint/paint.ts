@@ -1,23 +1,23 @@
 import { crackPath } from '../../../../stage/packet-paths.ts'
-import { isLit } from '../../../../model/diagram/lit.ts'
+import { isInCones } from '../../../../model/diagram/lit.ts'
 import type { Palette } from '../../../../stage/palette.ts'
-import type { Geometry } from '../geometry.ts'
-import { paintBroken, paintFogBeyond, paintHorizon, paintLanes, paintNodeLabels, paintTicks } from './paint-ground.ts'
+import type { DiagramGeometry } from '../geometry.ts'
+import { paintFaults, paintFogBeyond, paintHorizon, paintLanes, paintNodeLabels, paintTicks } from './paint-ground.ts'
 import { paintEvents, paintMessages } from './paint-messages.ts'
-import { horizonAt } from '../picture.ts'
-import type { Picture } from '../picture.ts'
+import { horizonPosition } from '../picture.ts'
+import type { DiagramScene } from '../picture.ts'
 
-const binPx = 5
-const flagsMax = 60
-const flagPx = 18
-const flagCharsMax = 20
-const matchesDrawnMax = 400
+const BIN_PX = 5
+const FLAGS_MAX = 60
+const FLAG_HEIGHT_PX = 18
+const FLAG_CHARS_MAX = 20
+const MATCH_RINGS_MAX = 400
 
 /** Paints the base layer: everything that does not move with the cursor. */
 export function paintDiagram(
   context: CanvasRenderingContext2D,
-  picture: Picture,
-  geometry: Geometry,
+  picture: DiagramScene,
+  geometry: DiagramGeometry,
   palette: Palette,
 ): void {
   const { left, right, top, bottom, width, height } = geometry
@@ -30,11 +30,11 @@ export function paintDiagram(
   context.clip()
   paintFogBeyond(context, picture, geometry, palette)
   paintLanes(context, picture, geometry, palette)
-  paintBroken(context, picture, geometry, palette)
+  paintFaults(context, picture, geometry, palette)
   if (picture.lines === null) paintDensity(context, picture, geometry, palette)
   paintMessages(context, picture, geometry, palette)
   paintEvents(context, picture, geometry, palette)
-  if (picture.lines !== null) paintFlags(context, picture, geometry, palette)
+  if (picture.lines !== null) paintClientFlags(context, picture, geometry, palette)
   paintHorizon(context, picture, geometry, palette)
   paintMatches(context, picture, geometry, palette)
   paintViolations(context, picture, geometry, palette)
@@ -45,51 +45,51 @@ export function paintDiagram(
 /** Paints a histogram of events per lane, for views with too many messages to draw. */
 function paintDensity(
   context: CanvasRenderingContext2D,
-  picture: Picture,
-  { left, right, lanePx, x, y }: Geometry,
+  picture: DiagramScene,
+  { left, right, lanePx, x, y }: DiagramGeometry,
   palette: Palette,
 ): void {
-  const { chart, view, lit, horizon } = picture
-  const bins = Math.max(1, Math.floor((right - left) / binPx))
+  const { chart, view, cones, horizon } = picture
+  const bins = Math.max(1, Math.floor((right - left) / BIN_PX))
   const counts = chart.density(view, bins)
   const maxCount = Math.max(1, ...counts.map(lane => Math.max(...lane)))
-  const wide = (right - left) / bins
+  const barWidth = (right - left) / bins
   for (const [seat, lane] of counts.entries()) {
-    const past = lit === null ? horizon?.ends[seat] : undefined
-    const clearUntil =
-      lit !== null
-        ? x(chart.axis.of(lit.pastUntil[seat] ?? -1))
+    const past = cones === null ? horizon?.ends[seat] : undefined
+    const highlightUntilX =
+      cones !== null
+        ? x(chart.axis.positionOf(cones.pastUntil[seat] ?? -1))
         : past === undefined
           ? Infinity
-          : x(horizonAt(picture, past))
-    const clearFrom =
-      lit !== null && (lit.futureFrom[seat] ?? Infinity) !== Infinity
-        ? x(chart.axis.of(lit.futureFrom[seat] as number))
+          : x(horizonPosition(picture, past))
+    const highlightFromX =
+      cones !== null && (cones.futureFrom[seat] ?? Infinity) !== Infinity
+        ? x(chart.axis.positionOf(cones.futureFrom[seat] as number))
         : Infinity
     for (const [bin, count] of lane.entries()) {
       if (count === 0) continue
-      const tall = Math.max(1.5, (count / maxCount) * lanePx * 0.62)
-      const at = left + bin * wide
-      context.fillStyle = at <= clearUntil || at >= clearFrom ? palette['ink-2'] : palette.edge
-      context.fillRect(at, y(seat) - tall, wide - 1, tall)
+      const barHeight = Math.max(1.5, (count / maxCount) * lanePx * 0.62)
+      const at = left + bin * barWidth
+      context.fillStyle = at <= highlightUntilX || at >= highlightFromX ? palette['ink-2'] : palette.edge
+      context.fillRect(at, y(seat) - barHeight, barWidth - 1, barHeight)
     }
   }
 }
 
 /** Paints client requests and replies as flags on the lanes. A flag that would overlap an earlier one is skipped. */
-function paintFlags(
+function paintClientFlags(
   context: CanvasRenderingContext2D,
-  { chart, round, view, filter, lit }: Picture,
-  { lanePx, x, y }: Geometry,
+  { chart, round, view, filter, cones }: DiagramScene,
+  { lanePx, x, y }: DiagramGeometry,
   palette: Palette,
 ): void {
   const flags = chart
-    .flags(view)
+    .clientEvents(view)
     .filter(({ seat }) => filter.nodes.size === 0 || filter.nodes.has(chart.nodes[seat] ?? ''))
-  if (flags.length > flagsMax || lanePx < 28) return
+  if (flags.length > FLAGS_MAX || lanePx < 28) return
   const { facts } = round.replayed
-  const wrong = new Set(round.violations.flatMap(({ steps }) => steps.at(-1)?.fact.n ?? []))
-  const taken = chart.nodes.map(() => -Infinity)
+  const violatingFacts = new Set(round.violations.flatMap(({ steps }) => steps.at(-1)?.fact.n ?? []))
+  const occupiedUntilX = chart.nodes.map(() => -Infinity)
   context.font = `640 12px ${palette.mono}`
   context.textAlign = 'left'
   for (const { fact: n, at, seat } of flags) {
@@ -100,26 +100,26 @@ function paintFlags(
         ? round.mission.describeReply(fact.reply as never)
         : (round.mission.describeOperation?.(fact.operation as never) ?? fact.operation.kind.replaceAll('-', ' '))
     if (label === '') continue
-    const text = label.length > flagCharsMax ? `${label.slice(0, flagCharsMax - 1)}…` : label
-    const wide = context.measureText(text).width + 10
-    const from = x(at) - Math.min(10, wide / 2)
-    const upper = y(seat) - flagPx - 8
-    if (from < (taken[seat] ?? -Infinity)) continue
-    taken[seat] = from + wide + 2
-    const broken = wrong.has(n) && fact.kind === 'replied'
-    const asks = fact.kind === 'requested'
-    context.globalAlpha = lit !== null && !isLit(lit, seat, n) ? 0.45 : 1
-    context.strokeStyle = broken ? palette.fault : palette.ink
+    const text = label.length > FLAG_CHARS_MAX ? `${label.slice(0, FLAG_CHARS_MAX - 1)}…` : label
+    const flagWidth = context.measureText(text).width + 10
+    const from = x(at) - Math.min(10, flagWidth / 2)
+    const upper = y(seat) - FLAG_HEIGHT_PX - 8
+    if (from < (occupiedUntilX[seat] ?? -Infinity)) continue
+    occupiedUntilX[seat] = from + flagWidth + 2
+    const isViolation = violatingFacts.has(n) && fact.kind === 'replied'
+    const isRequest = fact.kind === 'requested'
+    context.globalAlpha = cones !== null && !isInCones(cones, seat, n) ? 0.45 : 1
+    context.strokeStyle = isViolation ? palette.fault : palette.ink
     context.lineWidth = 1.5
     context.beginPath()
     context.moveTo(x(at), y(seat))
-    context.lineTo(x(at), upper + flagPx)
+    context.lineTo(x(at), upper + FLAG_HEIGHT_PX)
     context.stroke()
     // A request is filled, a reply is outlined, and a violating reply is filled red.
-    context.fillStyle = broken ? palette.fault : asks ? palette.customer : palette.ground
-    context.fillRect(from, upper, wide, flagPx - 2)
-    context.strokeRect(from, upper, wide, flagPx - 2)
-    context.fillStyle = broken ? palette['on-fault'] : asks ? palette.stage : palette.ink
+    context.fillStyle = isViolation ? palette.fault : isRequest ? palette.customer : palette.ground
+    context.fillRect(from, upper, flagWidth, FLAG_HEIGHT_PX - 2)
+    context.strokeRect(from, upper, flagWidth, FLAG_HEIGHT_PX - 2)
+    context.fillStyle = isViolation ? palette['on-fault'] : isRequest ? palette.stage : palette.ink
     context.fillText(text, from + 5, upper + 12)
   }
   context.globalAlpha = 1
@@ -128,28 +128,28 @@ function paintFlags(
 /** Paints a ring around each search match, or a tick if there are many. */
 function paintMatches(
   context: CanvasRenderingContext2D,
-  { chart, round, view, matches }: Picture,
-  { x, y }: Geometry,
+  { chart, round, view, matches }: DiagramScene,
+  { x, y }: DiagramGeometry,
   palette: Palette,
 ): void {
   const { facts } = round.replayed
-  const shown = matches.flatMap(n => {
+  const visible = matches.flatMap(n => {
     const fact = facts[n]
-    const at = chart.axis.of(n)
+    const at = chart.axis.positionOf(n)
     const node = fact === undefined ? null : (fact.node ?? ('from' in fact ? fact.from : 'to' in fact ? fact.to : null))
     return node !== null && at >= view.from && at <= view.to ? [{ at: x(at), y: y(chart.nodes.indexOf(node)) }] : []
   })
   context.strokeStyle = palette['lamp-ink']
   context.lineWidth = 2
   context.beginPath()
-  for (const one of shown) {
-    if (shown.length > matchesDrawnMax) {
-      context.moveTo(one.at, one.y - 6)
-      context.lineTo(one.at, one.y + 6)
+  for (const point of visible) {
+    if (visible.length > MATCH_RINGS_MAX) {
+      context.moveTo(point.at, point.y - 6)
+      context.lineTo(point.at, point.y + 6)
       continue
     }
-    context.moveTo(one.at + 8, one.y)
-    context.arc(one.at, one.y, 8, 0, Math.PI * 2)
+    context.moveTo(point.at + 8, point.y)
+    context.arc(point.at, point.y, 8, 0, Math.PI * 2)
   }
   context.stroke()
 }
@@ -159,27 +159,27 @@ function paintMatches(
  */
 function paintViolations(
   context: CanvasRenderingContext2D,
-  { chart, round, view }: Picture,
-  { top, bottom, x }: Geometry,
+  { chart, round, view }: DiagramScene,
+  { top, bottom, x }: DiagramGeometry,
   palette: Palette,
 ): void {
   const path = new Path2D(crackPath)
   context.strokeStyle = palette.fault
-  let last = -Infinity
+  let lastX = -Infinity
   for (const violation of round.violations) {
     const at =
-      chart.axis.kind === 'true' ? violation.atMs : chart.axis.of(violation.steps.at(-1)?.fact.n ?? violation.n)
-    if (at < view.from || at > view.to || x(at) - last < 10) continue
-    last = x(at)
+      chart.axis.kind === 'true' ? violation.atMs : chart.axis.positionOf(violation.steps.at(-1)?.fact.n ?? violation.n)
+    if (at < view.from || at > view.to || x(at) - lastX < 10) continue
+    lastX = x(at)
     context.lineWidth = 1.5
     context.setLineDash([3, 4])
     context.beginPath()
-    context.moveTo(last, top)
-    context.lineTo(last, bottom - 8)
+    context.moveTo(lastX, top)
+    context.lineTo(lastX, bottom - 8)
     context.stroke()
     context.setLineDash([])
     context.save()
-    context.translate(last, bottom + 1)
+    context.translate(lastX, bottom + 1)
     context.lineWidth = 2
     context.stroke(path)
     context.restore()
